@@ -168,6 +168,12 @@ public final class ClusterController {
     replan(now);
   }
 
+  /** Changes and replicates a part of the status that no decision reads. */
+  public void changeStatusWithoutPlanning(Consumer<StatusDraft> edit, Instant now) {
+    editStatus(edit);
+    planAndDispatch(now);
+  }
+
   /** Handles several events, and plans only once after all of them. */
   public void batch(List<Runnable> events, Instant now) {
     isBatching = true;
