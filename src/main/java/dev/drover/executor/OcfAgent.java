@@ -235,6 +235,8 @@ public final class OcfAgent implements ResourceAgent {
       variables.put("OCF_RESOURCE_PROVIDER", provider);
     }
     variables.put(ResourceProcessTag.VARIABLE, ResourceProcessTag.valueFor(call));
+    // Some agents log debug messages unless this is 0.
+    variables.put("HA_debug", "0");
     variables.put("HA_RSCTMP", AgentTools.STATE_FOLDER.toString());
     return variables;
   }

@@ -28,6 +28,9 @@ class AgentToolsTest {
       options: {fencing-enabled: false}
       resources:
         - {primitive: web, agent: "ocf:test:service", utilization: {memory: 10}}
+        - clone: db-clone
+          options: {notify: true, clone-max: 1, priority: 3}
+          of: {primitive: db, agent: "ocf:test:service", options: {priority: 5}}
       constraints:
         - {locate: web, on: agent1, score: 100}
       """;
@@ -98,12 +101,47 @@ class AgentToolsTest {
         runTool("agent1", "attrd_updater -n pingd -Q"));
   }
 
+  @Test
+  void longDampeningDelaysOnlyDecisions() throws Exception {
+    assertEquals(new ToolResult(0, ""), runTool("agent1", "attrd_updater -n slow -v 1 -d 1h"));
+    assertEquals(new ToolResult(0, "1"), runTool("agent1", "attrd_updater -n slow -Qq"));
+    assertEquals(105, runTool("agent1", "crm_attribute -l reboot -n slow -G").exit);
+  }
+
+  @Test
+  void privateAttributeIsReadableEverywhereButHiddenFromDecisions() throws Exception {
+    assertEquals(new ToolResult(0, ""), runTool("agent1", "attrd_updater -p -n lsn -U 7"));
+    ToolResult value = new ToolResult(0, "name=\"lsn\" host=\"agent1\" value=\"7\"");
+    assertEquals(value, runTool("a", "attrd_updater -p -n lsn -Q -N agent1"));
+    assertEquals(value, runTool("a", "attrd_updater -n lsn -QA"));
+    assertEquals(105, runTool("a", "cibadmin -Q --xpath //nvpair[@name='lsn']").exit);
+    assertEquals(105, runTool("agent1", "crm_attribute -l reboot -n lsn -G").exit);
+    assertEquals(new ToolResult(0, ""), runTool("a", "attrd_updater -n lsn -D -N agent1"));
+    assertEquals(105, runTool("agent1", "attrd_updater -p -n lsn -Q").exit);
+  }
+
   @ParameterizedTest
-  @CsvSource({"reboot", "forever"})
-  void unchangedValueIsNotReplicated(String lifetime) throws Exception {
-    String set = "crm_attribute -n same -v 1 -l " + lifetime;
+  @CsvSource({"db, notify, true", "db:0, notify, true", "db, priority, 5", "db-clone, priority, 3"})
+  void metaOptionIsInherited(String resource, String name, String value) throws Exception {
+    String query = "crm_resource --resource %s --meta --get-parameter %s";
+    assertEquals(new ToolResult(0, value), runTool("agent1", query.formatted(resource, name)));
+    assertEquals(105, runTool("agent1", query.formatted("web", name)).exit);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "crm_attribute -n same -v 1 -l reboot",
+        "crm_attribute -n same -v 1 -l forever",
+        "crm_attribute -t crm_config -n same_REPL_INFO -s same -v a|1",
+        "crm_master -r db -v 1001",
+        "attrd_updater -p -n hidden -U 1"
+      })
+  void unchangedValueIsNotReplicated(String set) throws Exception {
+    cluster.waitUntil("the cluster is idle", cluster::isIdle);
+    long first = logIndex();
     assertEquals(0, runTool("a", set).exit);
-    cluster.waitUntil("the value is replicated", () -> showAttributes("a").contains("same=1"));
+    cluster.waitUntil("the value is replicated", () -> logIndex() > first);
     cluster.waitUntil("the cluster is idle", cluster::isIdle);
     long before = logIndex();
     assertEquals(0, runTool("a", set).exit);
@@ -194,7 +232,6 @@ class AgentToolsTest {
           crm_attribute -t crm_config -n maintenance-mode -v true ! 1 ! `agent1` is a worker node: expected a change of its own attributes
           crm_attribute -N c -l reboot -n x -G ! 105 ! `c` is no node: expected one of a, agent1
           crm_attribute -l forever -n rack -D ! 65 ! `rack` is set in the configuration file: expected a value that a command has set
-          attrd_updater -n x -v 1 -d 1h ! 65 ! a dampening of `3600000 ms`: expected 0 to 30 s
           crm_attribute -N ../a -n x -G ! 105 ! `../a` is no node: expected one of a, agent1
           """)
   void invalidRequestIsRejectedWithoutEffect(String line, int exit, String reason)

@@ -51,6 +51,12 @@ class AttributeCommandsTest {
               Map.of("node", "a", "name", "pingd", "value", "7", "dampening", "200"));
       assertEquals(0, answer.exitCode(), answer.text());
       assertEquals("pingd=7 (transient)", showAttributes(cluster));
+      assertEquals(
+          "a dampening of `31000 ms`: expected 0 to 30 s",
+          cluster
+              .sendCommand(
+                  "attribute-set", Map.of("node", "a", "name", "pingd", "dampening", "31000"))
+              .text());
     }
   }
 

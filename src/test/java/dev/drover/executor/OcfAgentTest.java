@@ -46,6 +46,7 @@ class OcfAgentTest {
         List.of(
             "DROVER_RESOURCE=web:0",
             "HA_RSCTMP=/run/resource-agents",
+            "HA_debug=0",
             "OCF_CHECK_LEVEL=10",
             "OCF_EXIT_REASON_PREFIX=ocf-exit-reason:",
             "OCF_RA_VERSION_MAJOR=1",

@@ -34,6 +34,7 @@ public final class NodeDraft {
   private @Nullable String expected;
   private final Map<String, String> flags;
   private final Map<String, String> attributes;
+  private final Map<String, String> privateAttributes;
   private final Map<String, String> utilization;
   private final Map<String, History> histories = new LinkedHashMap<>();
 
@@ -47,6 +48,7 @@ public final class NodeDraft {
     expected = state.expected();
     flags = new LinkedHashMap<>(state.flags());
     attributes = new LinkedHashMap<>(state.attributes());
+    privateAttributes = new LinkedHashMap<>(state.privateAttributes());
     utilization = state.utilization();
     for (ResourceHistory history : state.history()) {
       History draft = new History(history.agent(), history.attributes());
@@ -73,7 +75,8 @@ public final class NodeDraft {
         copy(flags),
         copy(attributes),
         utilization,
-        List.copyOf(history));
+        List.copyOf(history),
+        copy(privateAttributes));
   }
 
   private static Map<String, String> copy(Map<String, String> map) {
@@ -109,6 +112,11 @@ public final class NodeDraft {
   /** Returns the transient node attributes, which the caller may change. */
   public Map<String, String> attributes() {
     return attributes;
+  }
+
+  /** Returns the transient attributes that no decision reads, which the caller may change. */
+  public Map<String, String> privateAttributes() {
+    return privateAttributes;
   }
 
   /** Returns the other properties reported for the node, which the caller may change. */
@@ -190,6 +198,7 @@ public final class NodeDraft {
   public void clearExceptLocked() {
     histories.values().removeIf(history -> !isLocked(history));
     attributes.clear();
+    privateAttributes.clear();
     flags.remove(NodeState.LEFT_RUNNING);
   }
 
@@ -249,6 +258,7 @@ public final class NodeDraft {
   public void clear() {
     histories.clear();
     attributes.clear();
+    privateAttributes.clear();
     flags.remove(NodeState.LEFT_RUNNING);
   }
 }

@@ -46,7 +46,7 @@ public record StatusPatch(boolean quorate, List<NodePatch> nodes, List<TicketSta
         after.history().stream().filter(h -> !h.equals(previous.get(h.resource()))).toList();
     List<String> removedResources =
         previous.keySet().stream().filter(name -> !current.containsKey(name)).toList();
-    return new NodePatch(with(after, changed), removedResources);
+    return new NodePatch(after.withHistory(changed), removedResources);
   }
 
   /** Splits the patch into two to apply in order; returns an empty list if it cannot be split. */
@@ -65,11 +65,12 @@ public record StatusPatch(boolean quorate, List<NodePatch> nodes, List<TicketSta
         with(
             List.of(
                 new NodePatch(
-                    with(node.node, histories.subList(0, middle)), node.removedResources))),
+                    node.node.withHistory(histories.subList(0, middle)), node.removedResources))),
         with(
             List.of(
                 new NodePatch(
-                    with(node.node, histories.subList(middle, histories.size())), List.of()))));
+                    node.node.withHistory(histories.subList(middle, histories.size())),
+                    List.of()))));
   }
 
   private StatusPatch with(List<NodePatch> some) {
@@ -90,7 +91,7 @@ public record StatusPatch(boolean quorate, List<NodePatch> nodes, List<TicketSta
           previous == null ? new LinkedHashMap<>() : histories(previous);
       patch.removedResources.forEach(merged::remove);
       patch.node.history().forEach(history -> merged.put(history.resource(), history));
-      known.put(patch.node.name(), with(patch.node, List.copyOf(merged.values())));
+      known.put(patch.node.name(), patch.node.withHistory(List.copyOf(merged.values())));
     }
     return new ReportedClusterStatus(
         quorate,
@@ -111,20 +112,5 @@ public record StatusPatch(boolean quorate, List<NodePatch> nodes, List<TicketSta
     Map<String, ResourceHistory> histories = new LinkedHashMap<>();
     node.history().forEach(history -> histories.put(history.resource(), history));
     return histories;
-  }
-
-  private static NodeState with(NodeState node, List<ResourceHistory> history) {
-    return new NodeState(
-        node.id(),
-        node.name(),
-        node.remote(),
-        node.membershipStatus(),
-        node.daemonStatus(),
-        node.join(),
-        node.expected(),
-        node.flags(),
-        node.attributes(),
-        node.utilization(),
-        history);
   }
 }

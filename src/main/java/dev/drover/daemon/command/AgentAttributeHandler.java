@@ -10,6 +10,7 @@ import dev.drover.daemon.command.AgentToolRequests.BanResource;
 import dev.drover.daemon.command.AgentToolRequests.ChangeAttribute;
 import dev.drover.daemon.command.AgentToolRequests.ListAttributeValues;
 import dev.drover.daemon.command.AgentToolRequests.ReadAttribute;
+import dev.drover.daemon.command.AgentToolRequests.ReadMetaOption;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.ParsedOperatorCommands.SetAttribute;
 import dev.drover.daemon.command.check.NameCheck;
@@ -32,8 +33,8 @@ import dev.drover.scheduler.conditions.SettingResolver;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,28 +68,62 @@ final class AgentAttributeHandler {
     if (hasUnknownNode(command.attribute(), request)) {
       return;
     }
-    String value = findValue(request.state(), command.attribute());
-    String found = value == null ? command.defaultValue() : value;
+    AttributeName attribute = command.attribute();
+    String value =
+        command.isLatest()
+            ? attributes.latestValues(attribute.node(), request).get(attribute.name())
+            : findValue(request.state(), attribute);
+    respondWithValue(attribute.name(), value == null ? command.defaultValue() : value, request);
+  }
+
+  /** Responds with a meta option of a resource, or else of its group, its clone or the defaults. */
+  void readMetaOption(ReadMetaOption command, LeaderCommandContext request) {
+    Configuration configuration = request.state().configuration();
+    String resource = findResource(configuration, command.resource()).id();
+    String value = findInheritedOption(configuration.resources(), resource, command.name());
+    respondWithValue(
+        command.name(),
+        value == null ? resolve(configuration.resourceDefaults(), command.name()) : value,
+        request);
+  }
+
+  private @Nullable String findInheritedOption(
+      List<ResourceConfig> candidates, String resource, String name) {
+    for (ResourceConfig candidate : candidates) {
+      if (contains(candidate, resource)) {
+        String inner = findInheritedOption(candidate.members(), resource, name);
+        return inner == null ? resolve(candidate.meta(), name) : inner;
+      }
+    }
+    return null;
+  }
+
+  private static boolean contains(ResourceConfig outer, String resource) {
+    return outer.id().equals(resource)
+        || outer.members().stream().anyMatch(member -> contains(member, resource));
+  }
+
+  private static void respondWithValue(
+      String name, @Nullable String value, LeaderCommandContext request) {
     request
         .respond()
         .accept(
-            found == null
-                ? CommandResponse.of(
-                    AgentToolResponse.NO_SUCH, "`" + command.attribute().name() + "` has no value")
-                : CommandResponse.ok(found));
+            value == null
+                ? CommandResponse.of(AgentToolResponse.NO_SUCH, "`" + name + "` has no value")
+                : CommandResponse.ok(value));
   }
 
   /** Responds with a line for each node that has the attribute, like {@code attrd_updater -A}. */
   void listValues(ListAttributeValues command, LeaderCommandContext request) {
     String name = command.name();
-    String lines =
-        request.state().status().nodes().stream()
-            .filter(node -> node.attributes().containsKey(name))
-            .map(
-                node ->
-                    "name=\"%s\" host=\"%s\" value=\"%s\""
-                        .formatted(name, node.name(), node.attributes().get(name)))
-            .collect(Collectors.joining("\n"));
+    StringJoiner joiner = new StringJoiner("\n");
+    for (NodeState node : request.state().status().nodes()) {
+      String value = attributes.latestValues(node.name(), request).get(name);
+      if (value != null) {
+        joiner.add("name=\"%s\" host=\"%s\" value=\"%s\"".formatted(name, node.name(), value));
+      }
+    }
+    String lines = joiner.toString();
     request
         .respond()
         .accept(
@@ -141,20 +176,14 @@ final class AgentAttributeHandler {
   }
 
   private void changeTransient(ChangeAttribute command, LeaderCommandContext request) {
-    boolean isDampened = command.dampening() != null && !command.dampening().equals("0");
-    attributes.set(
+    attributes.setForAgent(
         new SetAttribute(
             command.attribute().node(),
             command.attribute().name(),
             command.value(),
             SetAttribute.readDampening(command.dampening())),
-        isDampened
-            ? new LeaderCommandContext(request.leader(), request.requestedBy(), response -> {})
-            : request);
-    if (isDampened) {
-      // The agent has a timeout. If the leader is lost, the agent's next monitor sets it again.
-      request.respondOk("");
-    }
+        command.isPrivate(),
+        request);
   }
 
   private static boolean hasUnknownNode(AttributeName attribute, LeaderCommandContext request) {
@@ -281,7 +310,7 @@ final class AgentAttributeHandler {
             overrides().size(),
             state.status().nodes().stream()
                 .filter(node -> node.name().equals(attribute.node()))
-                .mapToInt(node -> node.attributes().size())
+                .mapToInt(node -> node.attributes().size() + node.privateAttributes().size())
                 .max()
                 .orElse(0));
     boolean isNew = command.value() != null && findValue(state, attribute) == null;

@@ -26,6 +26,7 @@ import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.model.NaturalOrder;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
+import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ReportedClusterStatus;
@@ -112,14 +113,18 @@ final class AgentQueryHandler {
     return numbers;
   }
 
+  /** Responds with the status. The XML is never outdated, because agents choose roles by it. */
   void showStatus(ShowClusterStatus command, LeaderCommandContext request) {
-    respondWithDecision(
-        request,
-        decision ->
-            command.isXml()
-                ? PacemakerStatusXml.of(decision.assessment(), context.node()).stripTrailing()
-                : PacemakerStatusReport.monitorOutput(decision.assessment(), command.onlyNode())
-                    .stripTrailing());
+    if (command.isXml()) {
+      respondWithAssessment(
+          request, assessment -> PacemakerStatusXml.of(assessment, context.node()).stripTrailing());
+    } else {
+      respondWithDecision(
+          request,
+          decision ->
+              PacemakerStatusReport.monitorOutput(decision.assessment(), command.onlyNode())
+                  .stripTrailing());
+    }
   }
 
   void showPlannedActions(ShowPlannedActions command, LeaderCommandContext request) {
@@ -132,16 +137,19 @@ final class AgentQueryHandler {
   }
 
   void locate(LocateResource command, LeaderCommandContext request) {
-    ClusterState state = request.state();
-    TransitionPlanner planner = rules.plannerForReports();
-    answer(
-        () ->
-            PacemakerStatusReport.locations(
-                recentDecision.decideAbout(state, planner).assessment(), command.resource()),
-        request);
+    respondWithAssessment(
+        request, assessment -> PacemakerStatusReport.locations(assessment, command.resource()));
   }
 
-  /** Responds with what a decision about the present state contains. */
+  /** Responds with what the assessment of exactly the present state contains. */
+  private void respondWithAssessment(
+      LeaderCommandContext request, Function<ClusterAssessment, @Nullable String> response) {
+    ClusterState state = request.state();
+    TransitionPlanner planner = rules.plannerForReports();
+    answer(() -> response.apply(recentDecision.decideAbout(state, planner).assessment()), request);
+  }
+
+  /** Responds with what a recent decision contains. */
   private void respondWithDecision(
       LeaderCommandContext request, Function<Decision, String> response) {
     ClusterState state = request.state();

@@ -11,6 +11,7 @@ import dev.drover.daemon.command.AgentToolRequests.ListReachableNodes;
 import dev.drover.daemon.command.AgentToolRequests.LocateResource;
 import dev.drover.daemon.command.AgentToolRequests.QueryCib;
 import dev.drover.daemon.command.AgentToolRequests.ReadAttribute;
+import dev.drover.daemon.command.AgentToolRequests.ReadMetaOption;
 import dev.drover.daemon.command.AgentToolRequests.ShowClusterStatus;
 import dev.drover.daemon.command.AgentToolRequests.ShowNodeNumber;
 import dev.drover.daemon.command.AgentToolRequests.ShowPlannedActions;
@@ -33,6 +34,7 @@ public final class AgentToolHandler {
   AgentToolHandler(AgentAttributeHandler attributes, AgentQueryHandler queries) {
     requests.register("get", ReadAttribute::read, attributes::read);
     requests.register("get-all", ListAttributeValues::read, attributes::listValues);
+    requests.register("get-meta", ReadMetaOption::read, attributes::readMetaOption);
     requests.register("set", ChangeAttribute::readSet, attributes::change);
     requests.register("delete", ChangeAttribute::readDelete, attributes::change);
     requests.register("ban", BanResource::read, attributes::ban);

@@ -92,10 +92,12 @@ final class AgentToolRequests {
    * Asks for the value of an attribute.
    *
    * @param defaultValue the answer if the attribute has no value; null if that is an error
+   * @param isLatest whether private values count, and those whose dampening has not ended
    */
-  record ReadAttribute(AttributeName attribute, @Nullable String defaultValue) {
+  record ReadAttribute(AttributeName attribute, @Nullable String defaultValue, boolean isLatest) {
     static ReadAttribute read(CommandArguments arguments) {
-      return new ReadAttribute(AttributeName.read(arguments), arguments.get("default"));
+      return new ReadAttribute(
+          AttributeName.read(arguments), arguments.get("default"), arguments.get("latest") != null);
     }
   }
 
@@ -104,16 +106,34 @@ final class AgentToolRequests {
    *
    * @param value null removes it
    * @param dampening how long to wait for further changes, in milliseconds; null for not at all
+   * @param isPrivate whether a new transient attribute is hidden from decisions
    */
   record ChangeAttribute(
-      AttributeName attribute, @Nullable String value, @Nullable String dampening) {
+      AttributeName attribute,
+      @Nullable String value,
+      @Nullable String dampening,
+      boolean isPrivate) {
     static ChangeAttribute readSet(CommandArguments arguments) {
-      return new ChangeAttribute(
-          AttributeName.read(arguments), arguments.require("value"), arguments.get("dampening"));
+      return read(arguments, arguments.require("value"));
     }
 
     static ChangeAttribute readDelete(CommandArguments arguments) {
-      return new ChangeAttribute(AttributeName.read(arguments), null, arguments.get("dampening"));
+      return read(arguments, null);
+    }
+
+    private static ChangeAttribute read(CommandArguments arguments, @Nullable String value) {
+      return new ChangeAttribute(
+          AttributeName.read(arguments),
+          value,
+          arguments.get("dampening"),
+          arguments.get("private") != null);
+    }
+  }
+
+  /** Asks for a meta option of a resource. */
+  record ReadMetaOption(String resource, String name) {
+    static ReadMetaOption read(CommandArguments arguments) {
+      return new ReadMetaOption(arguments.require("resource"), arguments.require("name"));
     }
   }
 

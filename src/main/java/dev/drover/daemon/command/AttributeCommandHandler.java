@@ -10,12 +10,16 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.model.status.ClusterState;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.function.Consumer;
 
 /** Sets and shows attributes of nodes. On the event loop only. */
 final class AttributeCommandHandler {
+  /** An operator's command waits for its response no longer than this. */
+  private static final Duration MAX_AWAITED_DAMPENING = Duration.ofSeconds(30);
+
   private final InstantSource clock;
   private final LeadershipManager leadershipManager;
   private final TransientAttributeUpdates attributeUpdates;
@@ -28,22 +32,61 @@ final class AttributeCommandHandler {
 
   /** Sets or removes a transient attribute, and responds once the change applies. */
   void set(SetAttribute command, LeaderCommandContext request) {
-    ActiveLeader leader = request.leader();
+    if (command.dampening().compareTo(MAX_AWAITED_DAMPENING) > 0) {
+      throw new IllegalArgumentException(
+          "a dampening of `%d ms`: expected 0 to %d s"
+              .formatted(command.dampening().toMillis(), MAX_AWAITED_DAMPENING.toSeconds()));
+    }
+    set(command, request, () -> confirm(request));
+  }
+
+  /**
+   * Sets or removes a transient attribute for a resource agent, which has a timeout and does not
+   * wait for the dampening. If the leader is lost meanwhile, the next monitor sets the value again.
+   */
+  void setForAgent(SetAttribute command, boolean isPrivate, LeaderCommandContext request) {
+    if (isPrivate) {
+      attributeUpdates.setPrivate(
+          statusOf(request),
+          command.node(),
+          command.name(),
+          command.value(),
+          () -> confirm(request));
+    } else if (command.dampening().isZero()) {
+      set(command, request);
+    } else {
+      set(command, request, () -> {});
+      request.respondOk("");
+    }
+  }
+
+  /** Returns the latest requested attributes of a node, including private and dampened ones. */
+  Map<String, String> latestValues(String node, LeaderCommandContext request) {
+    return attributeUpdates.latestValues(statusOf(request), node);
+  }
+
+  private void set(SetAttribute command, LeaderCommandContext request, Runnable onApplied) {
     NameCheck.checkNode(request.state().configuration(), command.node());
     attributeUpdates.set(
-        new LeaderStatus(leader, leadershipManager, clock),
+        statusOf(request),
         command.node(),
         command.name(),
         command.value(),
         command.dampening(),
-        () ->
-            request
-                .respond()
-                .accept(
-                    leadershipManager.activeLeader() == leader
-                        ? CommandResponse.ok("")
-                        : CommandResponse.unavailable(
-                            "another member leads now: nothing was changed")));
+        onApplied);
+  }
+
+  private void confirm(LeaderCommandContext request) {
+    request
+        .respond()
+        .accept(
+            leadershipManager.activeLeader() == request.leader()
+                ? CommandResponse.ok("")
+                : CommandResponse.unavailable("another member leads now: nothing was changed"));
+  }
+
+  private LeaderStatus statusOf(LeaderCommandContext request) {
+    return new LeaderStatus(request.leader(), leadershipManager, clock);
   }
 
   void show(ShowAttributes command, LeaderCommandContext request) {
@@ -64,8 +107,15 @@ final class AttributeCommandHandler {
     }
 
     @Override
-    public Map<String, String> values(String node) {
-      return TransientAttributeUpdates.values(leader.clusterController().state(), node);
+    public void changeWithoutPlanning(Consumer<StatusDraft> edit) {
+      if (leadershipManager.activeLeader() == leader) {
+        leader.clusterController().changeStatusWithoutPlanning(edit, clock.instant());
+      }
+    }
+
+    @Override
+    public ClusterState state() {
+      return leader.clusterController().state();
     }
   }
 }

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -23,8 +24,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects changes of transient node attributes during their dampening time, then applies them
- * together. A value that returns to its old value in that time causes no change. On the event loop
- * only.
+ * together. A value that returns to its old value in that time causes no change.
+ *
+ * <p>A private attribute changes at once, and causes no decision. An attribute stays private or
+ * ordinary on its node until it is removed. On the event loop only.
  */
 final class TransientAttributeUpdates {
   /** Port: reads and changes the cluster's status, equal only for the same leadership. */
@@ -32,12 +35,12 @@ final class TransientAttributeUpdates {
     /** Changes the status, and adds an event line. */
     void change(Consumer<StatusDraft> edit, String eventLine);
 
-    /** Returns the current transient attributes of a node. */
-    Map<String, String> values(String node);
-  }
+    /** Changes a part of the status that no decision reads. */
+    void changeWithoutPlanning(Consumer<StatusDraft> edit);
 
-  /** A command waits for its response no longer than this. */
-  static final Duration MAX_DAMPENING = Duration.ofSeconds(30);
+    /** Returns the current state. */
+    ClusterState state();
+  }
 
   /** The limit for the attributes of one node, which are sent in one message. */
   static final int MAX_NODE_BYTES = 128 * 1024;
@@ -77,7 +80,8 @@ final class TransientAttributeUpdates {
    * @param dampening how long to wait for further changes of this attribute on any node, counted
    *     from the first change; zero applies all of them at once
    * @param onApplied runs once the change applies
-   * @throws IllegalArgumentException if too many changes are pending or the dampening is too long
+   * @throws IllegalArgumentException if too many changes are pending, or the attributes are too
+   *     large
    */
   void set(
       StatusWriter leader,
@@ -86,10 +90,9 @@ final class TransientAttributeUpdates {
       @Nullable String value,
       Duration dampening,
       Runnable onApplied) {
-    if (dampening.isNegative() || dampening.compareTo(MAX_DAMPENING) > 0) {
-      throw new IllegalArgumentException(
-          "a dampening of `%d ms`: expected 0 to %d s"
-              .formatted(dampening.toMillis(), MAX_DAMPENING.toSeconds()));
+    if (privateValues(leader.state(), node).containsKey(attribute)) {
+      setPrivate(leader, node, attribute, value, onApplied);
+      return;
     }
     if (pendingValues.size() >= MAX_PENDING) {
       throw new IllegalArgumentException(
@@ -97,17 +100,13 @@ final class TransientAttributeUpdates {
     }
     useLeader(leader);
     Name name = new Name(node, attribute);
-    Map<String, String> currentValues = leader.values(node);
+    Map<String, String> currentValues = values(leader.state(), node);
     if (!pendingValues.containsKey(name) && Objects.equals(currentValues.get(attribute), value)) {
       // Agents often set the same value again, which needs neither a decision nor a log entry.
       onApplied.run();
       return;
     }
-    if (value != null && bytesWith(name, value, currentValues) > MAX_NODE_BYTES) {
-      throw new IllegalArgumentException(
-          "the attributes of `%s` would have more than `%d` bytes together"
-              .formatted(node, MAX_NODE_BYTES));
-    }
+    checkSize(leader, name, value);
     PendingValue pendingValue = pendingValues.computeIfAbsent(name, unseen -> new PendingValue());
     pendingValue.value = value;
     pendingValue.callbacks.add(onApplied);
@@ -116,6 +115,50 @@ final class TransientAttributeUpdates {
     } else if (dampened.add(attribute)) {
       scheduler.accept(dampening, () -> dampeningEnded(leader, attribute));
     }
+  }
+
+  /**
+   * Sets or removes an attribute that is private unless the node has it as an ordinary one.
+   *
+   * @param value null removes the attribute
+   * @param onApplied runs once the change applies
+   * @throws IllegalArgumentException if the attributes are too large
+   */
+  void setPrivate(
+      StatusWriter leader,
+      String node,
+      String attribute,
+      @Nullable String value,
+      Runnable onApplied) {
+    useLeader(leader);
+    Name name = new Name(node, attribute);
+    String current = privateValues(leader.state(), node).get(attribute);
+    if (current == null
+        && (pendingValues.containsKey(name)
+            || values(leader.state(), node).containsKey(attribute))) {
+      set(leader, node, attribute, value, Duration.ZERO, onApplied);
+      return;
+    }
+    if (!Objects.equals(current, value)) {
+      checkSize(leader, name, value);
+      leader.changeWithoutPlanning(
+          status -> setValue(status.node(node).privateAttributes(), attribute, value));
+    }
+    onApplied.run();
+  }
+
+  /** Returns the latest requested attributes of a node, including private and dampened ones. */
+  Map<String, String> latestValues(StatusWriter leader, String node) {
+    useLeader(leader);
+    Map<String, String> all = new HashMap<>(values(leader.state(), node));
+    all.putAll(privateValues(leader.state(), node));
+    pendingValues.forEach(
+        (name, pendingValue) -> {
+          if (name.node.equals(node)) {
+            setValue(all, name.attribute, pendingValue.value);
+          }
+        });
+    return all;
   }
 
   /**
@@ -153,19 +196,24 @@ final class TransientAttributeUpdates {
     all.values().forEach(pendingValue -> pendingValue.callbacks.forEach(Runnable::run));
   }
 
-  /** Returns the size of a node's attributes with all pending changes and an added one. */
-  private long bytesWith(Name added, String value, Map<String, String> currentValues) {
-    Map<String, String> all = new HashMap<>(currentValues);
-    pendingValues.forEach(
-        (name, pendingValue) -> {
-          if (name.node.equals(added.node) && pendingValue.value != null) {
-            all.put(name.attribute, pendingValue.value);
-          }
-        });
+  /** Rejects a value if it makes a node's attributes too large, with all pending changes. */
+  private void checkSize(StatusWriter leader, Name added, @Nullable String value) {
+    if (value == null) {
+      return;
+    }
+    Map<String, String> all = latestValues(leader, added.node);
+    // A value counts until its removal applies.
+    values(leader.state(), added.node).forEach(all::putIfAbsent);
     all.put(added.attribute, value);
-    return all.entrySet().stream()
-        .mapToLong(each -> bytes(each.getKey()) + bytes(each.getValue()))
-        .sum();
+    long size =
+        all.entrySet().stream()
+            .mapToLong(each -> bytes(each.getKey()) + bytes(each.getValue()))
+            .sum();
+    if (size > MAX_NODE_BYTES) {
+      throw new IllegalArgumentException(
+          "the attributes of `%s` would have more than `%d` bytes together"
+              .formatted(added.node, MAX_NODE_BYTES));
+    }
   }
 
   private static long bytes(String text) {
@@ -173,7 +221,8 @@ final class TransientAttributeUpdates {
   }
 
   private static boolean isUnchanged(StatusWriter leader, Name name, PendingValue pendingValue) {
-    return Objects.equals(leader.values(name.node).get(name.attribute), pendingValue.value);
+    return Objects.equals(
+        values(leader.state(), name.node).get(name.attribute), pendingValue.value);
   }
 
   private static void change(StatusWriter leader, Map<Name, PendingValue> changes) {
@@ -188,42 +237,47 @@ final class TransientAttributeUpdates {
                         pendingValue.value == null ? "removed" : "`" + pendingValue.value + "`")));
     leader.change(
         status ->
-            changes.forEach((name, pendingValue) -> setValue(status, name, pendingValue.value)),
+            changes.forEach(
+                (name, pendingValue) ->
+                    setValue(
+                        status.node(name.node).attributes(), name.attribute, pendingValue.value)),
         String.join("; ", lines));
   }
 
-  private static void setValue(StatusDraft status, Name name, @Nullable String value) {
-    Map<String, String> all = status.node(name.node).attributes();
+  private static void setValue(Map<String, String> all, String attribute, @Nullable String value) {
     if (value == null) {
-      all.remove(name.attribute);
+      all.remove(attribute);
     } else {
-      all.put(name.attribute, value);
+      all.put(attribute, value);
     }
   }
 
-  /** Returns the transient attributes of a node. */
+  /** Returns the transient attributes of a node, without the private ones. */
   static Map<String, String> values(ClusterState state, String node) {
-    return state.status().nodes().stream()
-        .filter(each -> each.name().equals(node))
-        .findFirst()
-        .map(NodeState::attributes)
-        .orElse(Map.of());
+    return findNode(state, node).map(NodeState::attributes).orElse(Map.of());
   }
 
-  /** Formats all attributes of a node as {@code NAME=VALUE}, and marks the transient ones. */
+  private static Map<String, String> privateValues(ClusterState state, String node) {
+    return findNode(state, node).map(NodeState::privateAttributes).orElse(Map.of());
+  }
+
+  private static Optional<NodeState> findNode(ClusterState state, String node) {
+    return state.status().nodes().stream().filter(each -> each.name().equals(node)).findFirst();
+  }
+
+  /**
+   * Formats all attributes of a node as {@code NAME=VALUE}, and marks transient and private ones.
+   */
   static String format(ClusterState state, String node, Instant at) {
     Map<String, String> lines = new TreeMap<>();
     state.configuration().nodes().stream()
         .filter(each -> each.name().equals(node))
         .map(each -> SettingResolver.resolve(each.attributes(), ConditionContext.atTime(at)))
         .forEach(values -> values.forEach((name, value) -> lines.put(name, name + "=" + value)));
-    state.status().nodes().stream()
-        .filter(each -> each.name().equals(node))
-        .forEach(
-            each ->
-                each.attributes()
-                    .forEach(
-                        (name, value) -> lines.put(name, name + "=" + value + " (transient)")));
+    privateValues(state, node)
+        .forEach((name, value) -> lines.putIfAbsent(name, name + "=" + value + " (private)"));
+    values(state, node)
+        .forEach((name, value) -> lines.put(name, name + "=" + value + " (transient)"));
     return String.join("\n", lines.values());
   }
 }

@@ -15,7 +15,18 @@ public final class AgentToolRequestParser {
 
   private static final int MAX_NAME_LENGTH = 255;
   private static final Set<String> KEYS =
-      Set.of("do", "scope", "node", "resource", "name", "value", "default", "dampening", "format");
+      Set.of(
+          "do",
+          "scope",
+          "node",
+          "resource",
+          "name",
+          "value",
+          "default",
+          "dampening",
+          "format",
+          "private",
+          "latest");
 
   private AgentToolRequestParser() {}
 

@@ -3,6 +3,7 @@ package dev.drover.model.status;
 import dev.drover.model.StoredName;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param attributes transient node attributes
  * @param utilization the capacity until the next restart, if none is configured
  * @param history the operations of each resource on this node, in the reported order
+ * @param privateAttributes transient attributes that only resource agents read; null in data of
+ *     releases that had none
  */
 public record NodeState(
     String id,
@@ -32,7 +35,8 @@ public record NodeState(
     Map<String, String> flags,
     Map<String, String> attributes,
     Map<String, String> utilization,
-    List<ResourceHistory> history) {
+    List<ResourceHistory> history,
+    @Nullable Map<String, String> privateAttributes) {
   /**
    * The flag with the time in milliseconds after which an unreachable node has certainly reset
    * itself by its watchdog. The node has promised this to its leader.
@@ -63,6 +67,39 @@ public record NodeState(
    */
   public static final String UNMANAGED_RESOURCES = "unattended";
 
+  /** Makes a missing map of private attributes equal to an empty one. */
+  public NodeState {
+    privateAttributes = privateAttributes == null ? Map.of() : privateAttributes;
+  }
+
+  /** Creates a node without private attributes. */
+  public NodeState(
+      String id,
+      String name,
+      boolean remote,
+      @Nullable String membershipStatus,
+      @Nullable String daemonStatus,
+      @Nullable String join,
+      @Nullable String expected,
+      Map<String, String> flags,
+      Map<String, String> attributes,
+      Map<String, String> utilization,
+      List<ResourceHistory> history) {
+    this(
+        id,
+        name,
+        remote,
+        membershipStatus,
+        daemonStatus,
+        join,
+        expected,
+        flags,
+        attributes,
+        utilization,
+        history,
+        Map.of());
+  }
+
   /** Creates a node that reported no capacity. */
   public NodeState(
       String id,
@@ -87,6 +124,28 @@ public record NodeState(
         attributes,
         Map.of(),
         history);
+  }
+
+  @Override
+  public Map<String, String> privateAttributes() {
+    return Objects.requireNonNull(privateAttributes);
+  }
+
+  /** Returns a copy with other resource histories. */
+  public NodeState withHistory(List<ResourceHistory> newHistory) {
+    return new NodeState(
+        id,
+        name,
+        remote,
+        membershipStatus,
+        daemonStatus,
+        join,
+        expected,
+        flags,
+        attributes,
+        utilization,
+        newHistory,
+        privateAttributes);
   }
 
   /** Returns whether the node left the cluster while services kept running. */

@@ -39,18 +39,7 @@ public final class MissingDigests {
   }
 
   private NodeState add(NodeState node) {
-    return new NodeState(
-        node.id(),
-        node.name(),
-        node.remote(),
-        node.membershipStatus(),
-        node.daemonStatus(),
-        node.join(),
-        node.expected(),
-        node.flags(),
-        node.attributes(),
-        node.utilization(),
-        node.history().stream().map(history -> add(node, history)).toList());
+    return node.withHistory(node.history().stream().map(history -> add(node, history)).toList());
   }
 
   private ResourceHistory add(NodeState node, ResourceHistory history) {

@@ -3,12 +3,16 @@ package dev.drover.daemon.command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.state.ClusterStateMachine;
+import dev.drover.controller.state.LogEntry;
 import dev.drover.controller.state.StatusDraft;
+import dev.drover.controller.state.StatusPatch;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.ReportedClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -16,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +31,7 @@ class TransientAttributeUpdatesTest {
   private ClusterState state = new ClusterStateMachine(TransientAttributeUpdatesTest::read).state();
   private final Deque<Runnable> scheduledTasks = new ArrayDeque<>();
   private final List<String> eventLines = new ArrayList<>();
+  private int unplannedChanges;
   private final List<String> applied = new ArrayList<>();
   private final TransientAttributeUpdates attributeUpdates =
       new TransientAttributeUpdates(
@@ -53,8 +59,16 @@ class TransientAttributeUpdatesTest {
         }
 
         @Override
-        public Map<String, String> values(String node) {
-          return TransientAttributeUpdates.values(state, node);
+        public void changeWithoutPlanning(Consumer<StatusDraft> edit) {
+          StatusDraft draft = new StatusDraft(state);
+          edit.accept(draft);
+          state = draft.toState();
+          unplannedChanges++;
+        }
+
+        @Override
+        public ClusterState state() {
+          return state;
         }
       };
 
@@ -113,8 +127,13 @@ class TransientAttributeUpdatesTest {
           }
 
           @Override
-          public Map<String, String> values(String node) {
-            return leader.values(node);
+          public void changeWithoutPlanning(Consumer<StatusDraft> edit) {
+            leader.changeWithoutPlanning(edit);
+          }
+
+          @Override
+          public ClusterState state() {
+            return state;
           }
         };
     attributeUpdates.set(nextLeader, "a", "pingd", "new", DAMPENING, () -> applied.add("new"));
@@ -179,10 +198,58 @@ class TransientAttributeUpdatesTest {
     assertEquals(List.of(big, big, "b", "null", "1", "disk"), applied);
   }
 
+  private void setPrivate(String value) {
+    attributeUpdates.setPrivate(leader, "a", "pingd", value, () -> applied.add(value));
+  }
+
   @Test
-  void tooLongDampeningIsRejected() {
-    IllegalArgumentException refused =
-        assertThrows(IllegalArgumentException.class, () -> set("1", Duration.ofSeconds(31)));
-    assertEquals("a dampening of `31000 ms`: expected 0 to 30 s", refused.getMessage());
+  void privateAttributeCausesNoPlan() {
+    setPrivate("1");
+    setPrivate("1");
+    assertEquals(1, unplannedChanges, "the same value is no change");
+    assertEquals(Map.of(), TransientAttributeUpdates.values(state, "a"));
+    assertEquals(Map.of("pingd", "1"), attributeUpdates.latestValues(leader, "a"));
+    assertEquals(List.of(), eventLines);
+    assertEquals(List.of("1", "1"), applied);
+  }
+
+  /** The agent {@code mariadb} removes its private attributes without {@code --private}. */
+  @Test
+  void attributeKeepsItsKindUntilRemoved() {
+    setPrivate("1");
+    set("2", DAMPENING);
+    assertEquals("pingd=2 (private)", showAttributes());
+    set(null, Duration.ZERO);
+    assertEquals("", showAttributes());
+    assertEquals(List.of(), eventLines);
+    set("3", Duration.ZERO);
+    setPrivate("4");
+    assertEquals("pingd=4 (transient)", showAttributes());
+  }
+
+  @Test
+  void privateAttributesAreReplicatedAndClearedWithTransientOnes() throws Exception {
+    ReportedClusterStatus before = state.status();
+    setPrivate("1");
+    byte[] entry =
+        MessageCodec.encode(
+            new LogEntry.StatusChange(
+                StatusPatch.between(before, state.status()), List.of(), List.of(), 0, List.of()));
+    StatusPatch patch = ((LogEntry.StatusChange) MessageCodec.decodeEntry(entry)).patch();
+    assertEquals(Map.of("pingd", "1"), patch.applyTo(before).nodes().get(0).privateAttributes());
+    leader.change(status -> status.node("a").daemonRestarted(Set.of()), "restarted");
+    assertEquals("pingd=1 (private)", showAttributes());
+    leader.change(status -> status.node("a").clear(), "fenced");
+    assertEquals("", showAttributes());
+    setPrivate("2");
+    leader.change(status -> status.node("a").markShutDown(Set.of()), "shut down");
+    assertEquals("", showAttributes());
+  }
+
+  @Test
+  void latestValuesIncludeDampenedOnes() {
+    set("1", DAMPENING);
+    assertEquals(Map.of("pingd", "1"), attributeUpdates.latestValues(leader, "a"));
+    assertEquals(Map.of(), attributeUpdates.latestValues(leader, "b"));
   }
 }

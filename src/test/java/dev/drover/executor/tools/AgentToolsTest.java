@@ -91,6 +91,7 @@ class AgentToolsTest {
           attrd_updater -n p -U normal -d 250ms | dampening=250 do=set name=p scope=transient value=normal
           attrd_updater -D -n p -N n2 -q | dampening=0 do=delete name=p node=n2 scope=transient
           attrd_updater -n p -v 1 -W cluster | dampening=0 do=set name=p scope=transient value=1
+          attrd_updater --private --lifetime reboot --name p --update 1 | dampening=0 do=set name=p private=true scope=transient value=1
           crm_attribute -n x -v 1 --wait=cluster -N n1 | do=set name=x node=n1 scope=permanent value=1
           crm_attribute -t nodes --node n1 -z -n cpu -v 4 | do=set name=cpu node=n1 scope=utilization value=4
           crm_resource -B -r db:0 -N n1 -Q | do=ban node=n1 resource=db:0
@@ -158,6 +159,21 @@ class AgentToolsTest {
   }
 
   @Test
+  void answersFromAgentEnvironmentWithoutDaemon() throws Exception {
+    Map<String, String> variables = new TreeMap<>(AGENT_VARIABLES);
+    variables.put("OCF_RESKEY_CRM_meta_clone_max", "3");
+    variables.put("OCF_RESKEY_CRM_meta_on_node", "n1");
+    assertEquals("n1\n", toolRunner.run(variables, "crm_node", "-n").output());
+    assertEquals(
+        "3\n",
+        toolRunner.run(variables, "crm_resource", "-r", "db:1", "-m", "-g", "clone-max").output());
+    assertEquals(List.of(), toolRunner.requests());
+    assertEquals(
+        "7\n",
+        toolRunner.run(variables, "crm_resource", "-r", "web", "-m", "-g", "clone-max").output());
+  }
+
+  @Test
   void neverEvaluatesValues() throws Exception {
     String value = "$(touch " + data + "/made) `id` ; \"quoted' \\n %s * é";
     assertEquals(0, toolRunner.run(AGENT_VARIABLES, "crm_attribute", "-p", "-v", value).exitCode());
@@ -198,7 +214,7 @@ class AgentToolsTest {
           attrd_updater -n x | found no action, expected -U, -D or -Q
           crm_node -R n1 | found the option `-R`, expected -n, -i, -l, -p or -q
           crm_resource -r db -p target-role -v Stopped | found no `-z`, expected a utilization attribute
-          crm_resource -r db -C | found the option `-C`, expected -W, -B, -o, or -z with -g, -p or -d
+          crm_resource -r db -C | found the option `-C`, expected -W, -B, -o, --meta with -g, or -z with -g, -p or -d
           crm_mon -1 --output-as=html | no page is given: expected `--output-to FILE`
           crm_mon -d -p /x | found `-d` without a page, expected `--output-as=html`
           crm_simulate -x file | found the option `-x`, expected -L
