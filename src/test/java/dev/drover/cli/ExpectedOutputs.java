@@ -107,7 +107,7 @@ final class ExpectedOutputs {
     String name = CommandExamples.name(command);
     String expected =
         isChange && !isInCluster
-            ? "changed "
+            ? (name.equals("resource clear") ? "nothing to change" : "changed ")
             : BY_COMMAND.getOrDefault(name, isChange ? "applied" : null);
     if (expected == null) {
       return "add to ExpectedOutputs what the examples of `" + name + "` print, such as\n" + result;

@@ -11,6 +11,7 @@ import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.format.yaml.YamlTreeReader;
+import dev.drover.model.Role;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -36,6 +37,11 @@ record ClusterBackup(
     List<String> grantedTickets) {
   /** The version of the files, which changes if an older Drover cannot read them. */
   private static final String FORMAT = "1";
+
+  /**
+   * The version of a backup with a move or ban of one role, which an older Drover would misread.
+   */
+  private static final String FORMAT_WITH_ROLES = "2";
 
   private static final String ABOUT = "about.yaml";
   private static final String CHANGES = "changes.yaml";
@@ -66,7 +72,11 @@ record ClusterBackup(
    */
   Map<String, String> toFiles(String cluster, Instant time) {
     Map<String, String> files = new LinkedHashMap<>();
-    files.put(ABOUT, "cluster: %s%ntime: \"%s\"%nformat: %s%n".formatted(cluster, time, FORMAT));
+    String format =
+        overrides.stream().anyMatch(override -> override.role() != null)
+            ? FORMAT_WITH_ROLES
+            : FORMAT;
+    files.put(ABOUT, "cluster: %s%ntime: \"%s\"%nformat: %s%n".formatted(cluster, time, format));
     files.put(new ShownConfiguration(0, configuration).fileName(), configuration);
     files.put(
         CHANGES, CHANGES_COMMENT + lines(overrides.stream().map(ClusterBackup::toNode).toList()));
@@ -106,11 +116,15 @@ record ClusterBackup(
         about instanceof YamlNode.Mapping map
             ? String.valueOf(YamlNodes.getText(map, "format"))
             : "none";
-    if (!format.equals(FORMAT)) {
+    if (!format.equals(FORMAT) && !format.equals(FORMAT_WITH_ROLES)) {
       throw problem(
           archive + "/" + ABOUT,
           "the format " + format,
-          "the format " + FORMAT + ": a newer Drover wrote this backup");
+          "the format "
+              + FORMAT
+              + " or "
+              + FORMAT_WITH_ROLES
+              + ": a newer Drover wrote this backup");
     }
     String configuration = files.getOrDefault("cluster.yaml", files.get("cluster.xml"));
     if (configuration == null) {
@@ -154,6 +168,7 @@ record ClusterBackup(
     ProblemCollector problems = ProblemCollector.forStoredText(source);
     String kind = String.valueOf(YamlNodes.getText(map, "kind"));
     String until = YamlNodes.getText(map, "until");
+    String role = YamlNodes.getText(map, "role");
     try {
       return new ConfigurationOverride(
           kind.equals("PLACE") ? Kind.LOCATION : Kind.valueOf(kind),
@@ -161,7 +176,8 @@ record ClusterBackup(
           textOrEmpty(map, "name"),
           YamlNodes.getText(map, "value"),
           null,
-          until == null ? null : Instant.parse(until).toEpochMilli());
+          until == null ? null : Instant.parse(until).toEpochMilli(),
+          role == null ? null : Role.parse(role).orElseThrow(IllegalArgumentException::new));
     } catch (IllegalArgumentException | DateTimeException invalid) {
       throw problems.stopWith(
           map.position(), YamlNodes.toLine(map), "a change as `drover cluster backup` writes it");

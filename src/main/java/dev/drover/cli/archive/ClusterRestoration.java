@@ -5,6 +5,7 @@ import dev.drover.cli.common.OverrideArguments;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
+import dev.drover.daemon.command.check.LocationRequest;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.format.InputException;
 import java.io.IOException;
@@ -125,14 +126,14 @@ final class ClusterRestoration {
     Map<String, String> arguments = OverrideArguments.of(override);
     Long end = override.endsAt();
     if (end == null) {
-      return send("amend", arguments);
+      return send(override.role() == null ? "amend" : LocationRequest.VERB, arguments);
     }
     long remaining = end - System.currentTimeMillis();
     if (remaining < MIN_OVERRIDE_MS) {
       return "";
     }
     arguments.put("for", Long.toString(remaining));
-    return send("amend-for", arguments);
+    return send(override.role() == null ? "amend-for" : LocationRequest.VERB, arguments);
   }
 
   private String send(String command, Map<String, String> arguments) throws IOException {

@@ -60,6 +60,7 @@ record RestorePlan(
 
   private static boolean isSame(ConfigurationOverride one, ConfigurationOverride other) {
     return one.hasSameSubject(other)
+        && one.role() == other.role()
         && String.valueOf(one.value()).equals(String.valueOf(other.value()))
         && String.valueOf(one.endsAt()).equals(String.valueOf(other.endsAt()));
   }

@@ -62,12 +62,16 @@ public final class CommandSender {
     if (response.exitCode() != ExitCode.OK.number()) {
       return print(response);
     }
-    String[] indexAndExplanation = response.text().split("\n", 2);
-    return print(
-        indexAndExplanation.length == 1
-            ? "done, the configuration's index is " + response.text()
-            : "%s%nThe command is stored, the configuration's index is %s"
-                .formatted(indexAndExplanation[1], indexAndExplanation[0]));
+    return print(describeChange(response.text()));
+  }
+
+  /** Describes the response to a change: an index, and possibly why the change has no effect. */
+  public static String describeChange(String response) {
+    String[] indexAndExplanation = response.split("\n", 2);
+    return indexAndExplanation.length == 1
+        ? "done, the configuration's index is " + response
+        : "%s%nThe command is stored, the configuration's index is %s"
+            .formatted(indexAndExplanation[1], indexAndExplanation[0]);
   }
 
   /**
@@ -79,13 +83,16 @@ public final class CommandSender {
     if (response.exitCode() == ExitCode.OK.number()) {
       return print(response.text());
     }
-    print(
-        response.text()
-            + (isUnknownCommand(response)
-                ? "\nMaybe the leader runs an older release: update it first"
-                : ""),
-        err);
+    print(describeFailure(response), err);
     return response.exitCode();
+  }
+
+  /** Returns the text of a rejection, with a hint if the leader does not know the command. */
+  public static String describeFailure(ClusterMessage.CommandResponse response) {
+    return response.text()
+        + (isUnknownCommand(response)
+            ? "\nMaybe the leader runs an older release: update it first"
+            : "");
   }
 
   /** Returns whether the leader does not know a command, because it runs an older release. */

@@ -2,6 +2,7 @@ package dev.drover.cli.common;
 
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
+import dev.drover.model.Role;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -18,6 +19,10 @@ public final class OverrideArguments {
     String value = override.value();
     if (value != null) {
       arguments.put("value", value);
+    }
+    Role role = override.role();
+    if (role != null) {
+      arguments.put("role", role.label());
     }
     return arguments;
   }

@@ -6,12 +6,15 @@ import dev.drover.cli.configuration.ConfigurationChange.Mode;
 import dev.drover.cli.configuration.ConfigurationChange.Result;
 import dev.drover.cli.configuration.edit.ConfigurationEdit;
 import dev.drover.cli.configuration.edit.InvalidWordsException;
+import dev.drover.daemon.command.check.LocationRequest;
 import dev.drover.format.InputException;
+import dev.drover.model.Role;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -66,6 +69,33 @@ public final class ChangeOptions {
       }
     } catch (InvalidWordsException invalid) {
       throw usageError(String.valueOf(invalid.getMessage()));
+    }
+  }
+
+  /**
+   * Moves or bans a resource in the selected file or cluster, or clears that.
+   *
+   * @return the exit code
+   */
+  int relocate(LocationRequest request) throws IOException, InputException {
+    LocationChange change = new LocationChange(request);
+    if (!isForCluster()) {
+      return apply(change.toEdit(FileStore.readState(source.read())));
+    }
+    Duration timeout = wait.timeout(spec);
+    try (ClusterStore store = source.openCluster(true)) {
+      if (isSimulation || timeout == null) {
+        return printer().print(change.send(store, mode(false)));
+      }
+      ClusterWait clusterWait = new ClusterWait(store);
+      Set<String> subjects = change.subjects(store.read());
+      Map<String, Role> before = clusterWait.outcome(subjects).roles();
+      return printer()
+          .waitAndPrint(
+              clusterWait,
+              change.send(store, mode(false)),
+              timeout,
+              outcome -> change.isAchieved(before, outcome.roles()));
     }
   }
 

@@ -88,6 +88,11 @@ final class ClusterStore implements ConfigurationStore {
     return response.text();
   }
 
+  /** Sends a command, and returns the response even if it is a rejection. */
+  CommandResponse request(String command, Map<String, String> arguments) throws IOException {
+    return session.send(command, arguments);
+  }
+
   /** Reads the cluster's status. Its JSON is also YAML. */
   YamlNode.Mapping readStatus() throws IOException, InputException {
     YamlNode root =

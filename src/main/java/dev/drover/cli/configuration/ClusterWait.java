@@ -6,12 +6,17 @@ import dev.drover.format.InputException;
 import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
+import dev.drover.model.Role;
 import dev.drover.model.status.ResourceHistory;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 
 /** Waits until a running cluster has carried out a change, and reports where resources run. */
 final class ClusterWait {
@@ -20,8 +25,9 @@ final class ClusterWait {
    *
    * @param lines one for each primitive
    * @param isAsConfigured whether each primitive runs that should run
+   * @param roles the highest role of any of them on each node where one is active
    */
-  record Outcome(List<String> lines, boolean isAsConfigured) {}
+  record Outcome(List<String> lines, boolean isAsConfigured, Map<String, Role> roles) {}
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final String MONITORING = "Monitoring";
@@ -94,6 +100,7 @@ final class ClusterWait {
   /** Returns where some resources run now. */
   Outcome outcome(Set<String> names) throws IOException, InputException {
     List<String> lines = new ArrayList<>();
+    Map<String, Role> roles = new HashMap<>();
     boolean isAsConfigured = true;
     for (YamlNode.Mapping resource : primitives(readStatus())) {
       String name = String.valueOf(YamlNodes.getText(resource, "name"));
@@ -101,7 +108,19 @@ final class ClusterWait {
         continue;
       }
       if (YamlNodes.get(resource, "activeOn") instanceof YamlNode.Mapping nodes) {
-        lines.add("%s runs on %s".formatted(name, String.join(", ", nodes.entries().keySet())));
+        boolean isPromoted = false;
+        for (String node : nodes.entries().keySet()) {
+          Role role =
+              Role.parse(String.valueOf(YamlNodes.getText(nodes, node))).orElse(Role.UNKNOWN);
+          roles.merge(node, role, BinaryOperator.maxBy(Comparator.<Role>naturalOrder()));
+          isPromoted |= role == Role.PROMOTED;
+        }
+        lines.add(
+            "%s runs on %s%s"
+                .formatted(
+                    name,
+                    String.join(", ", nodes.entries().keySet()),
+                    isPromoted ? " (Promoted)" : ""));
       } else if ("stopped".equals(YamlNodes.getText(resource, "targetRole"))) {
         lines.add(name + " is stopped");
       } else {
@@ -109,6 +128,6 @@ final class ClusterWait {
         lines.add(name + " does not run: see `drover status`");
       }
     }
-    return new Outcome(lines, isAsConfigured);
+    return new Outcome(lines, isAsConfigured, roles);
   }
 }

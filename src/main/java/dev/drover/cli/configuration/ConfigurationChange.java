@@ -51,6 +51,8 @@ final class ConfigurationChange {
 
   private record EditedText(ConfigurationText configuration, ClusterDocument document) {}
 
+  static final String SIMULATED = "nothing was changed: this is a simulation";
+
   private static final int MAX_ATTEMPTS = 5;
 
   /** A line of a preview about something that stops, restarts or moves. */
@@ -101,18 +103,11 @@ final class ConfigurationChange {
     if (mode.isSafe) {
       List<String> disturbed = disturbedResources(effect, edited.document.subjects());
       if (!disturbed.isEmpty()) {
-        return result(
-            CommandResponse.rejected(
-                "nothing was changed, because `%s` would stop or move"
-                    .formatted(String.join("`, `", disturbed))),
-            false,
-            effect,
-            edited);
+        return result(rejectionOf(disturbed), false, effect, edited);
       }
     }
     if (mode.isSimulation) {
-      return result(
-          CommandResponse.ok("nothing was changed: this is a simulation"), false, effect, edited);
+      return result(CommandResponse.ok(SIMULATED), false, effect, edited);
     }
     CommandResponse response =
         isTextChanged ? store.replace(after) : CommandResponse.ok("removed what hid this value");
@@ -120,6 +115,13 @@ final class ConfigurationChange {
       store.removeOverrides(overrides);
     }
     return result(response, true, effect, edited);
+  }
+
+  /** Returns the response to a change that {@code --safe} rejects. */
+  static CommandResponse rejectionOf(List<String> disturbed) {
+    return CommandResponse.rejected(
+        "nothing was changed, because `%s` would stop or move"
+            .formatted(String.join("`, `", disturbed)));
   }
 
   private CommandResponse preview(

@@ -10,6 +10,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Prints the result of a change, and what the cluster has made of it. */
 final class ResultPrinter {
@@ -42,6 +43,21 @@ final class ResultPrinter {
    */
   int waitAndPrint(ClusterWait clusterWait, Result result, Duration timeout)
       throws IOException, InputException {
+    return waitAndPrint(clusterWait, result, timeout, ClusterWait.Outcome::isAsConfigured);
+  }
+
+  /**
+   * Waits until the cluster has carried out a change, and prints where its resources run.
+   *
+   * @param isExpected decides whether the change had the intended effect
+   * @return the exit code
+   */
+  int waitAndPrint(
+      ClusterWait clusterWait,
+      Result result,
+      Duration timeout,
+      Predicate<ClusterWait.Outcome> isExpected)
+      throws IOException, InputException {
     boolean isCompleted = clusterWait.awaitCompletion(result.configuration(), timeout);
     ClusterWait.Outcome outcome = clusterWait.outcome(result.subjects());
     print(result, outcome.lines());
@@ -50,7 +66,7 @@ final class ResultPrinter {
           "the cluster has not carried out the change within %s%nMaybe `drover status` shows why"
               .formatted(DurationFormat.format(timeout)));
     }
-    return (outcome.isAsConfigured() ? ExitCode.OK : ExitCode.EXPECTATION_FAILED).number();
+    return (isExpected.test(outcome) ? ExitCode.OK : ExitCode.EXPECTATION_FAILED).number();
   }
 
   /**

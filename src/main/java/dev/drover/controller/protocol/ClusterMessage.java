@@ -12,7 +12,7 @@ public sealed interface ClusterMessage {
   /**
    * From a node to the leader: answers a {@link LeaderAnnouncement}.
    *
-   * @param protocolVersion the node's {@link MessageCodec#VERSION}; null from a node of version 0
+   * @param protocolVersion the node's {@link MessageCodec#VERSION}; null if that is version 0
    */
   record NodeReportMessage(
       NodeReport report, @StoredName("protocol") @Nullable Integer protocolVersion)

@@ -35,8 +35,9 @@ import org.jspecify.annotations.Nullable;
 public final class MessageCodec {
   /**
    * The version of this program. Version 0 is the first release, which does not report its version.
+   * Since version 2, a move or ban can be limited to a role.
    */
-  public static final int VERSION = 1;
+  public static final int VERSION = 2;
 
   /** The type with number 1 comes first; new types are added at the end. */
   private static final List<Class<? extends ClusterMessage>> MESSAGE_TYPES =

@@ -1,5 +1,6 @@
 package dev.drover.controller.state;
 
+import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.StoredName;
 import dev.drover.model.config.Configuration;
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  *     release recorded it
  * @param endsAt the time at which the leader removes the override, in milliseconds since 1970; null
  *     if it has no end. In a removal, the end of the only override that may be removed.
+ * @param role the only role to which a {@link Kind#LOCATION} applies; null for all roles. Members
+ *     before protocol version 2 ignore it, so the leader stores none while there is such a member.
  */
 public record ConfigurationOverride(
     Kind kind,
@@ -33,7 +36,8 @@ public record ConfigurationOverride(
     String name,
     @Nullable String value,
     @Nullable Long changedAt,
-    @Nullable Long endsAt) {
+    @Nullable Long endsAt,
+    @Nullable Role role) {
   /**
    * Begins the name of a node attribute or resource option that sets a capacity. Members of older
    * releases take it for an ordinary one, which no rule reads.
@@ -44,7 +48,7 @@ public record ConfigurationOverride(
 
   /** Creates an override without an end. */
   public ConfigurationOverride(Kind kind, String target, String name, @Nullable String value) {
-    this(kind, target, name, value, null, null);
+    this(kind, target, name, value, null, null, null);
   }
 
   /** The kind of setting that is overridden. */
@@ -67,12 +71,18 @@ public record ConfigurationOverride(
 
   /** Returns the override with the time at which it was made. */
   ConfigurationOverride withChangeTime(long time) {
-    return new ConfigurationOverride(kind, target, name, value, time, endsAt);
+    return new ConfigurationOverride(kind, target, name, value, time, endsAt, role);
   }
 
   /** Returns the override with an end. */
   public ConfigurationOverride withEnd(Instant end) {
-    return new ConfigurationOverride(kind, target, name, value, changedAt, end.toEpochMilli());
+    return new ConfigurationOverride(
+        kind, target, name, value, changedAt, end.toEpochMilli(), role);
+  }
+
+  /** Returns the override for one role only; for all roles if the role is null. */
+  public ConfigurationOverride withRole(@Nullable Role onlyRole) {
+    return new ConfigurationOverride(kind, target, name, value, changedAt, endsAt, onlyRole);
   }
 
   /**
@@ -82,7 +92,7 @@ public record ConfigurationOverride(
   public Optional<ConfigurationOverride> removalIfEnded(Instant now) {
     return endsAt == null || now.toEpochMilli() < endsAt
         ? Optional.empty()
-        : Optional.of(new ConfigurationOverride(kind, target, name, null, null, endsAt));
+        : Optional.of(new ConfigurationOverride(kind, target, name, null, null, endsAt, null));
   }
 
   /** Whether this override replaces another one. */
@@ -115,7 +125,10 @@ public record ConfigurationOverride(
       return "%s is no longer moved to or banned from %s%s"
           .formatted(subject, property, endsAt == null ? "" : ", because that time has ended");
     }
-    return describeLocation(subject, property, Score.parse(value, Score.ZERO))
+    return describeLocation(
+            role == null ? subject : subject + " (" + role + ")",
+            property,
+            Score.parse(value, Score.ZERO))
         + (endsAt == null ? "" : " until " + Instant.ofEpochMilli(endsAt));
   }
 
@@ -262,7 +275,7 @@ public record ConfigurationOverride(
           override.target(),
           null,
           List.of(),
-          null,
+          override.role(),
           override.name(),
           Score.parse(String.valueOf(override.value()), Score.ZERO),
           List.of(),

@@ -2,6 +2,7 @@ package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
 import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.daemon.command.check.LocationRequest;
 import dev.drover.daemon.command.check.ResourceStateComparison;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerIdentity;
@@ -36,6 +37,7 @@ final class CommandPermissions {
           Map.entry("agent-metadata", OperatorRole.READ),
           Map.entry(SHOW_MASKED_CONFIGURATION, OperatorRole.READ),
           Map.entry("clear", OperatorRole.OPERATE),
+          Map.entry(LocationRequest.VERB, OperatorRole.OPERATE),
           Map.entry("cleanup", OperatorRole.OPERATE),
           Map.entry(FencingDeviceTester.VERB, OperatorRole.OPERATE),
           // With masked passwords, a preview would contain restarts because of them.

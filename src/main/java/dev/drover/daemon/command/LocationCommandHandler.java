@@ -7,8 +7,8 @@ import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Overrides;
 import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
-import dev.drover.daemon.command.ParsedOperatorCommands.ClearLocations;
-import dev.drover.daemon.command.ParsedOperatorCommands.OverrideForTime;
+import dev.drover.daemon.command.ParsedOperatorCommands.ChangeLocation;
+import dev.drover.daemon.command.check.LocationRequest;
 import dev.drover.daemon.command.check.NameCheck;
 import dev.drover.daemon.command.check.UnmovedResourceExplainer;
 import dev.drover.daemon.core.NodeContext;
@@ -16,15 +16,13 @@ import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.format.cib.PacemakerMoves;
-import dev.drover.model.Score;
+import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.transport.peer.SiteConfiguration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Moves resources to a node, bans them from one, and ends that again. The response is the index of
@@ -33,7 +31,10 @@ import java.util.Optional;
  */
 final class LocationCommandHandler {
   /** Members keep the end of an override since this version of the protocol. */
-  private static final int REQUIRED_PROTOCOL_VERSION = 1;
+  private static final int VERSION_WITH_END = 1;
+
+  /** Members keep the role of an override since this version of the protocol. */
+  private static final int VERSION_WITH_ROLE = 2;
 
   private final NodeContext context;
   private final ReplicatedState replicatedState;
@@ -57,21 +58,37 @@ final class LocationCommandHandler {
     this.logEntryAppender = logEntryAppender;
   }
 
-  /** Moves or bans a resource for some time. */
-  void setForTime(OverrideForTime command, LeaderCommandContext request) {
-    context.site().members().stream()
-        .map(SiteConfiguration.Member::name)
-        .filter(member -> !protocolVersions.isUnderstoodBy(member, REQUIRED_PROTOCOL_VERSION))
-        .findFirst()
-        .ifPresent(
-            member -> {
-              throw new IllegalArgumentException(
-                  "`%s` runs an older release, which does not know `--for`, or has not reported its release yet%nMaybe update it first, or leave out `--for`"
-                      .formatted(member));
-            });
-    Instant end =
-        context.clock().instant().plus(command.duration()).truncatedTo(ChronoUnit.SECONDS);
-    set(command.override().withEnd(end), request);
+  /** Carries out or simulates an operator's request. */
+  void change(ChangeLocation command, LeaderCommandContext request) {
+    LocationRequest location = command.request();
+    if (location.score() == null) {
+      clear(location, command.isSimulation(), request);
+      return;
+    }
+    if (location.duration() != null) {
+      requireVersion(VERSION_WITH_END, "--for");
+    }
+    if (location.role() != null) {
+      requireVersion(VERSION_WITH_ROLE, "--promoted");
+    }
+    ConfigurationOverride override =
+        location.toOverride(
+            request.state().configuration(), () -> assess(request), context.clock().instant());
+    if (command.isSimulation()) {
+      simulate(withChanges(List.of(override)), request);
+    } else {
+      set(override, request);
+    }
+  }
+
+  private void requireVersion(int version, String option) {
+    for (SiteConfiguration.Member member : context.site().members()) {
+      if (!protocolVersions.isUnderstoodBy(member.name(), version)) {
+        throw new IllegalArgumentException(
+            "`%s` runs an older release, which does not know `%s`, or has not reported its release yet%nhint: start or update that member first"
+                .formatted(member.name(), option));
+      }
+    }
   }
 
   /** Moves a resource to a node, or bans it from one. */
@@ -79,59 +96,65 @@ final class LocationCommandHandler {
     Configuration configuration = request.state().configuration();
     NameCheck.checkResource(configuration, override.target());
     NameCheck.checkNode(configuration, override.name());
-    String explanation = explainMissingEffect(override, request.state());
-    append(List.of(override), request, explanation);
+    Configuration next = withChanges(List.of(override));
+    append(
+        List.of(override),
+        request,
+        new UnmovedResourceExplainer(next, decide(next, request)).explain(override).orElse(""));
   }
 
-  /** Returns why the resource will not be where the operator expects it; empty if it will. */
-  private String explainMissingEffect(ConfigurationOverride override, ClusterState state) {
-    String value = override.value();
-    if (value == null) {
-      return "";
-    }
+  /** Returns the effective configuration after changes of its overrides. */
+  private Configuration withChanges(List<ConfigurationOverride> changes) {
     ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
-    Configuration file =
-        configurationReader.read(snapshot.configurationName(), snapshot.configurationText());
-    Configuration next =
-        new Overrides(
-                Overrides.change(
-                    snapshot.overrides(), List.of(override), context.currentTimeMillis()))
-            .apply(file);
-    Decision decision =
-        rules
-            .planner()
-            .plan(new ClusterState(next, state.status()), context.clock().instant())
-            .decision();
-    UnmovedResourceExplainer explainer = new UnmovedResourceExplainer(next, decision);
-    Score score = Score.parse(value, Score.ZERO);
-    Optional<String> explanation =
-        score.isInfinity()
-            ? explainer.explainMove(override.target(), override.name())
-            : score.isMinusInfinity()
-                ? explainer.explainBan(override.target(), override.name())
-                : Optional.empty();
-    return explanation.orElse("");
+    return new Overrides(
+            Overrides.change(snapshot.overrides(), changes, context.currentTimeMillis()))
+        .apply(
+            configurationReader.read(snapshot.configurationName(), snapshot.configurationText()));
   }
 
-  /** Ends all moves and bans of a resource, also those that Pacemaker's tools left in a CIB. */
-  void clear(ClearLocations command, LeaderCommandContext request) {
-    String resource = command.resource();
+  private Decision decide(Configuration configuration, LeaderCommandContext request) {
+    return rules
+        .planner()
+        .plan(new ClusterState(configuration, request.state().status()), context.clock().instant())
+        .decision();
+  }
+
+  private ClusterAssessment assess(LeaderCommandContext request) {
+    return decide(request.state().configuration(), request).assessment();
+  }
+
+  private void simulate(Configuration configuration, LeaderCommandContext request) {
+    request.respondOk(ChangeReport.withWarnings(decide(configuration, request)));
+  }
+
+  /** Ends moves and bans of a resource, also those that Pacemaker's tools left in a CIB. */
+  private void clear(LocationRequest location, boolean isSimulation, LeaderCommandContext request) {
+    String resource = location.resource();
+    Configuration configuration = replicatedState.current().state().configuration();
     ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
     List<ConfigurationOverride> removals =
         snapshot.overrides().stream()
             .filter(override -> override.kind() == ConfigurationOverride.Kind.LOCATION)
             .filter(override -> override.target().equals(resource))
+            .filter(override -> location.clears(override.name(), override.role()))
             .map(
                 override ->
                     new ConfigurationOverride(
                         override.kind(), override.target(), override.name(), null))
             .toList();
-    if (removals.isEmpty()) {
-      // A resource that was removed from the configuration may still have overrides.
-      NameCheck.checkResource(replicatedState.current().state().configuration(), resource);
+    List<String> constraints = PacemakerMoves.findIds(configuration, resource, location::clears);
+    if (removals.isEmpty() && constraints.isEmpty()) {
+      // A resource or node that was removed from the configuration may still have overrides.
+      location.checkNames(configuration, () -> assess(request));
     }
-    List<String> constraints =
-        PacemakerMoves.findIds(replicatedState.current().state().configuration(), resource);
+    if (isSimulation) {
+      Configuration next = withChanges(removals);
+      simulate(
+          next.withLocations(
+              next.locations().stream().filter(each -> !constraints.contains(each.id())).toList()),
+          request);
+      return;
+    }
     if (constraints.isEmpty()) {
       append(removals, request, "");
       return;

@@ -1,6 +1,9 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.daemon.command.check.LocationRequest;
+import dev.drover.model.Role;
+import dev.drover.model.Score;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -129,27 +132,36 @@ final class ParsedOperatorCommands {
   }
 
   /**
-   * Changes one value beside the configuration file for some time.
+   * Moves or bans a resource, or clears its moves and bans.
    *
-   * @param duration the time after which the change ends
+   * @param isSimulation whether to respond with the resulting actions, and change nothing
    */
-  record OverrideForTime(ConfigurationOverride override, Duration duration) {
-    static OverrideForTime read(CommandArguments arguments) {
-      String millis = arguments.require("for");
-      if (!millis.matches("[1-9]\\d{3,11}")) {
+  record ChangeLocation(LocationRequest request, boolean isSimulation) {
+    static ChangeLocation read(CommandArguments arguments) {
+      String value = arguments.get("value");
+      String role = arguments.get("role");
+      String millis = arguments.get("for");
+      if (role != null && !role.equals(Role.PROMOTED.label())) {
+        throw new IllegalArgumentException("the role `%s`: expected Promoted".formatted(role));
+      }
+      if (millis != null && !millis.matches("[1-9]\\d{3,11}")) {
         throw new IllegalArgumentException(
             "the time `%s`: expected a number of milliseconds from 1000".formatted(millis));
       }
-      return new OverrideForTime(
-          OverrideConfiguration.read(arguments).override(),
-          Duration.ofMillis(Long.parseLong(millis)));
+      return new ChangeLocation(
+          new LocationRequest(
+              arguments.require("subject"),
+              arguments.get("name"),
+              value == null ? null : Score.parse(value, Score.ZERO),
+              role == null ? null : Role.PROMOTED,
+              millis == null ? null : Duration.ofMillis(Long.parseLong(millis))),
+          arguments.has("simulate"));
     }
-  }
 
-  /** Removes all location scores that commands gave a resource. */
-  record ClearLocations(String resource) {
-    static ClearLocations read(CommandArguments arguments) {
-      return new ClearLocations(arguments.require("resource"));
+    /** Reads the command that clears all moves and bans of a resource. */
+    static ChangeLocation readClear(CommandArguments arguments) {
+      return new ChangeLocation(
+          new LocationRequest(arguments.require("resource"), null, null, null, null), false);
     }
   }
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks which version of {@link MessageCodec} each node understands. A node that has sent none
- * counts as one of version 0. On the event loop only.
+ * counts as version 0. On the event loop only.
  */
 public final class NodeProtocolVersions {
   private final String self;

@@ -1,11 +1,15 @@
 package dev.drover.format.cib;
 
+import dev.drover.model.Role;
+import dev.drover.model.config.ConditionExpression;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.LocationConstraint;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the constraints that Pacemaker's tools add to a CIB when an operator moves or bans a
@@ -21,12 +25,35 @@ public final class PacemakerMoves {
     return ID.matcher(constraint.id()).matches();
   }
 
-  /** Returns the ids of such constraints for a resource. */
-  public static List<String> findIds(Configuration configuration, String resource) {
+  /**
+   * Returns the ids of such constraints for a resource.
+   *
+   * @param filter selects constraints by their node and role, each of which may be null
+   */
+  public static List<String> findIds(
+      Configuration configuration,
+      String resource,
+      BiPredicate<@Nullable String, @Nullable Role> filter) {
     return configuration.locations().stream()
         .filter(constraint -> resource.equals(constraint.resource()) && contains(constraint))
+        .filter(constraint -> filter.test(nodeOf(constraint), constraint.role()))
         .map(LocationConstraint::id)
         .toList();
+  }
+
+  /** Returns the node of a move or ban. One that expires names its node in a rule. */
+  private static @Nullable String nodeOf(LocationConstraint constraint) {
+    for (LocationConstraint.LocationRule rule : constraint.rules()) {
+      if (rule.condition() instanceof ConditionExpression.All all) {
+        for (ConditionExpression part : all.parts()) {
+          if (part instanceof ConditionExpression.AttributeTest test
+              && test.attribute().equals("#uname")) {
+            return test.value();
+          }
+        }
+      }
+    }
+    return constraint.node();
   }
 
   /**

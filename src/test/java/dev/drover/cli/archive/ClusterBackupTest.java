@@ -74,7 +74,7 @@ class ClusterBackupTest {
     Map<String, String> files = new HashMap<>(BACKUP.toFiles("ring", TIME));
     files.put("changes.yaml", "- {kind: NONSENSE, name: x}\n");
     assertProblem("b/changes.yaml:1:3: found", () -> ClusterBackup.parse(files, "b"));
-    files.put("about.yaml", "format: 2\n");
+    files.put("about.yaml", "format: 3\n");
     assertProblem("a newer Drover wrote this backup", () -> ClusterBackup.parse(files, "b"));
   }
 

@@ -50,7 +50,7 @@ class PacemakerMovesTest {
 
   @Test
   void removesOnlyMovesOfOneResource() {
-    List<String> ids = PacemakerMoves.findIds(read(CIB), "web");
+    List<String> ids = PacemakerMoves.findIds(read(CIB), "web", (node, role) -> true);
     assertEquals(List.of("cli-prefer-web", "cli-ban-web-on-a"), ids);
     String expected =
         CIB.replaceAll("(?s) *<rsc_location id=\"cli-prefer-web.*?</rsc_location>\n", "");

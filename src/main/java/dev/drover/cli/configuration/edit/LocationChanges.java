@@ -1,14 +1,19 @@
 package dev.drover.cli.configuration.edit;
 
+import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.InputException;
+import dev.drover.format.cib.PacemakerMoves;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
+import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.LocationConstraint.LocationRule;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Changes where the resources of a cluster file run, by scores for nodes and by rules. */
@@ -85,6 +90,57 @@ public final class LocationChanges {
       }
       document.addSubject(located.name());
     }
+  }
+
+  /**
+   * Adds the constraint that {@code crm_resource} creates for a move or ban. It replaces the former
+   * move of the resource if it is a move, and the former move to or ban from the same node.
+   */
+  public void moveOrBan(ConfigurationOverride location) {
+    String resource = location.target();
+    String node = location.name();
+    String score = String.valueOf(location.value());
+    String id =
+        Score.parse(score, Score.ZERO).isPositive()
+            ? "cli-prefer-" + resource
+            : "cli-ban-%s-on-%s".formatted(resource, node);
+    List<String> replaced = new ArrayList<>(List.of(id));
+    replaced.addAll(
+        PacemakerMoves.findIds(document.configuration(), resource, (on, role) -> node.equals(on)));
+    removeConstraints(replaced);
+
+    YamlNode.Mapping constraint =
+        YamlNodes.with(YamlNodes.texts(Map.of("locate", resource)), "id", YamlNodes.text(id));
+    Long end = location.endsAt();
+    constraint =
+        end == null
+            ? YamlNodes.with(constraint, "on", YamlNodes.text(node))
+            : YamlNodes.with(
+                constraint,
+                "where",
+                RuleExpression.parse(
+                    List.of(
+                        "#uname eq string %s and date lt %s"
+                            .formatted(node, Instant.ofEpochMilli(end)))));
+    constraint = YamlNodes.with(constraint, "score", YamlNodes.text(score));
+    Role role = location.role();
+    if (role != null) {
+      constraint = YamlNodes.with(constraint, "role", YamlNodes.text(role.label()));
+    }
+    document.append(SECTION, constraint);
+    document.addSubject(resource);
+  }
+
+  /** Removes the constraints with the given ids, if they exist. */
+  public void removeConstraints(List<String> ids) {
+    List<String> names = document.constraintNames();
+    List<YamlNode> constraints = YamlNodes.items(document.section(SECTION));
+    List<YamlNode> kept =
+        IntStream.range(0, constraints.size())
+            .filter(index -> !ids.contains(names.get(index)))
+            .mapToObj(constraints::get)
+            .toList();
+    document.setSection(SECTION, ClusterDocument.copyOf(document.section(SECTION), kept));
   }
 
   /**

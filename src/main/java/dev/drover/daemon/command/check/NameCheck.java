@@ -57,6 +57,11 @@ public final class NameCheck {
     return allResources(configuration).filter(resource -> resource.id().equals(name)).findFirst();
   }
 
+  /** Returns the names of a resource and of all that it contains. */
+  public static Set<String> namesWithin(ResourceConfig resource) {
+    return Set.copyOf(withDescendants(resource).map(ResourceConfig::id).toList());
+  }
+
   private static Stream<ResourceConfig> allResources(Configuration configuration) {
     return configuration.resources().stream().flatMap(NameCheck::withDescendants);
   }

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.check;
 
+import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Overrides;
 import dev.drover.format.cib.PacemakerMoves;
 import dev.drover.model.Role;
@@ -23,6 +24,40 @@ import java.util.stream.Stream;
  * @param decision a decision on that configuration
  */
 public record UnmovedResourceExplainer(Configuration configuration, Decision decision) {
+  /** Returns why a move or ban does not have the effect that its name promises; empty if it has. */
+  public Optional<String> explain(ConfigurationOverride override) {
+    Score score = Score.parse(String.valueOf(override.value()), Score.ZERO);
+    String resource = override.target();
+    String node = override.name();
+    boolean isPromotion = override.role() == Role.PROMOTED;
+    if (score.isInfinity()) {
+      return explainMove(resource, node)
+          .or(() -> isPromotion ? explainPromotion(resource, node) : Optional.empty());
+    }
+    return score.isMinusInfinity() && (!isPromotion || isPromotedNext(resource, node))
+        ? explainBan(resource, node)
+        : Optional.empty();
+  }
+
+  private Optional<String> explainPromotion(String resource, String node) {
+    return isPromotedNext(resource, node)
+        ? Optional.empty()
+        : Optional.of(
+            "`%s` is not promoted on `%s` now: %s"
+                .formatted(
+                    resource,
+                    node,
+                    constraintObstacle(resource, node)
+                        .or(() -> resourceObstacle(partsOf(resource)))
+                        .orElse("its promotion score or another constraint prevents it")));
+  }
+
+  private boolean isPromotedNext(String resource, String node) {
+    return placementsOf(partsOf(resource)).stream()
+        .anyMatch(
+            placement -> node.equals(placement.node()) && placement.nextRole() == Role.PROMOTED);
+  }
+
   /** Returns why a resource does not move to a node; empty if it runs there next. */
   public Optional<String> explainMove(String resource, String node) {
     List<ResourceAssessment> parts = partsOf(resource);

@@ -1,0 +1,160 @@
+package dev.drover.cli.configuration;
+
+import dev.drover.cli.common.CommandSender;
+import dev.drover.cli.common.DefaultScheduler;
+import dev.drover.cli.common.FailedCommandException;
+import dev.drover.cli.configuration.ConfigurationChange.Mode;
+import dev.drover.cli.configuration.ConfigurationChange.Result;
+import dev.drover.cli.configuration.ConfigurationStore.ConfigurationText;
+import dev.drover.cli.configuration.edit.ConfigurationEdit;
+import dev.drover.cli.configuration.edit.LocationChanges;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.daemon.command.check.LocationRequest;
+import dev.drover.daemon.command.check.NameCheck;
+import dev.drover.format.InputException;
+import dev.drover.format.cib.PacemakerMoves;
+import dev.drover.model.Role;
+import dev.drover.model.Score;
+import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.status.ClusterState;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Moves or bans a resource, or clears that: by constraints in a file, by overrides in a running
+ * cluster.
+ */
+record LocationChange(LocationRequest request) {
+  /** Returns the change of a file. The state in the file says where the resource runs. */
+  ConfigurationEdit toEdit(ClusterState state) throws FailedCommandException {
+    Instant now = Instant.now();
+    Supplier<ClusterAssessment> assessment =
+        () -> DefaultScheduler.create().decide(state, now).assessment();
+    try {
+      if (request.score() == null) {
+        request.checkNames(state.configuration(), assessment);
+        return document -> {
+          new LocationChanges(document)
+              .removeConstraints(
+                  PacemakerMoves.findIds(
+                      document.configuration(), request.resource(), request::clears));
+          document.addSubject(request.resource());
+        };
+      }
+      ConfigurationOverride location = request.toOverride(state.configuration(), assessment, now);
+      return document -> new LocationChanges(document).moveOrBan(location);
+    } catch (IllegalArgumentException invalid) {
+      throw new FailedCommandException(
+          CommandResponse.invalid(String.valueOf(invalid.getMessage())));
+    }
+  }
+
+  /** Sends the request to a running cluster. */
+  Result send(ClusterStore store, Mode mode) throws IOException, InputException {
+    Set<String> subjects = subjects(store.read());
+    String effect = "";
+    if (mode.isSimulation() || mode.isSafe()) {
+      Map<String, String> arguments = arguments();
+      arguments.put("simulate", "");
+      effect = send(store, LocationRequest.VERB, arguments).stripTrailing();
+    }
+    if (mode.isSafe()) {
+      List<String> disturbed = ConfigurationChange.disturbedResources(effect, subjects);
+      if (!disturbed.isEmpty()) {
+        throw new FailedCommandException(ConfigurationChange.rejectionOf(disturbed));
+      }
+    }
+    String message =
+        mode.isSimulation()
+            ? ConfigurationChange.SIMULATED
+            : CommandSender.describeChange(sendChange(store));
+    return new Result(0, !mode.isSimulation(), message, effect, List.of(), subjects, store.read());
+  }
+
+  /** Uses the oldest command that expresses the request, so that older leaders carry it out. */
+  private String sendChange(ClusterStore store) throws IOException {
+    boolean isClear = request.score() == null;
+    if (request.role() != null || isClear == (request.node() != null)) {
+      return send(store, LocationRequest.VERB, arguments());
+    }
+    return isClear
+        ? send(store, "clear", Map.of("resource", request.resource()))
+        : send(store, request.duration() == null ? "amend" : "amend-for", arguments());
+  }
+
+  private static String send(ClusterStore store, String command, Map<String, String> arguments)
+      throws IOException {
+    CommandResponse response = store.request(command, arguments);
+    if (response.exitCode() != CommandResponse.OK) {
+      throw new FailedCommandException(
+          CommandResponse.of(response.exitCode(), CommandSender.describeFailure(response)));
+    }
+    return response.text();
+  }
+
+  private Map<String, String> arguments() {
+    Map<String, String> arguments = new HashMap<>();
+    arguments.put("kind", "PLACE");
+    arguments.put("subject", request.resource());
+    String node = request.node();
+    if (node != null) {
+      arguments.put("name", node);
+    }
+    Score score = request.score();
+    if (score != null) {
+      arguments.put("value", score.toString());
+    }
+    Role role = request.role();
+    if (role != null) {
+      arguments.put("role", role.label());
+    }
+    Duration duration = request.duration();
+    if (duration != null) {
+      arguments.put("for", Long.toString(duration.toMillis()));
+    }
+    return arguments;
+  }
+
+  /** Returns the resource with its members. */
+  Set<String> subjects(ConfigurationText configuration) throws IOException, InputException {
+    return NameCheck.findResource(
+            FileStore.readState(configuration).configuration(), request.resource())
+        .map(NameCheck::namesWithin)
+        .orElse(Set.of());
+  }
+
+  /**
+   * Returns whether the resource is where the request wants it.
+   *
+   * @param before the highest role of the resource on each node before the request
+   * @param after the same after the cluster has finished
+   */
+  boolean isAchieved(Map<String, Role> before, Map<String, Role> after) {
+    Score score = request.score();
+    if (score == null) {
+      return true;
+    }
+    Set<String> nodes = nodesWithRole(after);
+    String node = request.node();
+    if (node != null) {
+      return nodes.contains(node) == score.isPositive();
+    }
+    boolean hasLeft = nodesWithRole(before).stream().noneMatch(nodes::contains);
+    return hasLeft && (score.isNegative() || !nodes.isEmpty());
+  }
+
+  private Set<String> nodesWithRole(Map<String, Role> roles) {
+    return roles.entrySet().stream()
+        .filter(entry -> request.role() == null || entry.getValue() == request.role())
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
+  }
+}

@@ -1,0 +1,104 @@
+package dev.drover.cli.configuration;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.drover.cli.Drover;
+import dev.drover.daemon.TestCluster;
+import dev.drover.daemon.TestScripts;
+import dev.drover.transport.peer.PeerRole;
+import dev.drover.transport.peer.SiteFileWriter;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/** Moves the promoted role of a clone in a running cluster. */
+@ResourceLock(TestCluster.SECOND_LOCK)
+class LiveSwitchoverTest {
+  /** Keeps the exit code of the monitor in a file. */
+  private static final String AGENT =
+      """
+      #!/bin/sh
+      me="$0.$OCF_RESKEY_CRM_meta_on_node"
+      case "$1" in
+        start|demote) echo 0 > "$me" ;;
+        promote) echo 8 > "$me" ;;
+        stop) rm -f "$me" ;;
+        monitor) exit "$(cat "$me" 2>/dev/null || echo 7)" ;;
+        *) exit 3 ;;
+      esac
+      """;
+
+  private static final String CONFIGURATION =
+      """
+      cluster: ring
+      options: {fencing-enabled: false}
+      nodes: [a, b, c]
+      resources:
+        - clone: db-clone
+          options: {promotable: true}
+          of: {primitive: db, agent: "ocf:test:db"}
+      constraints:
+        - {locate: db-clone, on: a, role: Promoted, score: 100}
+        - {locate: db-clone, on: b, role: Promoted, score: 10}
+        - {locate: db-clone, on: c, score: -INFINITY}
+      """;
+
+  @TempDir Path folder;
+
+  private String run(int exitCode, String command) {
+    StringWriter out = new StringWriter();
+    PrintWriter writer = new PrintWriter(out);
+    String line = command + " --site " + folder.resolve("operator.yaml");
+    int actual = Drover.run(writer, writer, line.split(" "));
+    writer.flush();
+    assertEquals(exitCode, actual, () -> command + "\n" + out);
+    return out.toString();
+  }
+
+  private void assertPromotedOn(String promoted, String replica) throws Exception {
+    Path agents = folder.resolve("ocf/resource.d/test");
+    assertEquals("8\n", Files.readString(agents.resolve("db." + promoted)));
+    assertEquals("0\n", Files.readString(agents.resolve("db." + replica)));
+  }
+
+  @Test
+  void promotedRoleMovesWhileBothInstancesRun() throws Exception {
+    try (TestCluster cluster = new TestCluster(folder, "a", "b", "c")) {
+      TestScripts.write(folder, "ocf/resource.d/test/db", AGENT);
+      Files.writeString(
+          folder.resolve("operator.yaml"),
+          SiteFileWriter.write(cluster.site("ann", PeerRole.OPERATOR)));
+      cluster.start("a", "b", "c").applyConfiguration(CONFIGURATION);
+      cluster.waitUntil("db is promoted", () -> cluster.isLogged("db on a: promote succeeded"));
+
+      assertTrue(run(0, "resource move db-clone b --promoted --simulate").contains("Demote"));
+      assertFalse(run(0, "config show").contains("is moved"));
+
+      String output = run(0, "resource move db-clone b --promoted --wait=1min");
+      assertTrue(output.contains("runs on b (Promoted)"), output);
+      assertPromotedOn("b", "a");
+      run(0, "resource move db-clone a --master --for 1h --wait=1min");
+      assertPromotedOn("a", "b");
+      assertFalse(run(0, "config show").contains("is moved to b"));
+
+      run(0, "resource move db-clone --promoted --wait=1min");
+      assertPromotedOn("b", "a");
+      assertTrue(run(0, "config show").contains("db-clone (Promoted) is banned from a"));
+      run(0, "resource clear db-clone b --wait=1min");
+      assertPromotedOn("b", "a");
+      run(0, "resource clear db-clone --promoted --wait=1min");
+      assertPromotedOn("a", "b");
+
+      assertTrue(
+          run(1, "resource move db-clone c --promoted --wait=1min").contains("does not move"));
+      assertEquals(List.of(), cluster.unexpectedErrors());
+    }
+  }
+}
