@@ -5,19 +5,20 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
-import java.net.URI;
+import java.net.JarURLConnection;
 import java.net.URISyntaxException;
 import java.net.URL;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Enumeration;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,16 +44,21 @@ final class FactVocabulary {
 
   /** Lists the classes of the model; the vocabulary is empty if they cannot be listed. */
   static FactVocabulary ofModel() {
+    return ofModel(FactVocabulary.class.getClassLoader());
+  }
+
+  /** Lists the classes of the model that a class loader finds. */
+  static FactVocabulary ofModel(ClassLoader classLoader) {
     Map<String, String> classes = new TreeMap<>();
     try {
-      Enumeration<URL> folders = FactVocabulary.class.getClassLoader().getResources(MODEL_FOLDER);
+      Enumeration<URL> folders = classLoader.getResources(MODEL_FOLDER);
       while (folders.hasMoreElements()) {
-        collectClasses(folders.nextElement().toURI(), classes);
+        listFiles(folders.nextElement()).forEach(file -> addClass(file, classes));
       }
     } catch (IOException | URISyntaxException unreadable) {
       classes.clear();
     }
-    return new FactVocabulary(classes, FactVocabulary.class.getClassLoader());
+    return new FactVocabulary(classes, classLoader);
   }
 
   /**
@@ -135,29 +141,33 @@ final class FactVocabulary {
     }
   }
 
-  private static void collectClasses(URI folder, Map<String, String> classes) throws IOException {
-    if (folder.getScheme().equals("jar")) {
-      try (FileSystem jar = FileSystems.newFileSystem(folder, Map.of())) {
-        collectClasses(jar.getPath(MODEL_FOLDER), classes);
+  /** Lists the files below a directory of the class path, relative to that directory. */
+  private static List<String> listFiles(URL folder) throws IOException, URISyntaxException {
+    if (folder.openConnection() instanceof JarURLConnection connection) {
+      // Opens a private handle: other threads may open and close the same jar at any time.
+      connection.setUseCaches(false);
+      try (JarFile jar = connection.getJarFile()) {
+        return jar.stream()
+            .map(JarEntry::getName)
+            .filter(name -> name.startsWith(MODEL_FOLDER + "/"))
+            .map(name -> name.substring(MODEL_FOLDER.length() + 1))
+            .toList();
       }
-    } else {
-      collectClasses(Path.of(folder), classes);
+    }
+    Path root = Path.of(folder.toURI());
+    try (Stream<Path> files = Files.walk(root)) {
+      return files.map(file -> root.relativize(file).toString()).toList();
     }
   }
 
-  private static void collectClasses(Path folder, Map<String, String> classes) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.filter(path -> path.toString().endsWith(CLASS_SUFFIX)).toList()) {
-        String name = folder.relativize(file).toString().replace('/', '.').replace('\\', '.');
-        name = name.substring(0, name.length() - CLASS_SUFFIX.length());
-        if (!name.endsWith("package-info")) {
-          // a nested class gives way to a top-level class of the same simple name
-          classes.merge(
-              name.substring(1 + Math.max(name.lastIndexOf('.'), name.lastIndexOf('$'))),
-              MODEL_PACKAGE + name,
-              (one, other) -> one.contains("$") ? other : one);
-        }
-      }
+  private static void addClass(String file, Map<String, String> classes) {
+    if (file.endsWith(CLASS_SUFFIX) && !file.endsWith("package-info" + CLASS_SUFFIX)) {
+      String name = file.substring(0, file.length() - CLASS_SUFFIX.length()).replace('/', '.');
+      // a nested class gives way to a top-level class of the same simple name
+      classes.merge(
+          name.substring(1 + Math.max(name.lastIndexOf('.'), name.lastIndexOf('$'))),
+          MODEL_PACKAGE + name,
+          (one, other) -> one.contains("$") ? other : one);
     }
   }
 
