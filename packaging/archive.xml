@@ -42,6 +42,7 @@
         <include>rules/**</include>
         <include>scenarios/**</include>
         <include>packaging/drover.service</include>
+        <include>packaging/podman-scope.conf</include>
         <include>packaging/default</include>
         <include>packaging/grafana-dashboard.json</include>
         <include>packaging/prometheus-alerts.yaml</include>

@@ -15,8 +15,9 @@ die() {
   exit 69
 }
 
+# prints the major version of a Java. Notices, such as the one about JAVA_TOOL_OPTIONS, may precede the line with the version
 major() {
-  "$1" -version 2>&1 | sed -n '1s/.*version "\(1\.\)\{0,1\}\([0-9]*\).*/\2/p'
+  "$1" -version 2>&1 | sed -n '/^[^ ]* version "/ { s/^[^"]*"\(1\.\)\{0,1\}\([0-9]*\).*/\2/p; q; }'
 }
 
 # searches JAVA_HOME, the path and the folder of Debian; the result is stored beside the archive
@@ -88,6 +89,8 @@ create_archive() {
 quick='-XX:TieredStopAtLevel=1 -XX:CICompilerCount=1 -XX:+UseSerialGC'
 # Java fails if control groups of version 1 are mounted at an unusual place
 no_cgroups=-XX:-UseContainerSupport
+# By default Java starts programs through its `jspawnhelper`. After an update of Java, the new helper rejects the running process
+no_spawn_helper=-Djdk.lang.Process.launchMechanism=FORK
 
 # options for --profile: a young generation so large that no object is copied during a decision. The heap takes half of
 # the memory that this process may use, at most 3.5 GB
@@ -107,12 +110,12 @@ choose_options() {
       # a small young generation, and an old one that grows with its content: a node of a pair needs less than 200 MB
       options="$quick -Xms16m -Xmn12m -Xmx${DROVER_HEAP:-512m} -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=25"
       options="$options -XX:ReservedCodeCacheSize=32m -Xss512k -XX:+ExitOnOutOfMemoryError"
-      options="$options $no_cgroups"
+      options="$options $no_cgroups $no_spawn_helper"
       # each arena of the C library keeps memory that was freed
       export MALLOC_ARENA_MAX=2 ;;
     demo)
       # the demo starts its nodes with its own options
-      options="$quick $no_cgroups" ;;
+      options="$quick $no_cgroups $no_spawn_helper" ;;
     *)
       for argument; do
         case $argument in
@@ -123,6 +126,16 @@ choose_options() {
         esac
       done ;;
   esac
+}
+
+# Java encodes arguments, variables and file names as the locale says, and replaces other characters by `?`. Daemons always
+# use UTF-8, so that agents get the same parameters on every node. Commands keep the user's encoding, unless it is ASCII
+choose_locale() {
+  case ${1:-} in
+    daemon | witness | agent | demo) ;;
+    *) [ "$(locale charmap 2>/dev/null)" = ANSI_X3.4-1968 ] || return 0 ;;
+  esac
+  export LC_ALL=C.UTF-8
 }
 
 # a daemon does not create the archive, because its node would be fenced if it took longer to restart
@@ -138,6 +151,7 @@ update_archive() {
 }
 
 start() {
+  choose_locale "$@"
   update_archive "$@"
   choose_options "$@"
   set -- -Xshare:auto "-Ddrover.home=$home" ${DROVER_JAVA_OPTIONS:-} -jar "$jar" "$@"

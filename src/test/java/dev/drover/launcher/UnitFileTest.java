@@ -8,8 +8,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +54,37 @@ class UnitFileTest {
     assertTrue(
         stopTimeout > shutdownTimeout,
         stopTimeout + " s is not longer than " + shutdownTimeout + " s");
+  }
+
+  @Test
+  void containerEnginesStopAfterDrover() throws IOException {
+    assertTrue(
+        values(UNIT_FILE, "After").containsAll(List.of("docker.service", "containerd.service")));
+    assertEquals(
+        List.of("drover.service"), values(Path.of("packaging/podman-scope.conf"), "Before"));
+  }
+
+  @Test
+  void otherUsersCanPassThroughDirectoriesThatAgentsCreate() throws Exception {
+    String umask = values(UNIT_FILE, "UMask").get(0);
+    Process agent =
+        new ProcessBuilder("sh", "-c", "umask " + umask + " && mkdir -p srv/data && touch file")
+            .directory(folder.toFile())
+            .start();
+    assertEquals(0, agent.waitFor());
+    assertEquals("rwxr-x--x", permissions("srv"));
+    assertEquals("rw-r-----", permissions("file"));
+  }
+
+  private String permissions(String file) throws IOException {
+    return PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve(file)));
+  }
+
+  private static List<String> values(Path unit, String key) throws IOException {
+    return Files.readAllLines(unit).stream()
+        .filter(line -> line.startsWith(key + "="))
+        .flatMap(line -> Stream.of(line.substring(key.length() + 1).split(" ")))
+        .toList();
   }
 
   private static long numberAfter(String text, String after) {

@@ -100,6 +100,7 @@ class PackageIT {
             "usr/share/drover/rules/2-fence/who-is-fenced.drl",
             "usr/share/drover/scenarios/validator-pair/cluster.yaml",
             "usr/lib/systemd/system/drover.service",
+            "usr/lib/systemd/system/libpod-.scope.d/drover.conf",
             "usr/share/man/man1/drover-daemon.1.gz",
             "usr/share/bash-completion/completions/drover",
             "usr/share/zsh/vendor-completions/_drover",
@@ -167,7 +168,9 @@ class PackageIT {
   void shellAcceptsTheScripts() throws Exception {
     List<PackedFile> scripts =
         new ArrayList<>(
-            Stream.of("postinst", "prerm", "postrm").map(name -> control.get(name)).toList());
+            Stream.of("preinst", "postinst", "prerm", "postrm")
+                .map(name -> control.get(name))
+                .toList());
     scripts.forEach(script -> assertEquals("755", script.mode()));
     scripts.add(data.get("usr/share/drover/drover"));
     scripts.add(data.get("usr/share/drover/lib/launcher.sh"));

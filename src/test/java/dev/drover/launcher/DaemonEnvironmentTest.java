@@ -1,0 +1,150 @@
+package dev.drover.launcher;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.drover.executor.process.LocalProgramRunner;
+import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
+import dev.drover.executor.process.ProgramRunner.Program;
+import dev.drover.executor.process.ProgramRunner.ProgramResult;
+import dev.drover.executor.process.TimeLimitedProgram;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that a real Java, as the launcher starts it, can run agents. */
+class DaemonEnvironmentTest {
+  private static final String PARAMETER = "päss";
+  private static final String SUCCESS = "exit 0: " + PARAMETER;
+
+  /** Replaces Drover in the jar. Prints the parameter as an agent received it. */
+  public static final class AgentCaller {
+    private AgentCaller() {}
+
+    /**
+     * Calls an agent.
+     *
+     * @param arguments the command, and optionally a new helper that replaces Java's own first
+     */
+    public static void main(String[] arguments) throws IOException {
+      if (arguments.length > 1) {
+        Path helper = Path.of(System.getProperty("java.home"), "lib/jspawnhelper");
+        Path copy = Path.of(arguments[1]).resolveSibling("java").toRealPath();
+        if (!helper.startsWith(copy)) {
+          throw new IllegalStateException("not in the copy of Java: " + helper);
+        }
+        Files.move(Path.of(arguments[1]), helper, StandardCopyOption.REPLACE_EXISTING);
+      }
+      CompletableFuture<ProgramResult> ended = new CompletableFuture<>();
+      try (LocalProgramRunner runner = new LocalProgramRunner(ProcessLimits.defaults(1))) {
+        runner.start(
+            new Program(
+                List.of("/usr/bin/printenv", "OCF_RESKEY_password"),
+                Map.of("PATH", Program.PATH, "OCF_RESKEY_password", PARAMETER),
+                "",
+                Duration.ofMinutes(1)),
+            ended::complete);
+        ProgramResult result = ended.join();
+        String line = "exit " + result.exitCode() + ": " + result.output();
+        System.out.write(line.getBytes(StandardCharsets.UTF_8));
+        System.out.flush();
+      }
+    }
+  }
+
+  @TempDir private Path folder;
+
+  @BeforeEach
+  void install() throws Exception {
+    // The copy consists of links, except for the files by which Java finds its own directory.
+    shell(
+        """
+        cp -rs "$2/." "$1/java"
+        for file in bin/java lib/libjli.so lib/libjava.so lib/server/libjvm.so; do
+          cp --remove-destination "$2/$file" "$1/java/$file"
+        done
+        install -m 755 /bin/false "$1/new-helper"
+        install -m 755 packaging/drover "$1/drover"
+        install -D packaging/launcher.sh "$1/lib/launcher.sh"
+        """,
+        Path.of(System.getProperty("java.home")).toRealPath().toString());
+    Manifest manifest = new Manifest();
+    manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+    manifest.getMainAttributes().put(Attributes.Name.MAIN_CLASS, AgentCaller.class.getName());
+    manifest
+        .getMainAttributes()
+        .put(
+            Attributes.Name.CLASS_PATH,
+            Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(entry -> Path.of(entry).toUri().toString())
+                .collect(Collectors.joining(" ")));
+    new JarOutputStream(Files.newOutputStream(folder.resolve("drover.jar")), manifest).close();
+  }
+
+  /** JUnit would warn about each link that leaves the directory. */
+  @AfterEach
+  void removeLinks() throws Exception {
+    shell("rm -rf \"$1/java\"");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"daemon", "witness", "agent"})
+  void daemonRunsAgentsAfterAnUpdateOfJava(String command) throws Exception {
+    assertEquals(SUCCESS, launch("LC_ALL=C.UTF-8 \"$1/drover\" " + command + " \"$1/new-helper\""));
+  }
+
+  /** Shows that the replaced helper has the effect of an update. */
+  @Test
+  void shortCommandRunsNoProgramAfterAnUpdateOfJava() throws Exception {
+    assertEquals("exit -1:", launch("LC_ALL=C.UTF-8 \"$1/drover\" status \"$1/new-helper\""));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"daemon", "resource"})
+  void agentsGetParametersUnchangedInAnAsciiLocale(String command) throws Exception {
+    assertEquals(SUCCESS, launch("LC_ALL=C \"$1/drover\" " + command));
+    assertEquals(SUCCESS, launch("LANG=xx_XX.UTF-8 \"$1/drover\" " + command));
+  }
+
+  @Test
+  void findsAJavaThatPrintsANoticeBeforeItsVersion() throws Exception {
+    assertEquals(
+        SUCCESS, launch("JAVA_TOOL_OPTIONS=\"-Dnote='version \\\"8\\\"'\" \"$1/drover\" daemon"));
+  }
+
+  /** Returns the standard output of a command that runs with the copy of Java. */
+  private String launch(String command) throws Exception {
+    return shell(
+        "env -i PATH=\"$PATH\" JAVA_HOME=\"$1/java\" "
+            + command
+            + " 2>\"$1/errors\" || { cat \"$1/errors\"; exit 1; }");
+  }
+
+  /** Runs a script whose first argument is the temporary directory. */
+  private String shell(String script, String... arguments) throws Exception {
+    List<String> command = new ArrayList<>(List.of("sh", "-ec", script, "sh", folder.toString()));
+    command.addAll(List.of(arguments));
+    TimeLimitedProgram.Result result =
+        TimeLimitedProgram.run(command, new byte[0], Duration.ofMinutes(2));
+    assertEquals(0, result.exitCode(), result.output());
+    return result.output();
+  }
+}
