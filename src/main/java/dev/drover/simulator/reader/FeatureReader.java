@@ -4,12 +4,9 @@ import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.yaml.ProblemCollector;
-import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNode.TextPosition;
-import dev.drover.format.yaml.YamlNodes;
 import dev.drover.format.yaml.YamlTreeReader;
-import dev.drover.simulator.reader.FeatureSentences.SentenceKind;
-import dev.drover.simulator.reader.FeatureSentences.Translation;
+import dev.drover.simulator.reader.FeatureScenarioBuilder.AttachedText;
 import dev.drover.simulator.scenario.Scenario;
 import io.cucumber.gherkin.GherkinParser;
 import io.cucumber.messages.types.Background;
@@ -26,26 +23,18 @@ import io.cucumber.messages.types.RuleChild;
 import io.cucumber.messages.types.Source;
 import io.cucumber.messages.types.SourceMediaType;
 import io.cucumber.messages.types.Step;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Reads feature files. It translates each scenario into the notation of scenario files, so that
- * both are checked alike. {@code docs/features.md} describes the sentences.
- */
+/** Reads the scenarios of feature files. {@code docs/features.md} describes the sentences. */
 public final class FeatureReader {
   private static final List<String> KEYWORDS =
       List.of(
@@ -62,7 +51,6 @@ public final class FeatureReader {
           "But");
 
   private final Path file;
-  private final FeatureSentences sentences = FeatureSentences.shipped();
 
   /** The steps and scenarios of the file by their ids. */
   private final Map<String, Step> steps = new HashMap<>();
@@ -110,7 +98,13 @@ public final class FeatureReader {
     parsed.stream()
         .flatMap(each -> each.getGherkinDocument().stream())
         .flatMap(document -> document.getFeature().stream())
-        .forEach(this::findLocations);
+        .forEach(
+            feature -> {
+              findLocations(feature);
+              new FeatureOmissionCheck(
+                      feature, file.toString(), lines, problems::add, warnings::add)
+                  .run();
+            });
     List<Scenario> scenarios = new ArrayList<>();
     Set<String> names = new HashSet<>();
     for (Pickle pickle : parsed.stream().flatMap(each -> each.getPickle().stream()).toList()) {
@@ -190,173 +184,43 @@ public final class FeatureReader {
       throw problems.stopWith(
           position, "a scenario without steps", "lines that begin with `Given`, `When` or `Then`");
     }
-    ScenarioDraft draft = new ScenarioDraft(position);
+    FeatureScenarioBuilder builder = new FeatureScenarioBuilder(file, position, problems);
     for (PickleStep step : pickle.getSteps()) {
-      translate(step, problems).ifPresent(draft::add);
+      addStep(step, builder, problems);
     }
-    problems.throwIfAny();
-    if (!draft.settings.containsKey("cluster")) {
-      throw problems.stopWith(
-          position, "a scenario without a cluster", "`Given the cluster in \"FILE\"`");
-    }
-    return ScenarioReader.read(draft.toNode(), name, problems, warnings::add);
+    return builder.build(name, warnings::add);
   }
 
-  private Optional<Translation> translate(PickleStep pickleStep, ProblemCollector problems)
+  private void addStep(
+      PickleStep pickleStep, FeatureScenarioBuilder builder, ProblemCollector problems)
       throws InputException {
     Step step = Objects.requireNonNull(steps.get(pickleStep.getAstNodeIds().get(0)));
-    TextPosition position = positionOf(step.getLocation());
-    TextPosition textPosition = SentenceParameter.moveRight(position, step.getKeyword().length());
     if (step.getDataTable().isPresent()) {
       throw problems.stopWith(
           positionOf(step.getDataTable().get().getLocation()),
           "a table",
           "a step without a table; only `Examples:` has one");
     }
-    YamlNode attachedText = null;
+    AttachedText attachedText = null;
     if (step.getDocString().isPresent()) {
-      String content =
-          pickleStep
-              .getArgument()
-              .flatMap(PickleStepArgument::getDocString)
-              .orElseThrow()
-              .getContent();
-      TextPosition quotes = positionOf(step.getDocString().get().getLocation());
       attachedText =
-          SentenceParameter.parse(
-              // An indented `---` does not begin a document.
-              content.replaceFirst("\\A((?:[ \\t]*(?:#.*)?\\n)*)---(?=\\s)", "$1"),
-              new TextPosition(quotes.line() + 1, quotes.column()),
-              problems);
+          new AttachedText(
+              pickleStep
+                  .getArgument()
+                  .flatMap(PickleStepArgument::getDocString)
+                  .orElseThrow()
+                  .getContent(),
+              positionOf(step.getDocString().get().getLocation()));
     }
-    String text = pickleStep.getText();
-    Optional<Translation> translation =
-        sentences.translate(text, textPosition, attachedText, problems);
-    if (translation.isEmpty()) {
-      Set<SentenceKind> kinds =
-          pickleStep.getType().orElse(null) == PickleStepType.OUTCOME
-              ? Set.of(SentenceKind.EXPECTATION)
-              : Set.of(SentenceKind.SETTING, SentenceKind.EVENT);
-      sentences.addUnknown(text, textPosition, kinds, problems);
-    }
-    return translation.map(this::withClusterFile);
+    builder.addStep(
+        pickleStep.getText(),
+        SentenceParameter.moveRight(positionOf(step.getLocation()), step.getKeyword().length()),
+        attachedText,
+        pickleStep.getType().orElse(null) == PickleStepType.OUTCOME);
   }
 
   private static TextPosition positionOf(Location location) {
     return new TextPosition(
         location.getLine().intValue(), location.getColumn().map(Number::intValue).orElse(1));
-  }
-
-  /** Replaces the path of a cluster file by one that is relative to the current folder. */
-  private Translation withClusterFile(Translation translation) {
-    if (YamlNodes.get(translation.meaning(), "cluster") instanceof YamlNode.Scalar path) {
-      YamlNode found =
-          SentenceParameter.scalar(findUpwards(path.value()).toString(), path.position());
-      return new Translation(
-          translation.kind(), YamlNodes.with(translation.meaning(), "cluster", found));
-    }
-    return translation;
-  }
-
-  /** Finds a file below the folder of the feature, or below one that contains this folder. */
-  private Path findUpwards(String name) {
-    Path here = Path.of("").toAbsolutePath();
-    for (Path folder = file.toAbsolutePath().normalize().getParent();
-        folder != null;
-        folder = folder.getParent()) {
-      Path candidate = folder.resolve(name);
-      if (Files.exists(candidate)) {
-        return candidate.startsWith(here) ? here.relativize(candidate) : candidate;
-      }
-    }
-    return Path.of(name);
-  }
-
-  /** Collects the translated sentences of one scenario. */
-  private static final class ScenarioDraft {
-    private final TextPosition position;
-    private final Map<String, YamlNode.Entry> settings = new LinkedHashMap<>();
-    private final List<YamlNode> permanentExpectations = new ArrayList<>();
-
-    /** Begins with the start of the services, before anything happens to them. */
-    private final List<StepDraft> steps = new ArrayList<>(List.of(new StepDraft()));
-
-    ScenarioDraft(TextPosition position) {
-      this.position = position;
-    }
-
-    /** Adds a sentence. All events before an expectation happen together. */
-    void add(Translation sentence) {
-      YamlNode.Mapping meaning = sentence.meaning();
-      StepDraft last = steps.get(steps.size() - 1);
-      if (sentence.kind() == SentenceKind.EXPECTATION) {
-        addTo(last.expectations, meaning);
-        last.isOver = true;
-      } else if (sentence.kind() == SentenceKind.EVENT) {
-        if (steps.size() == 1 || last.isOver) {
-          last = new StepDraft();
-          steps.add(last);
-        }
-        addTo(last.events, meaning);
-      } else if (YamlNodes.get(meaning, "when") instanceof YamlNode.Sequence events) {
-        events.items().forEach(event -> addTo(steps.get(0).events, event));
-      } else if (YamlNodes.get(meaning, "always") instanceof YamlNode.Sequence always) {
-        always.items().forEach(expectation -> addTo(permanentExpectations, expectation));
-      } else {
-        settings.putAll(meaning.entries());
-      }
-    }
-
-    /** Adds an event or expectation, unless the sentence says that there is none. */
-    private static void addTo(List<YamlNode> list, YamlNode meaning) {
-      boolean isNone =
-          meaning instanceof YamlNode.Mapping map
-              && map.entries().size() == 1
-              && Stream.of("when", "then").anyMatch(key -> isEmptyList(YamlNodes.get(map, key)));
-      if (!isNone) {
-        list.add(meaning);
-      }
-    }
-
-    private static boolean isEmptyList(@Nullable YamlNode node) {
-      return node instanceof YamlNode.Sequence list && list.items().isEmpty();
-    }
-
-    /** Returns the scenario as a scenario file would contain it. */
-    YamlNode toNode() {
-      Map<String, YamlNode.Entry> scenario = new LinkedHashMap<>(settings);
-      scenario.put("always", list(permanentExpectations));
-      scenario.put("steps", list(steps.stream().map(this::toNode).toList()));
-      return new YamlNode.Mapping(scenario, position);
-    }
-
-    private YamlNode toNode(StepDraft draft) {
-      Map<String, YamlNode.Entry> step = new LinkedHashMap<>();
-      if (draft == steps.get(0) && draft.events.isEmpty()) {
-        YamlNode title = SentenceParameter.scalar("the start of the cluster", position);
-        step.put("step", new YamlNode.Entry(position, title));
-      }
-      step.put("when", list(draft.events));
-      step.put("then", list(draft.expectations));
-      TextPosition first =
-          Stream.concat(draft.events.stream(), draft.expectations.stream())
-              .findFirst()
-              .map(YamlNode::position)
-              .orElse(position);
-      return new YamlNode.Mapping(step, first);
-    }
-
-    private YamlNode.Entry list(List<YamlNode> nodes) {
-      return new YamlNode.Entry(position, new YamlNode.Sequence(List.copyOf(nodes), position));
-    }
-  }
-
-  /** Collects the events and expectations of one step. */
-  private static final class StepDraft {
-    final List<YamlNode> events = new ArrayList<>();
-    final List<YamlNode> expectations = new ArrayList<>();
-
-    /** Whether the next event belongs to another step. */
-    boolean isOver;
   }
 }

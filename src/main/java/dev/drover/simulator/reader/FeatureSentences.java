@@ -173,6 +173,18 @@ public final class FeatureSentences {
         "`" + examples.get(closest) + "` is meant");
   }
 
+  /** Returns whether a text is a known sentence. Its parameters may be invalid. */
+  boolean isKnown(String text) {
+    return sentences.stream().anyMatch(sentence -> sentence.expression().match(text) != null);
+  }
+
+  /** Returns whether a text differs from the example of a sentence only in names and typos. */
+  boolean resemblesExample(String text) {
+    List<String> examples =
+        sentences.stream().map(sentence -> withoutNames(sentence.example())).toList();
+    return SpellingSuggestion.closest(withoutNames(text), examples).isPresent();
+  }
+
   private static String withoutNames(String text) {
     return SentenceParameter.QUOTED_NAME.matcher(text).replaceAll("\"\"");
   }
