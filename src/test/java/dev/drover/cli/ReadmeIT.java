@@ -1,0 +1,132 @@
+package dev.drover.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.drover.executor.process.TimeLimitedProgram;
+import dev.drover.executor.process.TimeLimitedProgram.Result;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Runs the commands in the README with the real launcher and jar. {@code DemoClusterTest} covers
+ * the demo.
+ */
+final class ReadmeIT {
+  private static final Path README = Path.of("README.md");
+  private static final String PROMPT = "$ ";
+  private static final String TEST_COMMAND = "mvn -B verify";
+  private static final Pattern INLINE_COMMAND = Pattern.compile("`(\\./drover [^`]*)`");
+
+  /** The commands of a code block, and the lines of output that it shows. */
+  record Example(String commands, List<String> output) {}
+
+  @TempDir private Path folder;
+
+  /** Examples write into the current directory, so they run in a copy. */
+  @BeforeEach
+  void copyProject() throws Exception {
+    Files.createSymbolicLink(folder.resolve("drover"), Path.of("drover").toAbsolutePath());
+    Result copy = run(List.of("cp", "-r", "rules", "scenarios", "features", folder.toString()));
+    assertEquals(0, copy.exitCode(), copy.output());
+  }
+
+  /** JUnit would warn about each link that leaves the directory. */
+  @AfterEach
+  void removeLinks() throws Exception {
+    Files.delete(folder.resolve("drover"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("examples")
+  void examplePrintsWhatTheReadmeShows(Example example) throws Exception {
+    Result result = runInCopy(example.commands());
+    boolean showsFailure = example.output().stream().anyMatch(line -> line.contains("FAIL"));
+    assertEquals(showsFailure ? 1 : 0, result.exitCode(), result.output());
+    List<String> printed = result.output().lines().map(ReadmeIT::withoutMeasurements).toList();
+    for (String line : example.output()) {
+      int index = printed.indexOf(withoutMeasurements(line));
+      assertTrue(index >= 0, "`" + line + "` is missing or out of order in:\n" + result.output());
+      printed = printed.subList(index + 1, printed.size());
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("inlineCommands")
+  void commandInTheTextSucceeds(String command) throws Exception {
+    Result result =
+        runInCopy(
+            command
+                .replace("RESOURCE", "Peer")
+                .replace("FILE", "scenarios/validator-pair/active-node-loses-power.yaml"));
+    assertEquals(0, result.exitCode(), result.output());
+    assertFalse(result.output().isEmpty());
+  }
+
+  @Test
+  void firstScreenShowsHowToRunAndHowToTest() throws IOException {
+    List<String> firstScreen = Files.readAllLines(README).subList(0, 25);
+    assertTrue(firstScreen.stream().anyMatch(line -> line.startsWith("./drover simulate ")));
+    assertTrue(firstScreen.stream().anyMatch(line -> line.startsWith(TEST_COMMAND)));
+    assertTrue(Files.readAllLines(Path.of(".ci/run")).contains(TEST_COMMAND));
+  }
+
+  @Test
+  void examplesIncludeAllShippedTests() throws IOException {
+    assertTrue(examples().anyMatch(example -> example.commands().equals("./drover test")));
+  }
+
+  static Stream<Example> examples() throws IOException {
+    List<Example> examples = new ArrayList<>();
+    String[] parts = Files.readString(README).split("(?m)^```.*\\n", -1);
+    for (int block = 1; block < parts.length; block += 2) {
+      List<String> commands = new ArrayList<>();
+      List<String> output = new ArrayList<>();
+      for (String line : parts[block].lines().toList()) {
+        if (line.startsWith(PROMPT)) {
+          commands.add(line.substring(PROMPT.length()));
+        } else if (line.startsWith("./drover ")) {
+          commands.add(line);
+        } else if (!line.equals("…") && !line.startsWith(TEST_COMMAND)) {
+          output.add(line);
+        }
+      }
+      if (!commands.isEmpty() && !commands.contains("./drover demo")) {
+        examples.add(new Example(String.join("\n", commands), output));
+      }
+    }
+    return examples.stream();
+  }
+
+  static Stream<String> inlineCommands() throws IOException {
+    return INLINE_COMMAND.matcher(Files.readString(README)).results().map(found -> found.group(1));
+  }
+
+  /** The summary of a test run varies in its duration, and in the number of scenarios. */
+  private static String withoutMeasurements(String line) {
+    return line.endsWith(" s)") ? line.replaceAll("[\\d.]+", "N") : line;
+  }
+
+  private Result runInCopy(String commands) throws Exception {
+    String script =
+        "cd \"$1\"; export XDG_CACHE_HOME=$1/cache XDG_STATE_HOME=$1/state\n" + commands;
+    return run(List.of("sh", "-ec", script, "sh", folder.toString()));
+  }
+
+  private static Result run(List<String> command) throws Exception {
+    return TimeLimitedProgram.run(command, new byte[0], Duration.ofMinutes(10));
+  }
+}

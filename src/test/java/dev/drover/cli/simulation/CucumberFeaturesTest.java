@@ -1,0 +1,17 @@
+package dev.drover.cli.simulation;
+
+import io.cucumber.junit.platform.engine.Constants;
+import org.junit.platform.suite.api.ConfigurationParameter;
+import org.junit.platform.suite.api.IncludeEngines;
+import org.junit.platform.suite.api.SelectDirectories;
+import org.junit.platform.suite.api.Suite;
+
+/** Runs {@code features/} with Cucumber and {@link CucumberSteps}. */
+@Suite
+@IncludeEngines("cucumber")
+@SelectDirectories("features")
+@ConfigurationParameter(key = Constants.GLUE_PROPERTY_NAME, value = "dev.drover.cli.simulation")
+@ConfigurationParameter(
+    key = Constants.JUNIT_PLATFORM_NAMING_STRATEGY_PROPERTY_NAME,
+    value = "long")
+class CucumberFeaturesTest {}
