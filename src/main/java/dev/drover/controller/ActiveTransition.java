@@ -1,11 +1,17 @@
 package dev.drover.controller;
 
+import dev.drover.controller.protocol.LeaderToken;
+import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.ActionRecorder;
 import dev.drover.controller.transition.ConcurrencyLimits;
+import dev.drover.controller.transition.HeldActionFinder;
+import dev.drover.controller.transition.NotificationRecorder;
+import dev.drover.controller.transition.OwedNotifications;
 import dev.drover.controller.transition.PacemakerActionOrder;
+import dev.drover.controller.transition.PlannedNotifications;
 import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.controller.transition.Transition;
-import dev.drover.controller.transition.UnmanagedResourceRecorder;
+import dev.drover.controller.transition.UnfinishedOperation;
 import dev.drover.model.AgentId;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
@@ -14,33 +20,91 @@ import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NotificationRound;
 import dev.drover.model.status.OperationResult;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A transition that is being carried out, with the decision that it comes from. */
+/**
+ * A transition that is being carried out: the actions of a decision, and the notifications that
+ * earlier transitions owe.
+ */
 final class ActiveTransition {
   /** The result of an action whose resource the decision does not know. */
   static final OperationResult UNKNOWN_RESOURCE_RESULT =
       new OperationResult(OperationResult.ERROR, 1, "the resource does not exist any more");
 
-  public final ActionRecorder recorder;
+  final ActionRecorder recorder;
+  final PlannedNotifications notifications;
+  final PlanBasis basis;
   private final ExecutableDecision decision;
+  private final Map<Integer, PlannedAgentCall> agentCalls;
   private final Transition transition;
   private final ConcurrencyLimits limits;
   private final Set<String> uncleanNodes;
 
-  ActiveTransition(ExecutableDecision decision) {
+  /** The resources, by the names that agents get, whose results may release held actions. */
+  private final Set<String> awaitedResources = new HashSet<>();
+
+  private boolean hasChangedAnything;
+
+  /**
+   * Creates a transition in which no action has started.
+   *
+   * @param state the state that the decision was made from
+   * @param status the draft of that state, in which the notification rounds are updated
+   */
+  ActiveTransition(
+      ExecutableDecision decision,
+      LeaderToken token,
+      ClusterState state,
+      StatusDraft status,
+      List<UnfinishedOperation> unfinished) {
     this.decision = decision;
+    basis = new PlanBasis(state, decision);
     recorder = new ActionRecorder(decision.decision());
+    notifications =
+        new PlannedNotifications(decision.decision(), recorder.names(), token.logText());
+    agentCalls = new HashMap<>(decision.agentCalls());
+    List<Action> actions = new ArrayList<>();
+    List<NotificationRound> begunRounds = List.of();
+    if (!status.notificationRounds().isEmpty()) {
+      OwedNotifications owed = new OwedNotifications(decision, recorder.names());
+      NotificationRecorder.carryOver(status, notifications, unfinished, owed::survives);
+      begunRounds =
+          status.notificationRounds().values().stream()
+              .filter(NotificationRound::hasBegun)
+              .toList();
+      owed.createDueActions(begunRounds, unfinished)
+          .forEach(
+              (action, call) -> {
+                actions.add(action);
+                agentCalls.put(action.id(), call);
+              });
+    }
+    actions.addAll(
+        PacemakerActionOrder.of(
+            decision.decision().assessment(), decision.decision().transition()));
     transition =
-        new Transition(
-            decision.decision().transition(),
-            PacemakerActionOrder.of(
-                decision.decision().assessment(), decision.decision().transition()),
-            decision.decision().executionPolicy().lastTasks());
+        new Transition(decision.decision().transition(), actions, executionPolicy().lastTasks());
+    Set<Integer> held =
+        HeldActionFinder.find(decision, recorder.names(), notifications, unfinished, begunRounds);
+    transition.hold(held);
+    if (!held.isEmpty()) {
+      unfinished.forEach(operation -> awaitedResources.add(operation.instance().resource()));
+    }
+    begunRounds.forEach(
+        round -> {
+          round.participants().forEach(instance -> awaitedResources.add(instance.resource()));
+          round.targets().forEach(instance -> awaitedResources.add(instance.resource()));
+        });
     limits = new ConcurrencyLimits(executionPolicy());
     uncleanNodes =
         decision.decision().assessment().nodes().stream()
@@ -55,11 +119,33 @@ final class ActiveTransition {
    * @param plannedOperation names the agent to call
    */
   @Nullable PlannedAgentCall agentCall(Action action, PlannedOperation plannedOperation) {
-    PlannedAgentCall agentCall = decision.agentCalls().get(action.id());
+    PlannedAgentCall agentCall = agentCalls.get(action.id());
+    if (agentCall == null) {
+      return null;
+    }
+    NotificationRound round = roundOf(action);
+    if (round != null) {
+      agentCall = agentCall.withMeta(round.variables());
+    }
     AgentId agent = plannedOperation.entry().agent();
-    return agentCall == null || agent == null
+    return agent == null
         ? agentCall
         : agentCall.withAgentAndParameters(agent, agentCall.parameters());
+  }
+
+  /** Returns the round of an action of the decision, as it was planned; null if it has none. */
+  @Nullable NotificationRound roundOf(Action action) {
+    return decision.agentCalls().containsKey(action.id()) ? notifications.roundOf(action) : null;
+  }
+
+  /** Whether a result of a resource needs a new plan, because actions may be held for it. */
+  boolean awaits(String resource) {
+    return awaitedResources.contains(resource);
+  }
+
+  /** Whether an action has ended that may make another transition necessary. */
+  boolean hasChangedAnything() {
+    return hasChangedAnything;
   }
 
   /** Returns the names of the nodes that the rules consider unclean. */
@@ -83,11 +169,6 @@ final class ActiveTransition {
     return decision.decision().executionPolicy();
   }
 
-  /** Updates the notes on unmanaged resources; returns the same object if nothing changed. */
-  ClusterState updateUnmanagedNotes(ClusterState state) {
-    return UnmanagedResourceRecorder.update(state, executionPolicy().unmanaged());
-  }
-
   /**
    * Starts the next action whose dependencies have finished, unless fencing or a concurrency limit
    * prevents it.
@@ -102,6 +183,7 @@ final class ActiveTransition {
 
   void finish(Action action, boolean asExpected) {
     transition.finish(action, asExpected);
+    hasChangedAnything |= !action.isWithoutEffect();
   }
 
   Transition.State state() {

@@ -8,16 +8,24 @@ import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.protocol.OperationReport;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.ClusterActionEffects;
+import dev.drover.controller.transition.NotificationRecorder;
 import dev.drover.controller.transition.OperationEffects;
 import dev.drover.controller.transition.OperationHistoryWriter;
+import dev.drover.controller.transition.PlannedNotifications;
 import dev.drover.controller.transition.PlannedOperation;
+import dev.drover.controller.transition.RecordedResourceNames;
 import dev.drover.controller.transition.Transition;
+import dev.drover.controller.transition.UnfinishedOperation;
+import dev.drover.controller.transition.UnmanagedResourceRecorder;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Action;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.NotificationRound;
 import dev.drover.model.status.OperationResult;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,12 +38,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Controls the cluster on the leader: updates the cluster state after each event, plans a new
- * transition, and dispatches its actions.
+ * Controls the cluster on the leader: updates the cluster state after each event, plans
+ * transitions, and dispatches their actions.
  *
- * <p>If a new transition needs an operation that is already running, the operation continues and is
- * not started again. An operation that is no longer needed may finish, unless a later operation of
- * the same resource supersedes it. So no action waits for another one that it does not depend on.
+ * <p>A running transition continues after an event that does not change its plan ({@link
+ * PlanBasis}). Any other event leads to a new plan at once, so that fencing and unrelated resources
+ * wait for nothing. The new transition inherits the running operations and the notifications that
+ * are owed, and holds the actions that follow them ({@link ActiveTransition}).
  *
  * <p>This class is a state machine without clock, threads or I/O: callers pass the current time. It
  * is not thread-safe.
@@ -47,8 +56,12 @@ public final class ClusterController {
    */
   private static final int MAX_TRANSITIONS = 50;
 
+  private static final Duration MAX_RECHECK_INTERVAL = Duration.ofMinutes(1);
+
   private final ActionDispatcher dispatcher;
-  private final OperationTracker operationTracker;
+  private final TransitionListener listener;
+  private final OperationTracker operationTracker = new OperationTracker();
+  private final RecordedOperations recordedOperations = new RecordedOperations();
   private final List<EventLine> events = new ArrayList<>();
   private TransitionPlanner transitionPlanner;
   private LeaderToken token;
@@ -57,6 +70,13 @@ public final class ClusterController {
   private @Nullable ActiveTransition activeTransition;
   private @Nullable ActiveTransition latestTransition;
   private boolean needsPlan;
+
+  /** Whether something has happened that may or may not change the plan. */
+  private boolean needsCheck;
+
+  /** Whether the active transition has continued after a change, which the next plan must see. */
+  private boolean hasDeferredChange;
+
   private boolean isPlanning;
   private boolean isBatching;
 
@@ -74,9 +94,19 @@ public final class ClusterController {
       ActionDispatcher dispatcher,
       LeaderToken token,
       ClusterState state) {
+    this(transitionPlanner, dispatcher, TransitionListener.NONE, token, state);
+  }
+
+  /** Creates a controller that also reports its decisions and actions to a listener. */
+  public ClusterController(
+      TransitionPlanner transitionPlanner,
+      ActionDispatcher dispatcher,
+      TransitionListener listener,
+      LeaderToken token,
+      ClusterState state) {
     this.transitionPlanner = transitionPlanner;
     this.dispatcher = dispatcher;
-    this.operationTracker = new OperationTracker();
+    this.listener = listener;
     this.token = token;
     this.state = state;
     this.replicatedState = state;
@@ -128,18 +158,31 @@ public final class ClusterController {
     isPlanning = false;
   }
 
-  /** Plans a new transition from the current state. */
+  /**
+   * Decides again, because time has passed. A running transition continues unless the time has
+   * changed its plan.
+   */
   public void replan(Instant now) {
-    needsPlan = true;
+    needsCheck = true;
     planAndDispatch(now);
+  }
+
+  /** Returns the time after which {@link #replan} is due: failures expire, and dates matter. */
+  public Duration recheckInterval() {
+    return executionPolicy()
+        .map(ExecutionPolicy::recheckInterval)
+        .filter(time -> !time.isZero() && time.compareTo(MAX_RECHECK_INTERVAL) < 0)
+        .orElse(MAX_RECHECK_INTERVAL);
   }
 
   /** Replaces the configuration. */
   public void configurationChanged(Configuration configuration, Instant now) {
+    ClusterState before = state;
     state = new ClusterState(configuration, state.status());
     replicatedState = new ClusterState(configuration, replicatedState.status());
     operationTracker.endRetryPauses();
-    replan(now);
+    stateChangedSince(before);
+    planAndDispatch(now);
   }
 
   /** Replaces the planner after the rules have changed. */
@@ -163,9 +206,51 @@ public final class ClusterController {
    * @param reason the event that describes the change
    */
   public void changeStatus(Consumer<StatusDraft> edit, EventLine reason, Instant now) {
+    ClusterState before = state;
     editStatus(edit);
     events.add(reason);
-    replan(now);
+    stateChangedSince(before);
+    planAndDispatch(now);
+  }
+
+  /** Notes what a change from outside the transition means for it. */
+  private void stateChangedSince(ClusterState before) {
+    if (activeTransition == null) {
+      needsPlan = true;
+    } else if (!state.equals(before)) {
+      needsCheck = true;
+      needsPlan |= !activeTransition.basis.apply(before, state);
+    }
+  }
+
+  /**
+   * Records that a node is off, although this controller has not fenced it. The other instances of
+   * its clones are notified as after fencing.
+   *
+   * @param edit marks the node as down
+   */
+  public void nodeConfirmedOff(
+      String node, Consumer<StatusDraft> edit, EventLine reason, Instant now) {
+    recordFencingForNotifications(node, now);
+    operationTracker.removeOperationsOf(node);
+    needsPlan = true;
+    changeStatus(edit, reason, now);
+  }
+
+  /** Begins the notification rounds of the demotions and stops that fencing a node implies. */
+  private void recordFencingForNotifications(String node, Instant now) {
+    PlannedNotifications planned;
+    if (latestTransition != null && latestTransition.uncleanNodes().contains(node)) {
+      planned = latestTransition.notifications;
+    } else {
+      StatusDraft lost = new StatusDraft(state);
+      lost.node(node).markLost();
+      Decision decision = transitionPlanner.plan(lost.toState(), now).decision();
+      planned =
+          new PlannedNotifications(
+              decision, new RecordedResourceNames(decision.assessment()), token.logText() + node);
+    }
+    editStatus(status -> NotificationRecorder.recordFencing(status, planned, node));
   }
 
   /** Changes and replicates a part of the status that no decision reads. */
@@ -215,18 +300,27 @@ public final class ClusterController {
       // the node may reach a fencing device that the other members cannot reach
       operationTracker.endRetryPauses();
     }
+    ClusterState before = state;
     editStatus(
         status ->
             NodeStateUpdates.markOnline(
                 status, recorded, report, isNewStart, interruptedResources));
+    stateChangedSince(before);
     for (OperationReport operationReport : report.unconfirmedResults()) {
       recordResult(operationReport, now);
     }
+    List<UnfinishedOperation> expected = unfinishedOperations();
     for (OperationAssignment assignment : operationTracker.reconcile(report, token)) {
       hasUnreplicatedActions = true;
       dispatcher.reassignOperation(assignment);
     }
-    needsPlan = true;
+    state =
+        recordedOperations.reconcile(
+            state, report.node(), isNewStart, operationTracker.unfinishedOperations(), now);
+    needsPlan |=
+        isNewStart
+            || operationTracker.isFencing(report.node())
+            || !Set.copyOf(expected).equals(Set.copyOf(unfinishedOperations()));
     planAndDispatch(now);
   }
 
@@ -259,9 +353,9 @@ public final class ClusterController {
     if (pending != null) {
       finishOperation(
           pending,
+          assignment,
           assignment.operation(),
           new OperationResult(OperationResult.ERROR, 1, reason),
-          assignment.token(),
           now);
       planAndDispatch(now);
     }
@@ -288,25 +382,8 @@ public final class ClusterController {
         operationReport.isMonitorChange() || !assignment.token().isSameTerm(token)
             ? null
             : operationTracker.remove(assignment);
-    if (pending != null) {
-      finishOperation(
-          pending,
-          operationReport.operationToRecord(),
-          operationReport.result(),
-          assignment.token(),
-          now);
-    } else {
-      events.add(
-          EventLine.operationFinished(
-              assignment.operation(), operationReport.result(), assignment.token()));
-      if (operationReport.result().status() != OperationResult.CANCELLED) {
-        editStatus(
-            status ->
-                OperationEffects.record(
-                    status, operationReport.operationToRecord(), operationReport.result(), now));
-      }
-      needsPlan = true;
-    }
+    finishOperation(
+        pending, assignment, operationReport.operationToRecord(), operationReport.result(), now);
   }
 
   /**
@@ -323,6 +400,11 @@ public final class ClusterController {
     events.add(
         new EventLine(
             EventLine.fencingFinished(fencing, succeeded, reason), !succeeded, fencing.token()));
+    if (succeeded && !fencing.action().equals("on")) {
+      recordFencingForNotifications(fencing.target(), now);
+      // Actions may be held for the operations that fencing has ended.
+      needsPlan |= operationTracker.hasOperationsOn(fencing.target());
+    }
     if (latestTransition != null) {
       state =
           FencingResultRecorder.record(
@@ -348,22 +430,36 @@ public final class ClusterController {
     planAndDispatch(now);
   }
 
+  /**
+   * Records the result of an operation.
+   *
+   * @param pending null if this controller does not wait for the result
+   * @param operation the operation as it is to be recorded
+   */
   private void finishOperation(
-      PendingOperation pending,
+      @Nullable PendingOperation pending,
+      OperationAssignment assignment,
       PlannedOperation operation,
       OperationResult result,
-      LeaderToken decision,
       Instant now) {
-    events.add(EventLine.operationFinished(operation, result, decision));
-    // A superseded operation has no result of its own; the operation that supersedes it has one.
-    if (result.status() != OperationResult.CANCELLED) {
-      editStatus(status -> OperationEffects.record(status, operation, result, now));
+    events.add(EventLine.operationFinished(operation, result, assignment.token()));
+    editStatus(
+        status -> {
+          // A superseded operation has no result of its own; the one that supersedes it has one.
+          if (result.status() != OperationResult.CANCELLED) {
+            OperationEffects.record(status, operation, result, now);
+          }
+          NotificationRecorder.recordResult(status, operation, assignment.call(), result);
+        });
+    Action action = pending == null ? null : pending.action;
+    if (action == null || activeTransition == null) {
+      needsPlan = true;
+      return;
     }
-    boolean isAsExpected = operation.isExpectedResult(result);
-    if (pending.action != null && activeTransition != null) {
-      activeTransition.finish(pending.action, isAsExpected);
-    }
-    needsPlan |= pending.action == null || (!isAsExpected && !pending.action.isWithoutEffect());
+    // As in Pacemaker, an agent cannot stop a transition by failing a notification.
+    boolean isAsExpected = operation.isExpectedResult(result) || action.isWithoutEffect();
+    activeTransition.finish(action, isAsExpected);
+    needsPlan |= !isAsExpected || activeTransition.awaits(operation.entry().resource());
   }
 
   /**
@@ -373,19 +469,14 @@ public final class ClusterController {
     if (isBatching) {
       return;
     }
+    if (isPlanning && needsCheck) {
+      needsCheck = false;
+      needsPlan = needsPlan || !mayContinueTransition(now);
+      hasDeferredChange = true;
+    }
     for (int round = 0; isPlanning; round++) {
       if (needsPlan) {
-        token = token.next();
-        operationTracker.detachActions();
-        activeTransition = new ActiveTransition(transitionPlanner.plan(state, now));
-        latestTransition = activeTransition;
-        ClusterState stateWithNotes = activeTransition.updateUnmanagedNotes(state);
-        if (stateWithNotes != state && round < MAX_TRANSITIONS) {
-          state = stateWithNotes;
-          continue; // resources that were unmanaged until now are probed first
-        }
-        state = operationTracker.forgetFailures(state, activeTransition::includesFencing);
-        needsPlan = false;
+        plan(now);
       }
       ActiveTransition transition = activeTransition;
       if (transition == null) {
@@ -395,25 +486,27 @@ public final class ClusterController {
       hasUnreplicatedActions |=
           operationTracker.cancelUnwantedFencing(transition::includesFencing, dispatcher);
       Transition.State transitionState = transition.state();
-      if (transitionState == Transition.State.ACTIVE && !needsPlan) {
-        break;
+      if (transitionState == Transition.State.ACTIVE) {
+        // What this transition has done may need a sequel, which must not wait for older ones.
+        needsPlan = transition.hasChangedAnything() && operationTracker.hasOnlyInherited();
+      } else if (transitionState == Transition.State.DEADLOCKED) {
+        activeTransition = null;
+        needsPlan = hasDeferredChange;
+        giveUp(
+            TransitionListener.Failure.DEADLOCK,
+            "transition: deadlocked, because its actions depend on each other (nothing starts until the next change)");
+      } else {
+        activeTransition = null;
+        needsPlan = hasDeferredChange || transition.hasEffect();
       }
-      if (transitionState == Transition.State.DEADLOCKED) {
-        events.add(
-            EventLine.problem(
-                "transition: deadlocked, because its actions depend on each other (nothing starts until the next change)"));
-      }
-      needsPlan |= transitionState != Transition.State.DEADLOCKED && transition.hasEffect();
-      activeTransition = null;
-      if (!needsPlan) {
-        break;
-      }
-      if (round >= MAX_TRANSITIONS) {
-        events.add(
-            EventLine.problem(
-                "planning: stopped after %d transitions without a stable state (continues at the next change)"
-                    .formatted(MAX_TRANSITIONS)));
+      if (needsPlan && round >= MAX_TRANSITIONS) {
         needsPlan = false;
+        giveUp(
+            TransitionListener.Failure.ENDLESS_LOOP,
+            "planning: stopped after %d transitions without a stable state (continues at the next change)"
+                .formatted(MAX_TRANSITIONS));
+      }
+      if (!needsPlan) {
         break;
       }
     }
@@ -425,19 +518,58 @@ public final class ClusterController {
     }
   }
 
+  private boolean mayContinueTransition(Instant now) {
+    return activeTransition != null
+        // Such a transition may last for hours, and has nothing left to lose.
+        && !operationTracker.hasOnlyDelayedMonitors()
+        && activeTransition.basis.givesSamePlan(transitionPlanner, now);
+  }
+
+  private void giveUp(TransitionListener.Failure failure, String eventText) {
+    events.add(EventLine.problem(eventText));
+    listener.planningFailed(failure);
+  }
+
+  /** Replaces the active transition by one that is planned from the current state. */
+  private void plan(Instant now) {
+    token = token.next();
+    operationTracker.detachActions();
+    ExecutableDecision decision = transitionPlanner.plan(state, now);
+    ClusterState withNotes =
+        UnmanagedResourceRecorder.update(state, decision.decision().executionPolicy().unmanaged());
+    if (withNotes != state) {
+      // Resources that were unmanaged until now are probed first.
+      state = withNotes;
+      token = token.next();
+      decision = transitionPlanner.plan(state, now);
+    }
+    StatusDraft status = new StatusDraft(state);
+    ActiveTransition transition =
+        new ActiveTransition(decision, token, state, status, unfinishedOperations());
+    if (!state.status().notificationRounds().isEmpty()) {
+      state = status.toState();
+    }
+    state = operationTracker.forgetFailures(state, transition::includesFencing);
+    activeTransition = transition;
+    latestTransition = transition;
+    needsPlan = false;
+    hasDeferredChange = false;
+    listener.transitionPlanned(decision);
+  }
+
+  private List<UnfinishedOperation> unfinishedOperations() {
+    List<UnfinishedOperation> all = new ArrayList<>(operationTracker.unfinishedOperations());
+    all.addAll(recordedOperations.ofUnreportedNodes(state));
+    return all;
+  }
+
   private void dispatchActions(ActiveTransition transition, Instant now) {
     for (Optional<Action> next = transition.startNextAction(operationTracker);
         next.isPresent();
         next = transition.startNextAction(operationTracker)) {
       Action action = next.get();
       switch (action.kind()) {
-        case PSEUDO -> {
-          if (action.task().equals("stonith") && action.node() != null) {
-            String remoteNode = action.node();
-            editStatus(status -> status.node(remoteNode, true).clear());
-          }
-          transition.finish(action, true);
-        }
+        case PSEUDO -> performPseudoAction(transition, action);
         case CLUSTER -> {
           editStatus(
               status -> ClusterActionEffects.record(status, transition.recorder.names(), action));
@@ -446,6 +578,7 @@ public final class ClusterController {
             hasUnreplicatedActions = true;
             dispatcher.confirmShutdown(action.node());
           }
+          listener.actionPerformed(action);
           transition.finish(action, true);
         }
         case FENCE -> {
@@ -458,8 +591,31 @@ public final class ClusterController {
     }
   }
 
+  private void performPseudoAction(ActiveTransition transition, Action action) {
+    String node = action.node();
+    if (action.task().equals("stonith") && node != null) {
+      // A guest node was fenced by stopping its container.
+      editStatus(
+          status -> {
+            status.node(node, true).clear();
+            NotificationRecorder.recordFencing(status, transition.notifications, node);
+          });
+    } else if (action.task().equals(Action.UPDATE_MAINTENANCE)) {
+      editStatus(status -> ClusterActionEffects.recordMaintenance(status, action));
+    }
+    listener.actionPerformed(action);
+    transition.finish(action, true);
+  }
+
   private void startOperation(ActiveTransition transition, Action action, Instant now) {
-    PlannedOperation operation = transition.recorder.operationFor(new StatusDraft(state), action);
+    StatusDraft status = new StatusDraft(state);
+    PlannedOperation operation = transition.recorder.operationFor(status, action);
+    NotificationRound round = transition.roundOf(action);
+    if (round != null
+        && NotificationRecorder.isAnswered(status, round, operation.instance(), action)) {
+      transition.finish(action, true);
+      return;
+    }
     PlannedAgentCall call = transition.agentCall(action, operation);
     if (call == null) {
       events.add(
@@ -473,11 +629,14 @@ public final class ClusterController {
     if (assignment.isPresent()) {
       events.add(
           new EventLine(EventLine.operationRequested(operation, action.reason()), false, token));
-      editStatus(
-          s ->
-              OperationHistoryWriter.recordStart(
-                  s.node(operation.node(), operation.remoteNode()), operation.entry(), now));
+      OperationHistoryWriter.recordStart(
+          status.node(operation.node(), operation.remoteNode()), operation.entry(), now);
+      if (round != null) {
+        NotificationRecorder.recordSent(status, round, operation.instance(), action);
+      }
+      state = status.toState();
       hasUnreplicatedActions = true;
+      listener.operationAssigned(action, assignment.get());
       dispatcher.startOperation(assignment.get());
     }
   }
@@ -486,6 +645,7 @@ public final class ClusterController {
     events.add(
         new EventLine(EventLine.fencingRequested(fencing, action.reason()), true, fencing.token()));
     hasUnreplicatedActions = true;
+    listener.fencingAssigned(action, fencing);
     dispatcher.startFencing(fencing);
   }
 

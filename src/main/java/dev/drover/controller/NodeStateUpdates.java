@@ -4,6 +4,7 @@ import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.protocol.OperationReport;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
+import dev.drover.model.fact.ValueParser;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import java.util.Optional;
@@ -24,7 +25,8 @@ final class NodeStateUpdates {
 
   /** Whether the node is a member of the cluster at present. */
   static boolean isInCluster(NodeState node) {
-    return "true".equals(node.membershipStatus());
+    String status = node.membershipStatus();
+    return status != null && (ValueParser.isTrue(status) || ValueParser.parseLong(status, 0) > 0);
   }
 
   /**
@@ -115,6 +117,9 @@ final class NodeStateUpdates {
    * @return null if the result is already recorded, or if its node was fenced since then
    */
   static @Nullable ClusterState recordSerial(ClusterState state, OperationReport operationReport) {
+    if (operationReport.assignment().operation().remoteNode()) {
+      return state; // no member of the cluster, and its results have no serial numbers
+    }
     NodeState reporter = findNode(state, operationReport.assignment().operation().node());
     if (reporter == null || !isInCluster(reporter)) {
       return null;

@@ -9,6 +9,7 @@ import dev.drover.controller.transition.FencingActionDetails;
 import dev.drover.controller.transition.FencingRetry;
 import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.controller.transition.PlannedOperation;
+import dev.drover.controller.transition.UnfinishedOperation;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.ExecutionPolicy;
@@ -67,7 +68,10 @@ final class OperationTracker {
 
   /** Detaches all pending operations from the actions of the previous transition. */
   void detachActions() {
-    pending.values().forEach(entry -> entry.action = null);
+    for (PendingOperation entry : pending.values()) {
+      entry.action = null;
+      entry.isInherited = true;
+    }
   }
 
   /**
@@ -98,6 +102,36 @@ final class OperationTracker {
                 new ConcurrencyLimits.RunningOperation(
                     plannedOperation.entry().task(), plannedOperation.node()))
         .toList();
+  }
+
+  /** Returns the running operations that are no monitors. */
+  List<UnfinishedOperation> unfinishedOperations() {
+    return plannedOperations()
+        .filter(operation -> !operation.entry().task().equals("monitor"))
+        .map(operation -> new UnfinishedOperation(operation.instance(), operation.entry().task()))
+        .toList();
+  }
+
+  /** Whether something is running, and earlier transitions have started all of it. */
+  boolean hasOnlyInherited() {
+    return !pending.isEmpty() && pending.values().stream().allMatch(entry -> entry.isInherited);
+  }
+
+  /** Whether something is running, and all of it is monitors that wait for their first run. */
+  boolean hasOnlyDelayedMonitors() {
+    return !pending.isEmpty()
+        && pending.values().stream()
+            .map(entry -> entry.assignment)
+            .allMatch(
+                assignment ->
+                    assignment != null
+                        && assignment.operation().entry().intervalMs() > 0
+                        && assignment.call().delayMs() > 0);
+  }
+
+  /** Whether any operation of a node is running. */
+  boolean hasOperationsOn(String node) {
+    return plannedOperations().anyMatch(operation -> operation.node().equals(node));
   }
 
   /** Whether an operation with the task, resource and node of an action is running. */
@@ -279,7 +313,11 @@ final class OperationTracker {
       if (report.runningOperations().stream()
           .noneMatch(reported -> reported.isSameOperation(own))) {
         pending.remove(entry.getKey());
-        toSend.add(addPending(own.reassign(token, lastNumber + 1), entry.getValue().action));
+        toSend.add(
+            addPending(
+                own.reassign(token, lastNumber + 1),
+                entry.getValue().action,
+                entry.getValue().isInherited));
       }
     }
     for (OperationAssignment reported : report.runningOperations()) {
@@ -288,14 +326,17 @@ final class OperationTracker {
               .anyMatch(
                   entry -> entry.assignment != null && entry.assignment.isSameOperation(reported));
       if (!isPending) {
-        toSend.add(addPending(reported.reassign(token, lastNumber + 1), null));
+        toSend.add(addPending(reported.reassign(token, lastNumber + 1), null, true));
       }
     }
     return toSend;
   }
 
-  private OperationAssignment addPending(OperationAssignment assignment, @Nullable Action action) {
-    pending.put(++lastNumber, PendingOperation.of(assignment, action));
+  private OperationAssignment addPending(
+      OperationAssignment assignment, @Nullable Action action, boolean isInherited) {
+    PendingOperation entry = PendingOperation.of(assignment, action);
+    entry.isInherited = isInherited;
+    pending.put(++lastNumber, entry);
     return assignment;
   }
 
@@ -306,6 +347,9 @@ final class OperationTracker {
 
     /** The action of the current transition that needs this operation; null if none does. */
     @Nullable Action action;
+
+    /** Whether an earlier transition has started this operation. */
+    boolean isInherited;
 
     /** Whether fencing was cancelled. */
     boolean cancelled;

@@ -14,9 +14,9 @@ import dev.drover.model.fact.OrderPair;
 import dev.drover.model.fact.Placed;
 import dev.drover.model.fact.Priority;
 import dev.drover.model.fact.RoleAfterOutcome;
+import dev.drover.model.plan.ActionOrder;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.Decision;
-import dev.drover.model.plan.Decision.Derivation;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.Decision.ResourcePlacement;
 import dev.drover.model.plan.ExecutionPolicy;
@@ -57,6 +57,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /**
  * Decides what to do from the cluster state, the rules and the clock.
@@ -86,24 +88,32 @@ public final class Scheduler {
 
   /** Decides what to do. */
   public Decision decide(ClusterState state, Instant now) {
-    return decide(new DecisionInput(state, now, defaults), state, now, true);
+    return decide(state, now, Detail.SCORES, (stages, decision) -> decision);
   }
 
   /** Decides what to do, and lists for each conclusion the rule and the facts that led to it. */
   public Decision explain(ClusterState state, Instant now) {
-    TracerAtTime tracer = new TracerAtTime(this, now);
-    DecisionTrace trace = tracer.trace(state);
-    List<Derivation> derivations =
-        trace.conclusions().stream().map(Conclusion::toDerivation).toList();
-    return OnDemandExplanation.addTo(trace.decision().withDerivations(derivations), state, tracer);
+    return decide(state, now, Detail.DERIVATIONS, (stages, decision) -> decision);
   }
 
   /** Decides what to do, and builds the agent call for each action. The scores are left out. */
   public ExecutableDecision decideWithAgentCalls(ClusterState state, Instant now) {
-    DecisionInput decisionInput = new DecisionInput(state, now, defaults);
-    Decision decision = decide(decisionInput, state, now, false);
-    return new ExecutableDecision(
-        decision, new PlannedAgentCallBuilder(decisionInput).build(decision.transition()));
+    return decideWithAgentCalls(state, now, Detail.ACTIONS);
+  }
+
+  /** Decides what to do, and builds the agent call for each action. */
+  public ExecutableDecision decideWithAgentCalls(ClusterState state, Instant now, Detail detail) {
+    return decide(state, now, detail, DecisionStages::makeExecutable);
+  }
+
+  /** Lists how much a decision records; each level includes those before it. */
+  public enum Detail {
+    /** What is needed to carry it out. */
+    ACTIONS,
+    /** The scores of all resources on all nodes. */
+    SCORES,
+    /** The rule and the facts behind each conclusion. */
+    DERIVATIONS
   }
 
   /** Returns the state with the digests that Pacemaker needs: see {@link MissingDigests}. */
@@ -111,13 +121,25 @@ public final class Scheduler {
     return MissingDigests.add(state, now, defaults);
   }
 
-  private Decision decide(
-      DecisionInput decisionInput, ClusterState state, Instant now, boolean recordScores) {
+  private <T> T decide(
+      ClusterState state,
+      Instant now,
+      Detail detail,
+      BiFunction<DecisionStages, Decision, T> finish) {
+    DecisionInput decisionInput = new DecisionInput(state, now, defaults);
     try (RuleSession session = rules.openSession()) {
-      Decision decision =
-          decide(
-              new DecisionStages(decisionInput, state, now, session, recordScores, false), session);
-      return OnDemandExplanation.addTo(decision, state, new TracerAtTime(this, now));
+      boolean isTraced = detail == Detail.DERIVATIONS;
+      DecisionStages stages =
+          new DecisionStages(
+              decisionInput, state, now, session, detail != Detail.ACTIONS, isTraced);
+      Decision decision = decide(stages, session);
+      if (isTraced) {
+        decision =
+            decision.withDerivations(
+                stages.conclusions.stream().map(Conclusion::toDerivation).toList());
+      }
+      return finish.apply(
+          stages, OnDemandExplanation.addTo(decision, state, new TracerAtTime(this, now)));
     }
   }
 
@@ -176,6 +198,7 @@ public final class Scheduler {
     private List<Conclusion> conclusions = List.of();
 
     private List<OrderPair> orders = List.of();
+    private Supplier<ActionOrder> actionOrder = () -> ActionOrder.NONE;
 
     /**
      * Creates the stages of a decision.
@@ -215,11 +238,12 @@ public final class Scheduler {
           ExecutionPolicyBuilder.build(session, decisionInput.nodes());
       if (isTraced) {
         conclusions = session.conclusions();
-        orders = constraintFacts.orders();
       }
+      orders = constraintFacts.orders();
       // The facts use most of the memory, and ordering does not need them.
       session.close();
       ActionOrderer.OrderedActions ordered = actionPlanner.order();
+      actionOrder = ordered.order();
       return new Decision(
           assessment,
           resourcePlacements(ordered.placements(), placementResult),
@@ -227,6 +251,17 @@ public final class Scheduler {
           executionPolicy,
           placementResult.scores(),
           List.of());
+    }
+
+    /** Adds what is needed to carry out the decision that these stages have made. */
+    ExecutableDecision makeExecutable(Decision decision) {
+      PlannedAgentCallBuilder calls = new PlannedAgentCallBuilder(decisionInput);
+      return new ExecutableDecision(
+          decision,
+          calls.build(decision.transition()),
+          actionOrder.get(),
+          calls.buildNotifyCalls(state.status().notificationRounds(), decision.assessment()),
+          orders);
     }
 
     /** Evaluates the operation histories, one record of each after the other. */

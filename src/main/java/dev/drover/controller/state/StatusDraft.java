@@ -3,6 +3,7 @@ package dev.drover.controller.state;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.NotificationRound;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ public final class StatusDraft {
 
   private final Map<String, NodeDraft> changed = new HashMap<>();
   private final Map<String, TicketState> tickets = new LinkedHashMap<>();
+  private final Map<String, NotificationRound> notificationRounds = new LinkedHashMap<>();
 
   public StatusDraft(ClusterState state) {
     this.state = state;
@@ -32,6 +34,7 @@ public final class StatusDraft {
       nodes.put(node.name().isEmpty() ? configuredName(node.id()) : node.name(), node);
     }
     status.tickets().forEach(ticket -> tickets.put(ticket.id(), ticket));
+    status.notificationRounds().forEach(round -> notificationRounds.put(round.id(), round));
   }
 
   /** Returns the changed state. */
@@ -51,7 +54,8 @@ public final class StatusDraft {
             old.executionDate(),
             List.copyOf(states),
             List.copyOf(tickets.values()),
-            old.fenceWithoutQuorum());
+            old.fenceWithoutQuorum(),
+            List.copyOf(notificationRounds.values()));
     return new ClusterState(state.configuration(), status);
   }
 
@@ -83,6 +87,11 @@ public final class StatusDraft {
   public void replaceNode(NodeState node) {
     nodes.put(node.name(), node);
     changed.remove(node.name());
+  }
+
+  /** Returns the notification rounds by id, oldest first, which the caller may change. */
+  public Map<String, NotificationRound> notificationRounds() {
+    return notificationRounds;
   }
 
   /** Changes a ticket; a new ticket begins as neither granted nor standby. */

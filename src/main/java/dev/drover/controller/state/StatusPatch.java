@@ -2,13 +2,19 @@ package dev.drover.controller.state;
 
 import dev.drover.model.StoredName;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.NotificationRound;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import dev.drover.model.status.ResourceHistory;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The difference between two cluster statuses, small enough to be replicated after each event.
@@ -16,8 +22,48 @@ import java.util.Map;
  * @param quorate whether the cluster has quorum after the change
  * @param nodes the changed nodes
  * @param tickets all tickets after the change
+ * @param notifications null if no round is left. Older releases ignore this field, and their
+ *     patches lack it: a leader that cannot finish the rounds ends them
  */
-public record StatusPatch(boolean quorate, List<NodePatch> nodes, List<TicketState> tickets) {
+public record StatusPatch(
+    boolean quorate,
+    List<NodePatch> nodes,
+    List<TicketState> tickets,
+    @Nullable RoundPatch notifications) {
+  /** Creates a patch after which no notification round is left. */
+  public StatusPatch(boolean quorate, List<NodePatch> nodes, List<TicketState> tickets) {
+    this(quorate, nodes, tickets, null);
+  }
+
+  /**
+   * The changes of the notification rounds.
+   *
+   * @param ids of all rounds after the change, oldest first
+   * @param changed the rounds that are new or have changed
+   */
+  public record RoundPatch(List<String> ids, List<NotificationRound> changed) {
+    static @Nullable RoundPatch between(
+        List<NotificationRound> before, List<NotificationRound> after) {
+      Set<NotificationRound> known = new HashSet<>(before);
+      return after.isEmpty()
+          ? null
+          : new RoundPatch(
+              after.stream().map(NotificationRound::id).toList(),
+              after.stream().filter(round -> !known.contains(round)).toList());
+    }
+
+    RoundPatch part(int from, int to) {
+      return new RoundPatch(ids, changed.subList(from, to));
+    }
+
+    List<NotificationRound> applyTo(List<NotificationRound> before) {
+      Map<String, NotificationRound> known = new HashMap<>();
+      before.forEach(round -> known.put(round.id(), round));
+      changed.forEach(round -> known.put(round.id(), round));
+      return ids.stream().map(known::get).filter(Objects::nonNull).toList();
+    }
+  }
+
   /**
    * The changes of one node.
    *
@@ -36,7 +82,11 @@ public record StatusPatch(boolean quorate, List<NodePatch> nodes, List<TicketSta
         nodes.add(previous == null ? new NodePatch(node, List.of()) : between(previous, node));
       }
     }
-    return new StatusPatch(after.quorate(), nodes, after.tickets());
+    return new StatusPatch(
+        after.quorate(),
+        nodes,
+        after.tickets(),
+        RoundPatch.between(before.notificationRounds(), after.notificationRounds()));
   }
 
   private static NodePatch between(NodeState before, NodeState after) {
@@ -51,6 +101,12 @@ public record StatusPatch(boolean quorate, List<NodePatch> nodes, List<TicketSta
 
   /** Splits the patch into two to apply in order; returns an empty list if it cannot be split. */
   public List<StatusPatch> split() {
+    if (notifications != null && notifications.changed.size() > 1) {
+      int count = notifications.changed.size();
+      return List.of(
+          new StatusPatch(quorate, List.of(), tickets, notifications.part(0, count / 2)),
+          new StatusPatch(quorate, nodes, tickets, notifications.part(count / 2, count)));
+    }
     if (nodes.size() > 1) {
       int middle = nodes.size() / 2;
       return List.of(with(nodes.subList(0, middle)), with(nodes.subList(middle, nodes.size())));
@@ -74,7 +130,7 @@ public record StatusPatch(boolean quorate, List<NodePatch> nodes, List<TicketSta
   }
 
   private StatusPatch with(List<NodePatch> some) {
-    return new StatusPatch(quorate, some, tickets);
+    return new StatusPatch(quorate, some, tickets, notifications);
   }
 
   /** Returns the patch without its node changes. */
@@ -99,7 +155,8 @@ public record StatusPatch(boolean quorate, List<NodePatch> nodes, List<TicketSta
         before.executionDate(),
         List.copyOf(known.values()),
         tickets,
-        before.fenceWithoutQuorum());
+        before.fenceWithoutQuorum(),
+        notifications == null ? null : notifications.applyTo(before.notificationRounds()));
   }
 
   private static Map<String, NodeState> byName(ReportedClusterStatus status) {

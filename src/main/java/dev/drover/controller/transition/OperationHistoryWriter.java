@@ -163,6 +163,30 @@ public final class OperationHistoryWriter {
     putRecord(node, entry, id, key, entry.task, -1, pending, Map.of(), now);
   }
 
+  /**
+   * Takes back the record of a started operation that never reached its node. The service is
+   * recorded as it must have been before, and is probed to make sure.
+   */
+  public static void revertStart(
+      NodeDraft node, String historyName, OperationRecord pending, Instant now) {
+    node.removeOperations(historyName, pending::equals);
+    node.requestProbe(historyName);
+    if (pending.operation().equals("start") || pending.operation().equals("promote")) {
+      String previousTask = pending.operation().equals("start") ? "stop" : "start";
+      recordResult(
+          node,
+          HistoryEntry.simple(
+              pending.resource(),
+              historyName,
+              node.agent(historyName),
+              previousTask,
+              0,
+              OcfExitCode.OK),
+          OperationResult.exited(OcfExitCode.OK),
+          now);
+    }
+  }
+
   /** Whether the previous record still describes the service, because the agent did not run. */
   private static boolean keepsPreviousRecord(String task, OperationResult result) {
     return result.status() == OperationResult.NOT_INSTALLED

@@ -3,6 +3,7 @@ package dev.drover.controller.transition;
 import dev.drover.executor.NonReloadableParameters;
 import dev.drover.model.AgentId;
 import dev.drover.model.StoredName;
+import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OperationResult;
 import dev.drover.scheduler.digest.ParameterDigests;
 import java.util.LinkedHashMap;
@@ -32,6 +33,11 @@ public record PlannedOperation(
     @StoredName("keptSince") @Nullable String lockedSince,
     @StoredName("fatal") boolean oneFailureIsFinal,
     Map<String, String> digests) {
+  /** Returns the resource and node of the operation. */
+  public Instance instance() {
+    return new Instance(entry.resource(), node);
+  }
+
   public PlannedOperation withDigests(Map<String, String> newDigests) {
     return new PlannedOperation(
         node, remoteNode, entry, isRemoteConnection, lockedSince, oneFailureIsFinal, newDigests);

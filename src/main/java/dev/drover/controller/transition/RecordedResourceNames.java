@@ -2,9 +2,11 @@ package dev.drover.controller.transition;
 
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.model.NodeKind;
+import dev.drover.model.plan.Action;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.status.NotificationRound.Instance;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -68,6 +70,13 @@ public final class RecordedResourceNames {
       return Objects.requireNonNullElse(assessment.historyName(), resource);
     }
     return uniqueInstances.contains(resource) ? resource : assessment.baseName();
+  }
+
+  /** Returns the resource and node of an action; null if it lacks one of them. */
+  public @Nullable Instance instanceOf(Action action) {
+    return action.resource() == null || action.node() == null
+        ? null
+        : new Instance(agentName(action.resource()), action.node());
   }
 
   /** Returns the name of the history that records the resource on a node. */

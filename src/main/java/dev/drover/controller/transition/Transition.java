@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 public final class Transition {
   /** The state of the whole transition. */
   public enum State {
-    /** An action is running, or may start. */
+    /** An action is running, may start, or is held. */
     ACTIVE,
     /** Every action finished as the plan expected. */
     COMPLETE,
@@ -54,6 +54,7 @@ public final class Transition {
   private int nextPosition;
   private int finishedCount;
   private boolean isStopping;
+  private boolean hasHeldActions;
 
   /**
    * Creates a transition in which no action has started.
@@ -90,6 +91,18 @@ public final class Transition {
     for (ActionNode other : nodes.values()) {
       if (other.action != lastTasks && Objects.equals(other.action.node(), lastTasks.node())) {
         addDependency(other, nodeOf(lastTasks.id()));
+      }
+    }
+  }
+
+  /** Keeps actions from starting, and with them all that depend on them. */
+  public void hold(Set<Integer> actionIds) {
+    for (int id : actionIds) {
+      ActionNode node = nodes.get(id);
+      if (node != null) {
+        node.unfinishedDependencies.add(id);
+        ready.remove(node.position);
+        hasHeldActions = true;
       }
     }
   }
@@ -183,6 +196,9 @@ public final class Transition {
     }
     if (isStopping) {
       return State.STOPPED;
+    }
+    if (hasHeldActions) {
+      return State.ACTIVE;
     }
     return finishedCount == order.size() ? State.COMPLETE : State.DEADLOCKED;
   }

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command;
 
+import dev.drover.controller.EventLine;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.controller.transition.FencingEffects;
@@ -70,9 +71,10 @@ final class FencingConfirmationHandler {
     request
         .leader()
         .clusterController()
-        .changeStatus(
+        .nodeConfirmedOff(
+            node,
             status -> FencingEffects.markDown(status.node(node)),
-            by + " confirms that " + node + " is down",
+            EventLine.info(by + " confirms that " + node + " is down"),
             context.clock().instant());
   }
 

@@ -18,7 +18,6 @@ import dev.drover.daemon.membership.NodeLossConfirmation;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.watchdog.LeaseClock;
 import dev.drover.model.config.Configuration;
-import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.raft.replica.RaftReplica;
@@ -39,8 +38,6 @@ import java.util.function.Supplier;
  */
 public final class ActiveLeader
     implements ActionDispatcher, StateReplicator.CommitListener, NodeReportCollector.Leader {
-  private static final Duration MAX_RECHECK_INTERVAL = Duration.ofMinutes(1);
-
   /** After this time, no earlier message of a fenced node can arrive any more. */
   private static final Duration FENCED_NODE_CHECK_DELAY = Duration.ofSeconds(5);
 
@@ -164,18 +161,10 @@ public final class ActiveLeader
 
   /** Decides again after some time, because failures expire and rules may depend on the date. */
   private void scheduleRecheck() {
-    Duration recheckInterval =
-        clusterController
-            .executionPolicy()
-            .map(ExecutionPolicy::recheckInterval)
-            .filter(time -> !time.isZero())
-            .orElse(MAX_RECHECK_INTERVAL);
     dependencies
         .loop()
         .schedule(
-            recheckInterval.compareTo(MAX_RECHECK_INTERVAL) < 0
-                ? recheckInterval
-                : MAX_RECHECK_INTERVAL,
+            clusterController.recheckInterval(),
             () -> {
               if (!isClosed) {
                 clusterController().replan(dependencies.clock().instant());
@@ -388,7 +377,8 @@ public final class ActiveLeader
           Instant now = dependencies.clock().instant();
           reportCollector.reported(assignment.target());
           recordFencing(PreviousLeaderFencing.toFencingRecord(by, earlier, now));
-          clusterController.changeStatus(
+          clusterController.nodeConfirmedOff(
+              assignment.target(),
               status -> PreviousLeaderFencing.markFenced(status, earlier),
               new EventLine(
                   PreviousLeaderFencing.eventText(by, earlier), false, assignment.token()),

@@ -1,5 +1,6 @@
 package dev.drover.daemon.leader;
 
+import dev.drover.controller.EventLine;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
@@ -130,9 +131,10 @@ public final class LeadershipManager implements PausableLeadership {
             lostMember.reason(),
             context.currentTimeMillis()));
     next.clusterController()
-        .changeStatus(
+        .nodeConfirmedOff(
+            lostMember.name(),
             status -> FencingEffects.markDown(status.node(lostMember.name())),
-            "%s; %s continues alone".formatted(lostMember.reason(), context.node()),
+            EventLine.info("%s; %s continues alone".formatted(lostMember.reason(), context.node())),
             context.clock().instant());
   }
 

@@ -59,6 +59,11 @@ public record Action(
     return kind == ExecutorKind.PSEUDO || task.equals("notify");
   }
 
+  /** Returns whether the action is a monitor that runs once. */
+  public boolean isProbe() {
+    return task.equals("monitor") && intervalMs == 0;
+  }
+
   /** Returns the names of the resources that keep running when their node shuts down. */
   public List<String> resourcesLeftRunning() {
     String names = parameters.getOrDefault(LEFT_RUNNING, "");

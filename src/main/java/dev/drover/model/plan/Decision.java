@@ -2,6 +2,8 @@ package dev.drover.model.plan;
 
 import dev.drover.model.Role;
 import dev.drover.model.Score;
+import dev.drover.model.fact.OrderPair;
+import dev.drover.model.status.NotificationRound.Instance;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +89,25 @@ public record Decision(
    * Holds a decision together with the agent calls that carry it out.
    *
    * @param agentCalls the call of each executed resource action, by the number of the action
+   * @param order the order of all actions, executed or not
+   * @param notifyCalls the call of each active instance that is owed a post-notification, without
+   *     the variables of the notification
+   * @param configuredOrders the order constraints, with sets and tags resolved
    */
-  public record ExecutableDecision(Decision decision, Map<Integer, PlannedAgentCall> agentCalls) {}
+  public record ExecutableDecision(
+      Decision decision,
+      Map<Integer, PlannedAgentCall> agentCalls,
+      ActionOrder order,
+      Map<Instance, PlannedAgentCall> notifyCalls,
+      List<OrderPair> configuredOrders) {
+    /** Creates a decision that has no order but that of its transition, and owes nothing. */
+    public ExecutableDecision(Decision decision, Map<Integer, PlannedAgentCall> agentCalls) {
+      this(decision, agentCalls, ActionOrder.NONE, Map.of(), List.of());
+    }
+
+    /** Returns a copy with another form of the same decision, such as one with derivations. */
+    public ExecutableDecision withDecision(Decision sameDecision) {
+      return new ExecutableDecision(sameDecision, agentCalls, order, notifyCalls, configuredOrders);
+    }
+  }
 }

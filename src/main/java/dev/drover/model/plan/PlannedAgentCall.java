@@ -2,6 +2,7 @@ package dev.drover.model.plan;
 
 import dev.drover.model.AgentId;
 import dev.drover.model.StoredName;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -41,5 +42,18 @@ public record PlannedAgentCall(
       AgentId newAgent, Map<String, String> newParameters) {
     return new PlannedAgentCall(
         newAgent, newParameters, meta, delayMs, timeoutMs, digest, operationParameters);
+  }
+
+  /** Returns a copy in which the given meta variables are added, or replace those of this call. */
+  public PlannedAgentCall withMeta(Map<String, String> added) {
+    Map<String, String> all = new LinkedHashMap<>(meta);
+    all.putAll(added);
+    return new PlannedAgentCall(
+        agent, parameters, all, delayMs, timeoutMs, digest, operationParameters);
+  }
+
+  /** Returns a copy that calls the agent at once. */
+  public PlannedAgentCall withoutDelay() {
+    return new PlannedAgentCall(agent, parameters, meta, 0, timeoutMs, digest, operationParameters);
   }
 }

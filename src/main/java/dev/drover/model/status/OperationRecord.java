@@ -61,6 +61,17 @@ public record OperationRecord(
     return id.endsWith(LAST_FAILURE_SUFFIX);
   }
 
+  /** Returns the resource's name in the key, such as {@code web} for {@code web_start_0}. */
+  public String resource() {
+    String suffix = "_" + operation + "_" + intervalMs;
+    return key.endsWith(suffix) ? key.substring(0, key.length() - suffix.length()) : key;
+  }
+
+  /** Whether this operation has started, and its result is not known yet. */
+  public boolean awaitsResult() {
+    return callId == -1;
+  }
+
   /** Whether this is a failed live migration, which is not recorded as the last failure. */
   public boolean recordsFailedMigration() {
     return isMigration(operation) && exitCode != OcfExitCode.OK;

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  *     none
  * @param fenceWithoutQuorum whether a partition may fence nodes because it has no quorum, even if
  *     it never had one
+ * @param notifications the unfinished notification rounds, oldest first; null stands for none, as
+ *     in data of older releases
  */
 public record ReportedClusterStatus(
     boolean quorate,
@@ -21,7 +23,23 @@ public record ReportedClusterStatus(
     @Nullable Long executionDate,
     List<NodeState> nodes,
     List<TicketState> tickets,
-    @StoredName("panicWithoutQuorum") boolean fenceWithoutQuorum) {
+    @StoredName("panicWithoutQuorum") boolean fenceWithoutQuorum,
+    @Nullable List<NotificationRound> notifications) {
+  public ReportedClusterStatus {
+    notifications = notifications == null || notifications.isEmpty() ? null : notifications;
+  }
+
+  /** Creates a status without notification rounds. */
+  public ReportedClusterStatus(
+      boolean quorate,
+      @Nullable String leader,
+      @Nullable Long executionDate,
+      List<NodeState> nodes,
+      List<TicketState> tickets,
+      boolean fenceWithoutQuorum) {
+    this(quorate, leader, executionDate, nodes, tickets, fenceWithoutQuorum, null);
+  }
+
   /**
    * Creates a status in which a partition may fence nodes for missing quorum only if it had quorum
    * before.
@@ -33,6 +51,11 @@ public record ReportedClusterStatus(
       List<NodeState> nodes,
       List<TicketState> tickets) {
     this(quorate, leader, executionDate, nodes, tickets, false);
+  }
+
+  /** Returns the unfinished notification rounds, oldest first. */
+  public List<NotificationRound> notificationRounds() {
+    return notifications == null ? List.of() : notifications;
   }
 
   /**

@@ -4,8 +4,12 @@ import dev.drover.model.config.ImpliedResourceOptions;
 import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.PlannedAgentCall;
+import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.TransitionGraph;
+import dev.drover.model.status.NotificationRound;
+import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.scheduler.digest.ParameterDigests;
 import dev.drover.scheduler.digest.ParameterDigests.DigestInput;
@@ -14,10 +18,13 @@ import dev.drover.scheduler.facts.DecisionInput;
 import dev.drover.scheduler.facts.NodeTable;
 import dev.drover.scheduler.facts.PrimitiveDefinition;
 import dev.drover.scheduler.resources.ScheduledResource;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the agent call for each resource action of a transition. */
@@ -49,6 +56,48 @@ public final class PlannedAgentCallBuilder {
       }
     }
     return calls;
+  }
+
+  /** Returns a call without variables for each active instance that a round must still notify. */
+  public Map<Instance, PlannedAgentCall> buildNotifyCalls(
+      List<NotificationRound> rounds, ClusterAssessment assessment) {
+    Set<Instance> owed =
+        rounds.stream().flatMap(round -> round.owed().stream()).collect(Collectors.toSet());
+    if (owed.isEmpty()) {
+      return Map.of();
+    }
+    Map<Instance, PlannedAgentCall> calls = new HashMap<>();
+    for (ResourceAssessment primitive :
+        assessment.resources().stream().flatMap(ResourceAssessment::primitives).toList()) {
+      for (String node : primitive.activeOn()) {
+        Instance numbered = new Instance(primitive.id(), node);
+        Instance instance =
+            owed.contains(numbered) ? numbered : new Instance(primitive.baseName(), node);
+        PlannedAgentCall call =
+            owed.contains(instance) ? buildCall(notifyAction(primitive.id(), node)) : null;
+        if (call != null) {
+          calls.put(instance, call);
+        }
+      }
+    }
+    return calls;
+  }
+
+  private static Action notifyAction(String resource, String node) {
+    return new Action(
+        0,
+        ExecutorKind.RESOURCE,
+        "",
+        resource,
+        "notify",
+        0,
+        node,
+        true,
+        true,
+        true,
+        false,
+        Map.of(),
+        null);
   }
 
   private @Nullable PlannedAgentCall buildCall(Action action) {

@@ -1,5 +1,6 @@
 package dev.drover.scheduler.ordering;
 
+import dev.drover.model.plan.ActionOrder;
 import dev.drover.model.plan.TransitionGraph;
 import dev.drover.scheduler.ordering.DependencyExpander.ResolvedDependency;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
@@ -15,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Orders the actions of a decision and builds the transition graph. */
@@ -26,9 +28,12 @@ public final class ActionOrderer {
    *
    * @param placements the placement of each primitive. Ordering removes the placement of an
    *     interleaved instance if the instance that it depends on is missing.
+   * @param order builds the order of all actions, which only an executed transition needs
    */
   public record OrderedActions(
-      TransitionGraph transitionGraph, Map<String, Placement> placements) {}
+      TransitionGraph transitionGraph,
+      Map<String, Placement> placements,
+      Supplier<ActionOrder> order) {}
 
   /**
    * Applies the task dependencies in the given order, and propagates their effects until nothing
@@ -64,10 +69,12 @@ public final class ActionOrderer {
     }
     propagation.updateCloneActions();
     notificationActions.create();
-    TransitionGraph transitionGraph =
-        new TransitionGraphBuilder(actions, resourceLookup, dependencyFilter, timeouts).build();
+    TransitionGraphBuilder builder =
+        new TransitionGraphBuilder(actions, resourceLookup, dependencyFilter, timeouts);
     return new OrderedActions(
-        transitionGraph, Collections.unmodifiableMap(resourceLookup.placements()));
+        builder.build(),
+        Collections.unmodifiableMap(resourceLookup.placements()),
+        builder::buildOrder);
   }
 
   /**

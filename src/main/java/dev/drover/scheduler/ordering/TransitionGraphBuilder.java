@@ -2,6 +2,7 @@ package dev.drover.scheduler.ordering;
 
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.model.plan.ActionOrder;
 import dev.drover.model.plan.TransitionGraph;
 import dev.drover.model.plan.TransitionGraph.ActionDependency;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
@@ -63,6 +64,26 @@ final class TransitionGraphBuilder {
         CountingSort.sort(actionDependencies, ActionDependency::after, size + 1);
     return new TransitionGraph(
         List.of(graphActions), Collections.unmodifiableList(sortedDependencies), resourceOrder());
+  }
+
+  /**
+   * Builds the order of all actions, after {@link #build}. Dependencies between actions that merely
+   * share a node are left out unless an action waits for them.
+   */
+  ActionOrder buildOrder() {
+    ActionOrder.Builder order = new ActionOrder.Builder();
+    for (ActionDraft actionDraft : actions.inCreationOrder()) {
+      for (DependencyDraft dependencyDraft : actionDraft.dependencies()) {
+        int types = dependencyDraft.types;
+        boolean isBySharedNode =
+            types == DependencyTypeBits.SAME_NODE_OR_TARGET
+                || types == DependencyTypeBits.REQUIRED_ON_SAME_NODE;
+        if (types != DependencyTypeBits.NONE && (!isBySharedNode || isExecuted(actionDraft))) {
+          order.add(dependencyDraft.first.id, actionDraft.id);
+        }
+      }
+    }
+    return order.build();
   }
 
   /**

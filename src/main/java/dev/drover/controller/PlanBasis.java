@@ -1,0 +1,137 @@
+package dev.drover.controller;
+
+import dev.drover.controller.state.NodeDraft;
+import dev.drover.controller.state.StatusDraft;
+import dev.drover.model.plan.Action;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.Decision.ExecutableDecision;
+import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.plan.PlannedAgentCall;
+import dev.drover.model.plan.TransitionGraph.ActionDependency;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
+import dev.drover.model.status.ReportedClusterStatus;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state that a running transition was planned from, with all changes of configuration and
+ * attributes since then. If this state still gives the same plan, the changes do not concern the
+ * transition, and it continues.
+ *
+ * <p>The current state cannot tell that: it contains the transition's own results, so its plan
+ * always differs.
+ */
+final class PlanBasis {
+  private final ExecutableDecision planned;
+  private ClusterState state;
+
+  PlanBasis(ClusterState state, ExecutableDecision planned) {
+    this.state = state;
+    this.planned = planned;
+  }
+
+  /**
+   * Applies a change of the current state to the basis.
+   *
+   * @return false if it changes membership, quorum, tickets or histories, which needs a new plan
+   */
+  boolean apply(ClusterState before, ClusterState after) {
+    ReportedClusterStatus old = before.status();
+    ReportedClusterStatus changed = after.status();
+    if (old.quorate() != changed.quorate()
+        || !old.tickets().equals(changed.tickets())
+        || old.nodes().size() != changed.nodes().size()) {
+      return false;
+    }
+    StatusDraft draft = new StatusDraft(new ClusterState(after.configuration(), state.status()));
+    for (int i = 0; i < old.nodes().size(); i++) {
+      NodeState oldNode = old.nodes().get(i);
+      NodeState newNode = changed.nodes().get(i);
+      if (oldNode.equals(newNode)) {
+        continue;
+      }
+      if (!hasSameMembershipAndHistory(oldNode, newNode)) {
+        return false;
+      }
+      NodeDraft node = draft.node(newNode.name(), newNode.remote());
+      copyChanges(oldNode.attributes(), newNode.attributes(), node.attributes());
+      copyChanges(oldNode.flags(), newNode.flags(), node.flags());
+    }
+    state = draft.toState();
+    return true;
+  }
+
+  private static boolean hasSameMembershipAndHistory(NodeState one, NodeState other) {
+    return Objects.equals(one.membershipStatus(), other.membershipStatus())
+        && Objects.equals(one.daemonStatus(), other.daemonStatus())
+        && Objects.equals(one.join(), other.join())
+        && Objects.equals(one.expected(), other.expected())
+        && one.utilization().equals(other.utilization())
+        && one.history().equals(other.history());
+  }
+
+  private static void copyChanges(
+      Map<String, String> before, Map<String, String> after, Map<String, String> target) {
+    before.keySet().stream().filter(name -> !after.containsKey(name)).forEach(target::remove);
+    after.forEach(
+        (name, value) -> {
+          if (!value.equals(before.get(name))) {
+            target.put(name, value);
+          }
+        });
+  }
+
+  /** Whether the basis still gives the same actions, agent calls and order. */
+  boolean givesSamePlan(TransitionPlanner planner, Instant now) {
+    ExecutableDecision other = planner.plan(state, now);
+    return steps(planned).equals(steps(other))
+        && dependencies(planned.decision()).equals(dependencies(other.decision()))
+        && planned.decision().executionPolicy().equals(other.decision().executionPolicy())
+        && uncleanNodes(planned.decision()).equals(uncleanNodes(other.decision()));
+  }
+
+  /** What an executed action does, without the reason for it. */
+  private record Step(
+      int id,
+      Action.ExecutorKind kind,
+      String key,
+      @Nullable String node,
+      Map<String, String> parameters,
+      @Nullable PlannedAgentCall call) {}
+
+  private static List<Step> steps(ExecutableDecision decision) {
+    return decision.decision().transition().executedActions().stream()
+        .map(action -> step(action, decision.agentCalls().get(action.id())))
+        .toList();
+  }
+
+  private static Step step(Action action, @Nullable PlannedAgentCall call) {
+    Map<String, String> parameters = action.parameters();
+    PlannedAgentCall compared = call;
+    if (action.intervalMs() > 0 && call != null) {
+      // The delay of a monitor with an interval origin shrinks as time passes.
+      parameters = new HashMap<>(parameters);
+      parameters.remove(Action.START_DELAY);
+      compared = call.withoutDelay();
+    }
+    return new Step(action.id(), action.kind(), action.key(), action.node(), parameters, compared);
+  }
+
+  private static List<ActionDependency> dependencies(Decision decision) {
+    return decision.transition().dependencies().stream()
+        .filter(ActionDependency::isInGraph)
+        .toList();
+  }
+
+  private static List<String> uncleanNodes(Decision decision) {
+    return decision.assessment().nodes().stream()
+        .filter(node -> node.uncleanReason() != null)
+        .map(NodeAssessment::name)
+        .toList();
+  }
+}

@@ -1,0 +1,89 @@
+package dev.drover.controller;
+
+import dev.drover.controller.state.StatusDraft;
+import dev.drover.controller.transition.NotificationRecorder;
+import dev.drover.controller.transition.OperationHistoryWriter;
+import dev.drover.controller.transition.UnfinishedOperation;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
+import dev.drover.model.status.NotificationRound;
+import dev.drover.model.status.NotificationRound.Instance;
+import dev.drover.model.status.OperationRecord;
+import dev.drover.model.status.ResourceHistory;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Handles the operations that the replicated state records as running. An earlier leader may have
+ * committed one and failed before it was sent, and only the report of its node tells.
+ */
+final class RecordedOperations {
+  private final Set<String> reportedNodes = new HashSet<>();
+
+  /** Returns the recorded operations of the nodes that have not reported to this leader yet. */
+  List<UnfinishedOperation> ofUnreportedNodes(ClusterState state) {
+    List<UnfinishedOperation> operations = new ArrayList<>();
+    for (NodeState node : state.status().nodes()) {
+      if (reportedNodes.contains(node.name())
+          || node.remote()
+          || !NodeStateUpdates.isInCluster(node)) {
+        continue;
+      }
+      node.history().stream()
+          .flatMap(history -> history.operations().stream())
+          .filter(RecordedOperations::isRunning)
+          .forEach(
+              record ->
+                  operations.add(
+                      new UnfinishedOperation(
+                          new Instance(record.resource(), node.name()), record.operation())));
+      for (NotificationRound round : state.status().notificationRounds()) {
+        round.running().stream()
+            .filter(target -> target.node().equals(node.name()))
+            .forEach(target -> operations.add(new UnfinishedOperation(target, round.task())));
+      }
+    }
+    return operations;
+  }
+
+  private static boolean isRunning(OperationRecord record) {
+    return record.awaitsResult() && !record.operation().equals("monitor");
+  }
+
+  /**
+   * Takes back the recorded operations that a node has never received.
+   *
+   * @param isNewStart whether the node's daemon was restarted, so that it cannot tell
+   * @param running the running operations of all nodes, including those in the node's report
+   */
+  ClusterState reconcile(
+      ClusterState state,
+      String nodeName,
+      boolean isNewStart,
+      List<UnfinishedOperation> running,
+      Instant now) {
+    NodeState node = NodeStateUpdates.findNode(state, nodeName);
+    if (!reportedNodes.add(nodeName) || isNewStart || node == null) {
+      return state;
+    }
+    Set<Instance> busy =
+        running.stream().map(UnfinishedOperation::instance).collect(Collectors.toSet());
+    StatusDraft status = new StatusDraft(state);
+    for (ResourceHistory history : node.history()) {
+      history.operations().stream()
+          .filter(RecordedOperations::isRunning)
+          .filter(record -> !busy.contains(new Instance(record.resource(), nodeName)))
+          .forEach(
+              record ->
+                  OperationHistoryWriter.revertStart(
+                      status.node(nodeName), history.resource(), record, now));
+    }
+    NotificationRecorder.recordNotDelivered(
+        status, target -> target.node().equals(nodeName) && !busy.contains(target));
+    return status.toState();
+  }
+}

@@ -1,0 +1,38 @@
+package dev.drover.controller;
+
+import dev.drover.controller.protocol.FencingAssignment;
+import dev.drover.controller.protocol.OperationAssignment;
+import dev.drover.model.plan.Action;
+import dev.drover.model.plan.Decision.ExecutableDecision;
+
+/**
+ * Port: learns which decision and action each step of a {@link ClusterController} belongs to. No
+ * method may call the controller.
+ */
+public interface TransitionListener {
+  /** The listener that ignores everything. */
+  TransitionListener NONE = new TransitionListener() {};
+
+  /** Handles a decision that replaces the previous one. All later calls belong to it. */
+  default void transitionPlanned(ExecutableDecision decision) {}
+
+  /** Handles an operation before the {@link ActionDispatcher} gets it. */
+  default void operationAssigned(Action action, OperationAssignment assignment) {}
+
+  /** Handles a fencing request before the {@link ActionDispatcher} gets it. */
+  default void fencingAssigned(Action action, FencingAssignment assignment) {}
+
+  /** Handles a pseudo action or cluster action, which the controller has performed itself. */
+  default void actionPerformed(Action action) {}
+
+  /** Handles that the controller gives up planning until the next change. */
+  default void planningFailed(Failure failure) {}
+
+  /** Lists why a controller gives up. */
+  enum Failure {
+    /** The remaining actions of the transition wait for each other. */
+    DEADLOCK,
+    /** Transitions follow each other without end. */
+    ENDLESS_LOOP
+  }
+}

@@ -1,0 +1,63 @@
+package dev.drover.model.plan;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a notification tells an instance of a clone: that a task will be performed, or was.
+ *
+ * @param task one of {@link #TASKS}
+ */
+public record Notification(boolean isPost, String task) {
+  /** The tasks that instances are notified of, in the order in which a clone performs them. */
+  public static final List<String> TASKS = List.of("demote", "stop", "start", "promote");
+
+  private static final String PREFIX = "notify_";
+  private static final String TYPE = "notify_type";
+  private static final String OPERATION = "notify_operation";
+  private static final String KEY_TYPE = "notify_key_type";
+  private static final String KEY_OPERATION = "notify_key_operation";
+  private static final Set<String> NO_VARIABLES = Set.of(TYPE, OPERATION, KEY_TYPE, KEY_OPERATION);
+  private static final Map<String, String> COMPLETIONS =
+      Map.of("demote", "demoted", "stop", "stopped", "start", "running", "promote", "promoted");
+
+  /** Reads the parameters of an action or agent call; returns null if it is no notification. */
+  public static @Nullable Notification of(Map<String, String> parameters) {
+    String task = parameters.get(OPERATION);
+    return task == null ? null : new Notification("post".equals(parameters.get(TYPE)), task);
+  }
+
+  /** Returns the parameters that list the instances of a clone by role and by planned task. */
+  public static Map<String, String> variables(Map<String, String> parameters) {
+    Map<String, String> variables = new LinkedHashMap<>(parameters);
+    variables.keySet().removeIf(name -> !name.startsWith(PREFIX) || NO_VARIABLES.contains(name));
+    return variables;
+  }
+
+  /** Returns the parameters that {@link #of} reads. */
+  public Map<String, String> parameters() {
+    Map<String, String> parameters = new LinkedHashMap<>();
+    parameters.put(KEY_TYPE, type());
+    parameters.put(KEY_OPERATION, isPost ? COMPLETIONS.getOrDefault(task, task) : task);
+    parameters.put(TYPE, type());
+    parameters.put(OPERATION, task);
+    return parameters;
+  }
+
+  /** Returns the key of the action that notifies an instance. */
+  public String actionKey(String instance) {
+    return instance + "_" + type() + "_notify_" + task + "_0";
+  }
+
+  /** Returns the name that agents and people use, such as {@code post-promote}. */
+  public String label() {
+    return type() + "-" + task;
+  }
+
+  private String type() {
+    return isPost ? "post" : "pre";
+  }
+}
