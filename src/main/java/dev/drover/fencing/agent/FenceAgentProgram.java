@@ -36,6 +36,13 @@ public final class FenceAgentProgram implements FenceAgent {
 
   private static final Pattern AGENT_NAME = Pattern.compile("fence_[A-Za-z0-9_.+-]{1,64}");
 
+  /**
+   * With {@code PCMK_service}, agents drop their own timeouts of a few seconds for login, commands
+   * and power changes. Only the timeout of the call applies then, as under Pacemaker.
+   */
+  private static final Map<String, String> ENVIRONMENT =
+      Map.of("PATH", Program.PATH, "PCMK_service", "pacemaker-fenced");
+
   private final List<Path> folders;
   private final ProgramRunner programRunner;
 
@@ -74,10 +81,7 @@ public final class FenceAgentProgram implements FenceAgent {
     }
     Program program =
         new Program(
-            List.of(files.get(0).toString()),
-            Map.of("PATH", Program.PATH),
-            formatInput(call),
-            call.timeout());
+            List.of(files.get(0).toString()), ENVIRONMENT, formatInput(call), call.timeout());
     CompletableFuture<FenceAgentResult> result = new CompletableFuture<>();
     programRunner.start(program, programResult -> result.complete(toResult(call, programResult)));
     return result;
