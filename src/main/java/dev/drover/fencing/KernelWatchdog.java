@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -21,27 +22,44 @@ import java.util.function.Consumer;
  */
 public final class KernelWatchdog {
   /**
-   * The timeout and stop behaviour of a watchdog, as the files in {@code
-   * /sys/class/watchdog/watchdog0} describe them.
+   * The timeout and stop behaviour of a watchdog.
    *
    * @param timeout how long after the last keepalive the machine is reset; empty if this is unknown
+   *     or the watchdog resets nothing
    * @param cannotBeStopped whether the watchdog cannot be disarmed once it was opened
    */
   public record WatchdogProperties(Optional<Duration> timeout, boolean cannotBeStopped) {
-    /** Reads the properties from a folder, which may be missing. */
-    public static WatchdogProperties read(Path folder) {
+    /**
+     * Reads the properties of a device from sysfs.
+     *
+     * <p>{@code /dev/watchdog} is another name of {@code watchdog0}. The IPMI driver is outside the
+     * watchdog class. If it holds {@code /dev/watchdog}, the kernel numbers other watchdogs from 1.
+     *
+     * @param sysfs where sysfs is mounted
+     */
+    public static WatchdogProperties read(Path sysfs, Path device) {
+      String name = String.valueOf(device.getFileName());
+      boolean isDefaultDevice = name.equals("watchdog");
+      Path folder = sysfs.resolve("class/watchdog").resolve(isDefaultDevice ? "watchdog0" : name);
+      if (isDefaultDevice && !Files.exists(folder)) {
+        folder = sysfs.resolve("module/ipmi_watchdog/parameters");
+      }
+      // Only IPMI has an action.
+      boolean resetsMachine = !readValue(folder.resolve("action")).equals("none");
+      String seconds = readValue(folder.resolve("timeout"));
       return new WatchdogProperties(
-          readNumber(folder.resolve("timeout"))
-              .filter(seconds -> seconds > 0)
-              .map(Duration::ofSeconds),
-          readNumber(folder.resolve("nowayout")).orElse(0) != 0);
+          resetsMachine && seconds.matches("[1-9]\\d{0,8}")
+              ? Optional.of(Duration.ofSeconds(Long.parseLong(seconds)))
+              : Optional.empty(),
+          Set.of("1", "Y").contains(readValue(folder.resolve("nowayout"))));
     }
 
-    private static Optional<Integer> readNumber(Path file) {
+    /** Returns an empty text if the file cannot be read. */
+    private static String readValue(Path file) {
       try {
-        return Optional.of(Integer.parseInt(Files.readString(file).strip()));
-      } catch (IOException | NumberFormatException e) {
-        return Optional.empty();
+        return Files.readString(file).strip();
+      } catch (IOException e) {
+        return "";
       }
     }
   }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a watchdog with a file that records all keepalives. */
 class KernelWatchdogTest {
+  private static final String IPMI_PARAMETERS = "module/ipmi_watchdog/parameters";
   private static final WatchdogProperties PROPERTIES =
       new WatchdogProperties(Optional.of(Duration.ofSeconds(60)), false);
   private static final Duration INTERVAL = Duration.ofSeconds(10);
@@ -113,12 +115,49 @@ class KernelWatchdogTest {
 
   @Test
   void readsPropertiesFromSysfs() throws IOException {
-    assertEquals(new WatchdogProperties(Optional.empty(), false), WatchdogProperties.read(folder));
-    Files.writeString(folder.resolve("timeout"), "60\n");
-    Files.writeString(folder.resolve("nowayout"), "1\n");
-    assertEquals(
-        new WatchdogProperties(Optional.of(Duration.ofSeconds(60)), true),
-        WatchdogProperties.read(folder));
+    assertEquals(new WatchdogProperties(Optional.empty(), false), readProperties("watchdog"));
+    writeSysfs("class/watchdog/watchdog0", Map.of("timeout", "60", "nowayout", "1"));
+    writeSysfs("class/watchdog/watchdog1", Map.of("timeout", "30", "nowayout", "0"));
+    assertEquals(properties(60, true), readProperties("watchdog"));
+    assertEquals(properties(30, false), readProperties("watchdog1"));
+  }
+
+  @Test
+  void readsPropertiesOfIpmiFromItsModule() throws IOException {
+    writeSysfs(IPMI_PARAMETERS, Map.of("timeout", "10", "nowayout", "N", "action", "reset"));
+    writeSysfs("class/watchdog/watchdog1", Map.of("timeout", "30"));
+    assertEquals(properties(10, false), readProperties("watchdog"));
+    assertEquals(Optional.empty(), readProperties("watchdog2").timeout());
+    writeSysfs(IPMI_PARAMETERS, Map.of("nowayout", "Y", "action", "power_cycle"));
+    assertEquals(properties(10, true), readProperties("watchdog"));
+  }
+
+  @Test
+  void ignoresIpmiIfAnotherDriverHoldsTheDevice() throws IOException {
+    writeSysfs(IPMI_PARAMETERS, Map.of("timeout", "10", "action", "reset"));
+    writeSysfs("class/watchdog/watchdog0", Map.of());
+    assertEquals(Optional.empty(), readProperties("watchdog").timeout());
+  }
+
+  @Test
+  void ipmiWithoutActionHasNoTimeout() throws IOException {
+    writeSysfs(IPMI_PARAMETERS, Map.of("timeout", "10", "action", "none"));
+    assertEquals(Optional.empty(), readProperties("watchdog").timeout());
+  }
+
+  private static WatchdogProperties properties(int seconds, boolean cannotBeStopped) {
+    return new WatchdogProperties(Optional.of(Duration.ofSeconds(seconds)), cannotBeStopped);
+  }
+
+  private WatchdogProperties readProperties(String device) {
+    return WatchdogProperties.read(folder, Path.of("/dev", device));
+  }
+
+  private void writeSysfs(String directory, Map<String, String> values) throws IOException {
+    Path path = Files.createDirectories(folder.resolve(directory));
+    for (Map.Entry<String, String> value : values.entrySet()) {
+      Files.writeString(path.resolve(value.getKey()), value.getValue() + "\n");
+    }
   }
 
   private KernelWatchdog armWatchdog(Path file, WatchdogProperties properties)

@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
  * can delay the reset by up to two timeouts. {@link #maxResetTimeMs} includes all of this.
  */
 public final class WatchdogFeeder implements AutoCloseable {
-  /** The folder in which the kernel describes its watchdogs. */
-  private static final Path SYSFS_FOLDER = Path.of("/sys/class/watchdog");
+  private static final Path SYSFS = Path.of("/sys");
 
   private static final Duration MAX_FEED_INTERVAL = Duration.ofSeconds(1);
   private static final int FEEDS_PER_TIMEOUT = 4;
@@ -77,9 +76,7 @@ public final class WatchdogFeeder implements AutoCloseable {
 
   /** Reads the kernel's description of a device. */
   public static WatchdogProperties properties(Path device) {
-    String name = String.valueOf(device.getFileName());
-    return WatchdogProperties.read(
-        SYSFS_FOLDER.resolve(name.equals("watchdog") ? "watchdog0" : name));
+    return WatchdogProperties.read(SYSFS, device);
   }
 
   /**
