@@ -21,6 +21,7 @@ import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.FailureTimes;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationResult;
 import dev.drover.scheduler.conditions.ConditionContext;
@@ -48,6 +49,10 @@ public final class AlertSender implements AutoCloseable {
   private static final String DEFAULT_TIMESTAMP = "%H:%M:%S.%06N";
   private static final ProcessLimits LIMITS =
       new ProcessLimits(8, 200, 4096, Duration.ofSeconds(2));
+
+  /** The prefixes of attributes in which Drover keeps its own state. Agents set all others. */
+  private static final List<String> INTERNAL_ATTRIBUTES =
+      List.of(FailureTimes.PREFIX, "#vote-needed", "#node-unfenced", "#digests-");
 
   private final Supplier<Configuration> configuration;
   private final ProgramRunner programs;
@@ -150,7 +155,7 @@ public final class AlertSender implements AutoCloseable {
     names.addAll(node.attributes().keySet());
     for (String name : names) {
       String value = node.attributes().getOrDefault(name, "");
-      boolean isInternal = name.startsWith("#");
+      boolean isInternal = INTERNAL_ATTRIBUTES.stream().anyMatch(name::startsWith);
       if (!isInternal && !value.equals(before.getOrDefault(name, ""))) {
         send(AlertEvent.attribute(node.name(), node.id(), name, value));
       }

@@ -30,6 +30,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AlertSenderTest {
   private static final Instant NOW = Instant.parse("2026-03-01T03:04:05.678901Z");
@@ -151,6 +153,21 @@ class AlertSenderTest {
         "/bin/log {attribute_name=load, attribute_value=1, kind=attribute, node=b,"
             + " node_sequence=1, nodeid=2, recipient=}",
         calls());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'#health-smart', 1",
+    "'#health-cpu', 1",
+    "'#anything', 1",
+    "'#failure-times-web', 0",
+    "'#vote-needed', 0",
+    "'#node-unfenced', 0",
+    "'#digests-all', 0"
+  })
+  void reportsAllAttributesExceptDroversOwn(String attribute, int calls) throws InputException {
+    change(sender("  - {alert: log, path: /bin/log, select: attributes}"), true, NOW, attribute);
+    assertEquals(calls, started.size());
   }
 
   @Test
