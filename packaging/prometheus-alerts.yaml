@@ -1,10 +1,11 @@
 # Alerts for a Drover cluster. docs/monitoring.md shows how to use them. Each cluster has a job of its own, and each daemon is a
-# target of that job. `critical` means that something does not work now.
+# target of that job. Targets with the label `exporter: node` are no daemons.
+# `critical` means that something does not work now.
 groups:
   - name: drover
     rules:
       - alert: DroverDaemonMissing
-        expr: up{job=~"drover.*"} == 0
+        expr: up{job=~"drover.*", exporter!="node"} == 0
         for: 1m
         labels: {severity: critical}
         annotations:

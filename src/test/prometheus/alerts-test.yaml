@@ -6,6 +6,7 @@ tests:
     interval: 15s
     input_series:
       - {series: 'up{job="drover", instance="a"}', values: 1x20}
+      - {series: 'up{job="drover", instance="a:9100", exporter="node"}', values: 0x20}
       - {series: 'drover_event_loop_responds{job="drover", instance="a"}', values: 1x20}
       - {series: 'drover_leader_known{job="drover", instance="a"}', values: 1x20}
       - {series: 'ha_cluster_corosync_quorate{job="drover", instance="a"}', values: 1x20}

@@ -5,6 +5,7 @@ import dev.drover.controller.state.ClusterStateSnapshot.LastChange;
 import dev.drover.daemon.command.ClusterObserver.UndecidedObservation;
 import dev.drover.daemon.diagnosis.ClusterObservation;
 import dev.drover.daemon.diagnosis.ClusterProblemFinder;
+import dev.drover.executor.process.SecretMasking;
 import dev.drover.format.report.ClusterStatusData.Votes;
 import dev.drover.model.NodeKind;
 import dev.drover.model.ResourceKind;
@@ -51,6 +52,10 @@ final class ClusterMetrics {
 
   private static final String MIGRATION_THRESHOLD = "migration-threshold";
 
+  /** The prefixes of the attributes that Pacemaker's status, and so its exporter, leaves out. */
+  private static final List<String> HIDDEN_ATTRIBUTES =
+      List.of("#", "fail-count-", "last-failure-", "shutdown", "standby", "terminate");
+
   /** A decision, and what it was based on. */
   private record KnownDecision(
       ClusterState state, TransitionPlanner planner, Instant time, Decision decision) {}
@@ -75,6 +80,7 @@ final class ClusterMetrics {
     Decision decision = decide(state, undecided.get().planner());
     ClusterObservation observation = undecided.get().observe().apply(decision);
     setNodes(observation);
+    setNodeAttributes(state, decision);
     setResources(decision);
     setFailures(state);
     setConfiguration(state.configuration(), undecided.get().lastChange());
@@ -146,6 +152,40 @@ final class ClusterMetrics {
           .forEach((status, holds) -> values.put(tags.and("status", status), toNumber(holds)));
     }
     set("ha_cluster_pacemaker_nodes", "1 if a node is in the status that a label names", values);
+  }
+
+  private void setNodeAttributes(ClusterState state, Decision decision) {
+    Map<Tags, Double> values = new LinkedHashMap<>();
+    for (NodeAssessment node : decision.assessment().nodes()) {
+      if (!node.online()) {
+        continue;
+      }
+      attributesOf(node.name(), state)
+          .forEach(
+              (name, value) -> {
+                if (HIDDEN_ATTRIBUTES.stream().noneMatch(name::startsWith)
+                    && !SecretMasking.mayBeSecret(name)) {
+                  values.put(Tags.of("node", node.name(), "name", name, "value", value), 1.0);
+                }
+              });
+    }
+    set(
+        "ha_cluster_pacemaker_node_attributes",
+        "Always 1; the labels describe an attribute of a node that is online",
+        values);
+  }
+
+  /** Returns the attributes of a node. Transient ones override permanent ones. */
+  private Map<String, String> attributesOf(String node, ClusterState state) {
+    Map<String, String> attributes = new LinkedHashMap<>();
+    ConditionContext context = ConditionContext.atTime(clock.instant());
+    state.configuration().nodes().stream()
+        .filter(configured -> configured.name().equals(node))
+        .forEach(configured -> SettingResolver.addTo(attributes, configured.attributes(), context));
+    state.status().nodes().stream()
+        .filter(reported -> reported.name().equals(node))
+        .forEach(reported -> attributes.putAll(reported.attributes()));
+    return attributes;
   }
 
   private void setResources(Decision decision) {
@@ -277,13 +317,16 @@ final class ClusterMetrics {
         "ha_cluster_pacemaker_location_constraints",
         "The score of a resource for a node, as constraints that name both give it",
         locations);
-    String fencing =
-        SettingResolver.resolve(configuration.options(), ConditionContext.atTime(clock.instant()))
-            .getOrDefault("fencing-enabled", "true");
+    Map<String, String> options =
+        SettingResolver.resolve(configuration.options(), ConditionContext.atTime(clock.instant()));
     set(
         "ha_cluster_pacemaker_stonith_enabled",
         "1 if fencing is enabled",
-        toNumber(!ValueParser.isFalse(fencing)));
+        toNumber(!ValueParser.isFalse(options.getOrDefault("fencing-enabled", "true"))));
+    set(
+        "ha_cluster_pacemaker_maintenance_mode_enabled",
+        "1 if the whole cluster is in maintenance",
+        toNumber(ValueParser.isTrue(options.getOrDefault("maintenance-mode", "false"))));
     if (lastChange != null) {
       set(
           "ha_cluster_pacemaker_config_last_change",

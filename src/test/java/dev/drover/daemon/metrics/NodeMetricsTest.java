@@ -50,6 +50,32 @@ class NodeMetricsTest {
   }
 
   @Test
+  void describesAttributesOfOnlineNodesWithoutInternalAndSecretOnes() {
+    sample.causeTrouble();
+    sample.setTransientAttribute("a", "site", "south");
+    sample.setTransientAttribute("a", "master-db", "5");
+    sample.setTransientAttribute("a", "#health-cpu", "green");
+    String ofFirstNode =
+        """
+        {name="master-db",node="a",value="5"} 1.0
+        {name="rack",node="a",value="r1"} 1.0
+        %s{name="site",node="a",value="south"} 1.0
+        """;
+    assertValues(
+        "ha_cluster_pacemaker_node_attributes",
+        ofFirstNode.formatted("{name=\"rack\",node=\"b\",value=\"r2\"} 1.0\n"));
+    sample.loseNode("b");
+    assertValues("ha_cluster_pacemaker_node_attributes", ofFirstNode.formatted(""));
+  }
+
+  @Test
+  void reportsMaintenanceMode() throws Exception {
+    assertTrue(sample.scrape().contains("\nha_cluster_pacemaker_maintenance_mode_enabled 0.0\n"));
+    sample.beginMaintenance();
+    assertValues("ha_cluster_pacemaker_maintenance_mode_enabled", " 1.0\n");
+  }
+
+  @Test
   void describesResourcesWithTheirGroupAndClone() {
     assertValues(
         "ha_cluster_pacemaker_resources",

@@ -42,7 +42,9 @@ final class SampleMetrics implements AutoCloseable {
   private static final String CONFIGURATION =
       """
       options: {fencing-enabled: false}
-      nodes: [a, b]
+      nodes:
+        a: {attributes: {rack: r1, site: north, standby: 'off', bmc_password: s3cret}}
+        b: {attributes: {rack: r2}}
       resources:
         - group: shop
           options: {migration-threshold: 3}
@@ -88,6 +90,25 @@ final class SampleMetrics implements AutoCloseable {
           TransitionPreview.create(state, scheduler.decide(state, NOW), List.of(), NOW)
               .stateAfter();
     }
+  }
+
+  void setTransientAttribute(String node, String name, String value) {
+    StatusDraft draft = new StatusDraft(state);
+    draft.node(node).attributes().put(name, value);
+    state = draft.toState();
+  }
+
+  void loseNode(String node) {
+    StatusDraft draft = new StatusDraft(state);
+    draft.node(node).markLost();
+    state = draft.toState();
+  }
+
+  void beginMaintenance() throws InputException {
+    state =
+        ClusterFileReader.read(
+            CONFIGURATION.replace("fencing-enabled: false", "maintenance-mode: yes"),
+            "cluster.yaml");
   }
 
   /** Lets a resource fail on all nodes, so that it stops. */
