@@ -15,7 +15,6 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.core.ReplicatedState.AppliedConfigurationNotifier;
-import dev.drover.daemon.core.StartTimeCheck;
 import dev.drover.daemon.execution.AgentQuestionHandler;
 import dev.drover.daemon.execution.FencingMessageHandler;
 import dev.drover.daemon.execution.FencingService;
@@ -51,7 +50,6 @@ import dev.drover.daemon.watchdog.LeaseClock;
 import dev.drover.daemon.watchdog.WatchdogFeeder;
 import dev.drover.daemon.watchdog.WatchdogLeaseRequester;
 import dev.drover.format.report.ClusterStatusData.Votes;
-import dev.drover.model.config.Configuration;
 import dev.drover.raft.EpochAndTerm;
 import dev.drover.raft.LeadershipListener;
 import dev.drover.raft.log.LogIdentity;
@@ -136,15 +134,7 @@ public final class ClusterMember implements NodeConnections.NodeListener, AutoCl
               loop.execute(() -> configurationNotifier.entryApplied(entry));
               loop.execute(() -> alertSender().entryApplied(entry, before, activeLeader() != null));
             });
-    this.alerts =
-        AlertSender.create(
-            () ->
-                site.role() == PeerRole.WITNESS
-                    ? Configuration.EMPTY
-                    : replicatedState.current().state().configuration(),
-            context.clock(),
-            new StartTimeCheck(context.clock(), context.monotonicClock()),
-            context.logger());
+    this.alerts = AlertSender.create(context, () -> replicatedState.current().state());
     this.rules =
         new ClusterRules(
             replicatedState,

@@ -5,6 +5,7 @@ import dev.drover.controller.state.LogEntry;
 import dev.drover.controller.state.StatusPatch.NodePatch;
 import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.StartTimeCheck;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
@@ -26,6 +27,9 @@ import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationResult;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
+import dev.drover.transport.peer.PeerRole;
+import dev.drover.transport.peer.SiteConfiguration;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -62,19 +66,40 @@ public final class AlertSender implements AutoCloseable {
   private final StartTimeCheck startTimeCheck;
   private long eventCount;
 
-  /** Creates a sender that starts programs on this machine. */
-  public static AlertSender create(
+  /**
+   * Creates a sender that starts programs on this machine.
+   *
+   * @param state this member's copy of the cluster state; is called on any thread
+   */
+  public static AlertSender create(NodeContext context, Supplier<ClusterState> state) {
+    SiteConfiguration site = context.site();
+    UnprivilegedUser user = UnprivilegedUser.choose();
+    return create(
+        () -> site.role() == PeerRole.WITNESS ? Configuration.EMPTY : state.get().configuration(),
+        user,
+        AlertTools.chooseFolder(site.dataFolder(), user),
+        new AlertQueryHandler(site.cluster(), site.node(), state, context.clock()),
+        new StartTimeCheck(context.clock(), context.monotonicClock()),
+        context.logger());
+  }
+
+  static AlertSender create(
       Supplier<Configuration> configuration,
-      InstantSource clock,
+      UnprivilegedUser user,
+      Path toolFolder,
+      AlertQueryHandler queries,
       StartTimeCheck startTimeCheck,
       DaemonLogger logger) {
     LocalProgramRunner programs = new LocalProgramRunner(LIMITS);
-    UnprivilegedUser user = UnprivilegedUser.choose();
+    AlertTools tools = new AlertTools(toolFolder, user, queries, logger);
     return new AlertSender(
         configuration,
-        (program, whenEnded) -> programs.start(user.adapt(program), whenEnded),
-        programs::cancelAll,
-        clock,
+        (program, whenEnded) -> programs.start(user.adapt(tools.addTo(program)), whenEnded),
+        () -> {
+          programs.cancelAll();
+          tools.close();
+        },
+        queries.clock(),
         startTimeCheck,
         logger);
   }
@@ -142,7 +167,8 @@ public final class AlertSender implements AutoCloseable {
     }
   }
 
-  private static Map<String, String> attributesOf(String node, ClusterState state) {
+  /** Returns the transient attributes of a node. */
+  static Map<String, String> attributesOf(String node, ClusterState state) {
     return state.status().nodes().stream()
         .filter(recorded -> recorded.name().equals(node))
         .map(NodeState::attributes)

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.StandardWatchEventKinds;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
@@ -181,7 +182,11 @@ public final class ToolRequestFolder implements AutoCloseable {
     Path draft = folder.resolve(name + ".made");
     try {
       if (Files.exists(folder.resolve("new." + name), LinkOption.NOFOLLOW_LINKS)) {
-        Files.writeString(draft, toolResponse.exitCode() + "\n" + toolResponse.text() + "\n");
+        // Unprivileged alert agents can write to their folder, so a link must not be followed.
+        Files.writeString(
+            draft,
+            toolResponse.exitCode() + "\n" + toolResponse.text() + "\n",
+            StandardOpenOption.CREATE_NEW);
         Files.move(draft, folder.resolve(name + ".answer"), StandardCopyOption.ATOMIC_MOVE);
       }
     } catch (IOException e) {

@@ -102,6 +102,19 @@ class ToolRequestFolderTest {
   }
 
   @Test
+  void doesNotWriteResponseThroughLink(@TempDir Path otherFolder) throws Exception {
+    Path otherFile = Files.writeString(otherFolder.resolve("file"), "unchanged");
+    openRequestFolder();
+    Files.createSymbolicLink(folder.resolve("aaaaaaaaaa.made"), otherFile);
+    writeRequest("aaaaaaaaaa", "do=name".getBytes(StandardCharsets.UTF_8));
+    await().atMost(TIMEOUT).until(() -> !callbacks.isEmpty());
+    callbacks.get(0).accept(new AgentToolResponse(AgentToolResponse.OK, "a"));
+    // Responses are written in order.
+    readResponse(writeRequest("bbbbbbbbbb", new byte[0]));
+    assertEquals("unchanged", Files.readString(otherFile));
+  }
+
+  @Test
   void ignoresOtherFiles() throws Exception {
     Path secret = Files.writeString(folder.resolveSibling("secret"), "do=get\nname=x\n");
     openRequestFolder();
