@@ -581,6 +581,12 @@ public final class ClusterMember implements NodeConnections.NodeListener, AutoCl
     commandRouter.toolRequestReceived(arguments, respond);
   }
 
+  /** Answers a query of a resource agent on this node from the last replicated state. */
+  void answerToolWithoutLeader(
+      Map<String, String> arguments, Consumer<ClusterMessage.CommandResponse> respond) {
+    commandRouter.answerToolWithoutLeader(arguments, respond);
+  }
+
   /**
    * Asks the leader to move the resources of this node elsewhere. Called on any thread.
    *

@@ -141,7 +141,12 @@ public final class MemberDaemon implements AutoCloseable {
       parts.register(watchdogFeeder);
       if (site.role() == PeerRole.MEMBER) {
         parts.register(
-            AgentToolForwarder.start(site, loop, daemonLogger, member::toolRequestReceived));
+            AgentToolForwarder.start(
+                site,
+                loop,
+                daemonLogger,
+                member::toolRequestReceived,
+                member::answerToolWithoutLeader));
         armWatchdog(watchdogFeeder, site.watchdogDevice(), dependencyFactory);
       }
     } catch (IOException | RuntimeException e) {

@@ -117,7 +117,7 @@ class AgentToolsTest {
     assertEquals(105, runTool("a", "cibadmin -Q --xpath //nvpair[@name='lsn']").exit);
     assertEquals(105, runTool("agent1", "crm_attribute -l reboot -n lsn -G").exit);
     assertEquals(new ToolResult(0, ""), runTool("a", "attrd_updater -n lsn -D -N agent1"));
-    assertEquals(105, runTool("agent1", "attrd_updater -p -n lsn -Q").exit);
+    assertEquals(new ToolResult(0, ""), runTool("agent1", "attrd_updater -p -n lsn -Qq"));
   }
 
   @ParameterizedTest
@@ -125,7 +125,7 @@ class AgentToolsTest {
   void metaOptionIsInherited(String resource, String name, String value) throws Exception {
     String query = "crm_resource --resource %s --meta --get-parameter %s";
     assertEquals(new ToolResult(0, value), runTool("agent1", query.formatted(resource, name)));
-    assertEquals(105, runTool("agent1", query.formatted("web", name)).exit);
+    assertEquals(new ToolResult(0, ""), runTool("agent1", query.formatted("web", name)));
   }
 
   @ParameterizedTest

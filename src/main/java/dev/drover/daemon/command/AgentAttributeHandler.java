@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -64,27 +65,44 @@ final class AgentAttributeHandler {
     this.logEntryAppender = logEntryAppender;
   }
 
-  void read(ReadAttribute command, LeaderCommandContext request) {
-    if (hasUnknownNode(command.attribute(), request)) {
-      return;
-    }
+  void read(ReadAttribute command, AgentQuery request) {
     AttributeName attribute = command.attribute();
-    String value =
-        command.isLatest()
-            ? attributes.latestValues(attribute.node(), request).get(attribute.name())
-            : findValue(request.state(), attribute);
-    respondWithValue(attribute.name(), value == null ? command.defaultValue() : value, request);
+    if (command.isLatest()) {
+      respondWithValue(attribute.name(), findLatestValue(command, request), request);
+    } else if (!hasUnknownName(attribute, request.state(), request.respond())) {
+      String value = findValue(request.state(), attribute);
+      respondWithValue(attribute.name(), value == null ? command.defaultValue() : value, request);
+    }
   }
 
-  /** Responds with a meta option of a resource, or else of its group, its clone or the defaults. */
-  void readMetaOption(ReadMetaOption command, LeaderCommandContext request) {
+  /** As in Pacemaker, the value is empty if only other nodes have the attribute. */
+  private static @Nullable String findLatestValue(ReadAttribute command, AgentQuery request) {
+    String name = command.attribute().name();
+    String value = request.latestValues().apply(command.attribute().node()).get(name);
+    if (value != null) {
+      return value;
+    }
+    return request.state().status().nodes().stream()
+            .anyMatch(node -> request.latestValues().apply(node.name()).containsKey(name))
+        ? ""
+        : command.defaultValue();
+  }
+
+  /**
+   * Responds with a meta option of a resource, or else of its group, its clone or the defaults. As
+   * in Pacemaker, a missing option is no error.
+   */
+  void readMetaOption(ReadMetaOption command, AgentQuery request) {
     Configuration configuration = request.state().configuration();
+    if (isUnknown(() -> findResource(configuration, command.resource()), request.respond())) {
+      return;
+    }
     String resource = findResource(configuration, command.resource()).id();
     String value = findInheritedOption(configuration.resources(), resource, command.name());
-    respondWithValue(
-        command.name(),
-        value == null ? resolve(configuration.resourceDefaults(), command.name()) : value,
-        request);
+    if (value == null) {
+      value = resolve(configuration.resourceDefaults(), command.name());
+    }
+    request.respondOk(value == null ? "" : value);
   }
 
   private @Nullable String findInheritedOption(
@@ -103,8 +121,7 @@ final class AgentAttributeHandler {
         || outer.members().stream().anyMatch(member -> contains(member, resource));
   }
 
-  private static void respondWithValue(
-      String name, @Nullable String value, LeaderCommandContext request) {
+  private static void respondWithValue(String name, @Nullable String value, AgentQuery request) {
     request
         .respond()
         .accept(
@@ -114,11 +131,11 @@ final class AgentAttributeHandler {
   }
 
   /** Responds with a line for each node that has the attribute, like {@code attrd_updater -A}. */
-  void listValues(ListAttributeValues command, LeaderCommandContext request) {
+  void listValues(ListAttributeValues command, AgentQuery request) {
     String name = command.name();
     StringJoiner joiner = new StringJoiner("\n");
     for (NodeState node : request.state().status().nodes()) {
-      String value = attributes.latestValues(node.name(), request).get(name);
+      String value = request.latestValues().apply(node.name()).get(name);
       if (value != null) {
         joiner.add("name=\"%s\" host=\"%s\" value=\"%s\"".formatted(name, node.name(), value));
       }
@@ -133,10 +150,16 @@ final class AgentAttributeHandler {
                 : CommandResponse.ok(lines));
   }
 
+  /** Returns the context in which the leader answers a request that changes nothing. */
+  AgentQuery queryOf(LeaderCommandContext request) {
+    return new AgentQuery(
+        request.state(), node -> attributes.latestValues(node, request), request.respond());
+  }
+
   /** Sets a value, or removes it if the command has none. */
   void change(ChangeAttribute command, LeaderCommandContext request) {
     AttributeName attribute = command.attribute();
-    if (hasUnknownNode(attribute, request)) {
+    if (hasUnknownName(attribute, request.state(), request.respond())) {
       return;
     }
     ClusterState state = request.state();
@@ -186,18 +209,30 @@ final class AgentAttributeHandler {
         request);
   }
 
-  private static boolean hasUnknownNode(AttributeName attribute, LeaderCommandContext request) {
-    if (attribute.scope() != AttributeScope.OPTION) {
-      try {
-        NameCheck.checkNode(request.state().configuration(), attribute.node());
-      } catch (IllegalArgumentException unknown) {
-        request
-            .respond()
-            .accept(CommandResponse.of(AgentToolResponse.NO_SUCH, unknown.getMessage()));
-        return true;
-      }
+  private static boolean hasUnknownName(
+      AttributeName attribute, ClusterState state, Consumer<CommandResponse> respond) {
+    String resource = attribute.resource();
+    return isUnknown(
+        () -> {
+          if (attribute.scope() != AttributeScope.OPTION) {
+            NameCheck.checkNode(state.configuration(), attribute.node());
+          }
+          if (resource != null) {
+            findResource(state.configuration(), resource);
+          }
+        },
+        respond);
+  }
+
+  /** Responds that there is no such node or resource if the check of its name fails. */
+  private static boolean isUnknown(Runnable nameCheck, Consumer<CommandResponse> respond) {
+    try {
+      nameCheck.run();
+      return false;
+    } catch (IllegalArgumentException unknown) {
+      respond.accept(CommandResponse.of(AgentToolResponse.NO_SUCH, unknown.getMessage()));
+      return true;
     }
-    return false;
   }
 
   private @Nullable String findValue(ClusterState state, AttributeName attribute) {

@@ -11,7 +11,6 @@ import dev.drover.daemon.command.AgentToolRequests.ShowClusterStatus;
 import dev.drover.daemon.command.AgentToolRequests.ShowNodeNumber;
 import dev.drover.daemon.command.AgentToolRequests.ShowPlannedActions;
 import dev.drover.daemon.command.AgentToolRequests.ShowQuorum;
-import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.check.NameCheck;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.membership.ReachableNodes;
@@ -62,16 +61,16 @@ final class AgentQueryHandler {
     this.queryThread = new QueryThread("agent-queries", context.loop());
   }
 
-  void showQuorum(ShowQuorum command, LeaderCommandContext request) {
+  void showQuorum(ShowQuorum command, AgentQuery request) {
     request.respondOk(request.state().status().quorate() ? "1" : "0");
   }
 
-  void listReachableNodes(ListReachableNodes command, LeaderCommandContext request) {
+  void listReachableNodes(ListReachableNodes command, AgentQuery request) {
     request.respondOk(String.join(" ", new TreeSet<>(reachableNodes.names())));
   }
 
   /** Responds with a line {@code NUMBER NAME member} or {@code NUMBER NAME lost} for each node. */
-  void listNodes(ListNodes command, LeaderCommandContext request) {
+  void listNodes(ListNodes command, AgentQuery request) {
     Map<String, Long> numbers = nodeNumbers(request.state().configuration());
     request.respondOk(
         numbers.entrySet().stream()
@@ -86,7 +85,7 @@ final class AgentQueryHandler {
             .collect(Collectors.joining("\n")));
   }
 
-  void showNodeNumber(ShowNodeNumber command, LeaderCommandContext request) {
+  void showNodeNumber(ShowNodeNumber command, AgentQuery request) {
     Configuration configuration = request.state().configuration();
     NameCheck.checkNode(configuration, command.node());
     request.respondOk(String.valueOf(nodeNumbers(configuration).get(command.node())));
@@ -114,7 +113,7 @@ final class AgentQueryHandler {
   }
 
   /** Responds with the status. The XML is never outdated, because agents choose roles by it. */
-  void showStatus(ShowClusterStatus command, LeaderCommandContext request) {
+  void showStatus(ShowClusterStatus command, AgentQuery request) {
     if (command.isXml()) {
       respondWithAssessment(
           request, assessment -> PacemakerStatusXml.of(assessment, context.node()).stripTrailing());
@@ -127,7 +126,7 @@ final class AgentQueryHandler {
     }
   }
 
-  void showPlannedActions(ShowPlannedActions command, LeaderCommandContext request) {
+  void showPlannedActions(ShowPlannedActions command, AgentQuery request) {
     respondWithDecision(
         request,
         decision ->
@@ -136,37 +135,38 @@ final class AgentQueryHandler {
                 + ChangeReport.of(decision).stripTrailing());
   }
 
-  void locate(LocateResource command, LeaderCommandContext request) {
+  void locate(LocateResource command, AgentQuery request) {
     respondWithAssessment(
         request, assessment -> PacemakerStatusReport.locations(assessment, command.resource()));
   }
 
   /** Responds with what the assessment of exactly the present state contains. */
   private void respondWithAssessment(
-      LeaderCommandContext request, Function<ClusterAssessment, @Nullable String> response) {
+      AgentQuery request, Function<ClusterAssessment, @Nullable String> response) {
     ClusterState state = request.state();
     TransitionPlanner planner = rules.plannerForReports();
     answer(() -> response.apply(recentDecision.decideAbout(state, planner).assessment()), request);
   }
 
   /** Responds with what a recent decision contains. */
-  private void respondWithDecision(
-      LeaderCommandContext request, Function<Decision, String> response) {
+  private void respondWithDecision(AgentQuery request, Function<Decision, String> response) {
     ClusterState state = request.state();
     TransitionPlanner planner = rules.plannerForReports();
     answer(() -> response.apply(recentDecision.decide(state, planner)), request);
   }
 
-  void listOperations(ListOperations command, LeaderCommandContext request) {
+  void listOperations(ListOperations command, AgentQuery request) {
     NameCheck.checkNode(request.state().configuration(), command.node());
-    request.respondOk(
-        request.state().status().nodes().stream()
-            .filter(node -> node.name().equals(command.node()))
-            .map(PacemakerStatusReport::operations)
-            .collect(Collectors.joining()));
+    respondWithAssessment(
+        request,
+        assessment ->
+            request.state().status().nodes().stream()
+                .filter(node -> node.name().equals(command.node()))
+                .map(node -> PacemakerStatusReport.operations(node, assessment))
+                .collect(Collectors.joining()));
   }
 
-  void queryCib(QueryCib command, LeaderCommandContext request) {
+  void queryCib(QueryCib command, AgentQuery request) {
     ClusterState state = withLeader(request.state());
     String xpath = command.xpath();
     answer(
@@ -197,7 +197,7 @@ final class AgentQueryHandler {
             status.fenceWithoutQuorum()));
   }
 
-  private void answer(Supplier<@Nullable String> query, LeaderCommandContext request) {
+  private void answer(Supplier<@Nullable String> query, AgentQuery request) {
     queryThread.answer(() -> toResponse(query.get()), request.respond());
   }
 

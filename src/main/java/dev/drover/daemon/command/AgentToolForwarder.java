@@ -18,6 +18,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Forwards requests of the agents' command-line tools to the leader, and retries while no member
  * leads.
+ *
+ * <p>Agents must be able to monitor and stop their services without a leader. So if none is elected
+ * soon, a member answers queries itself. It also confirms changes of node attributes, and sends
+ * them to the next leader.
  */
 public final class AgentToolForwarder implements AutoCloseable {
   /** Port: sends a request to the leader. Called on the event loop. */
@@ -37,13 +41,24 @@ public final class AgentToolForwarder implements AutoCloseable {
   /** A little less than the timeout of the tools, so that they receive the reason. */
   private static final Duration TIMEOUT = Duration.ofSeconds(29);
 
+  /** The limit for changes that were confirmed without a leader. */
+  private static final int MAX_DEFERRED_CHANGES = 100;
+
   private final String node;
   private final NodeEventLoop loop;
+  private final DaemonLogger daemonLogger;
   private final LeaderClient leader;
+  private final @Nullable LeaderClient ownState;
+  private final Duration electionTime;
   private final ToolRequestFolder requestFolder;
 
   /** The latest unfinished change of each attribute. On the event loop only. */
   private final Map<Attribute, PendingToolRequest> pendingChanges = new HashMap<>();
+
+  /** Identifies the present wait for an election; null if the leader responded last. */
+  private @Nullable Object awaitedElection;
+
+  private boolean isLeaderless;
 
   private record Attribute(@Nullable String scope, @Nullable String node, @Nullable String name) {}
 
@@ -52,22 +67,42 @@ public final class AgentToolForwarder implements AutoCloseable {
    *
    * @throws IOException if a folder cannot be written or watched
    */
-  AgentToolForwarder(SiteConfiguration site, NodeEventLoop loop, LeaderClient leader)
+  private AgentToolForwarder(
+      SiteConfiguration site,
+      NodeEventLoop loop,
+      DaemonLogger daemonLogger,
+      LeaderClient leader,
+      @Nullable LeaderClient ownState)
       throws IOException {
     this.node = site.node();
     this.loop = loop;
+    this.daemonLogger = daemonLogger;
     this.leader = leader;
+    this.ownState = ownState;
+    this.electionTime = site.electionTimeout().max().multipliedBy(2);
     AgentTools tools = new AgentTools(site.dataFolder());
     tools.install();
     this.requestFolder = new ToolRequestFolder(tools.requestFolder(), this::requestReceived);
   }
 
+  /** Creates a forwarder for a node that has no replicated state, and so depends on the leader. */
+  public static AutoCloseable start(
+      SiteConfiguration site, NodeEventLoop loop, DaemonLogger daemonLogger, LeaderClient leader) {
+    return start(site, loop, daemonLogger, leader, null);
+  }
+
   /**
    * Creates a forwarder. If that fails, the problem is logged and the node continues without the
    * tools.
+   *
+   * @param ownState answers queries from this node's replicated state; null if there is none
    */
   public static AutoCloseable start(
-      SiteConfiguration site, NodeEventLoop loop, DaemonLogger daemonLogger, LeaderClient leader) {
+      SiteConfiguration site,
+      NodeEventLoop loop,
+      DaemonLogger daemonLogger,
+      LeaderClient leader,
+      @Nullable LeaderClient ownState) {
     try {
       AgentTools.createStateFolder();
     } catch (IOException e) {
@@ -76,7 +111,7 @@ public final class AgentToolForwarder implements AutoCloseable {
               .formatted(AgentTools.STATE_FOLDER, e.getMessage()));
     }
     try {
-      return new AgentToolForwarder(site, loop, leader);
+      return new AgentToolForwarder(site, loop, daemonLogger, leader, ownState);
     } catch (IOException e) {
       daemonLogger.warn("agents on this node cannot set attributes: " + e.getMessage());
       return () -> {};
@@ -93,12 +128,29 @@ public final class AgentToolForwarder implements AutoCloseable {
     loop.execute(() -> new PendingToolRequest(all, respond).start());
   }
 
-  /** A request that has no response yet. On the event loop only. */
+  /**
+   * Notes whether the leader has responded, and when it was missing for longer than an election.
+   */
+  private void recordResponse(boolean isFromLeader) {
+    if (isFromLeader) {
+      awaitedElection = null;
+      isLeaderless = false;
+    } else if (awaitedElection == null) {
+      Object election = new Object();
+      awaitedElection = election;
+      loop.schedule(electionTime, () -> isLeaderless |= election.equals(awaitedElection));
+    }
+  }
+
+  /** A request that the leader has not answered yet. On the event loop only. */
   private final class PendingToolRequest {
     private final Map<String, String> arguments;
     private final Consumer<AgentToolResponse> respond;
     private String lastProblem = "the cluster has no leader at present";
     private boolean isFinished;
+
+    /** Whether this change was confirmed to the tool, and must still reach a leader. */
+    private boolean isDeferred;
 
     private PendingToolRequest(Map<String, String> arguments, Consumer<AgentToolResponse> respond) {
       this.arguments = Map.copyOf(arguments);
@@ -122,12 +174,29 @@ public final class AgentToolForwarder implements AutoCloseable {
     }
 
     private void start() {
+      PendingToolRequest earlier = pendingChanges.get(attribute());
       if (isChange()) {
         pendingChanges.put(attribute(), this);
+      } else if (earlier != null && earlier.isDeferred && "get".equals(arguments.get("do"))) {
+        respondWith(earlier.arguments.getOrDefault("value", arguments.get("default")));
+        return;
       }
-      loop.schedule(
-          TIMEOUT, () -> finish(new AgentToolResponse(AgentToolResponse.UNAVAILABLE, lastProblem)));
+      loop.schedule(TIMEOUT, this::timedOut);
       send();
+    }
+
+    private void respondWith(@Nullable String value) {
+      finish(
+          value == null
+              ? new AgentToolResponse(
+                  AgentToolResponse.NO_SUCH, "`" + arguments.get("name") + "` has no value")
+              : new AgentToolResponse(AgentToolResponse.OK, value));
+    }
+
+    private void timedOut() {
+      if (!isDeferred) {
+        finish(new AgentToolResponse(AgentToolResponse.UNAVAILABLE, lastProblem));
+      }
     }
 
     private void send() {
@@ -141,20 +210,49 @@ public final class AgentToolForwarder implements AutoCloseable {
     }
 
     private void responseReceived(CommandResponse response) {
-      if (response.exitCode() == CommandResponse.UNAVAILABLE) {
-        // The change may have been made. Setting the same value twice does no harm.
-        lastProblem = response.text();
-        loop.schedule(RETRY_INTERVAL, this::send);
-      } else {
-        finish(new AgentToolResponse(response.exitCode(), response.text()));
+      boolean isFromLeader = response.exitCode() != CommandResponse.UNAVAILABLE;
+      recordResponse(isFromLeader);
+      if (isFromLeader) {
+        if (isDeferred && response.exitCode() != AgentToolResponse.OK) {
+          daemonLogger.warn(
+              "the leader rejected the attribute `%s`, which an agent changed while there was no leader: %s"
+                  .formatted(arguments.get("name"), response.text()));
+        }
+        finish(response);
+        return;
       }
+      LeaderClient fallback = isLeaderless ? ownState : null;
+      if (fallback != null && !isChange()) {
+        fallback.send(arguments, this::finish);
+        return;
+      }
+      if (fallback != null && canBeDeferred()) {
+        isDeferred = true;
+        respond.accept(new AgentToolResponse(AgentToolResponse.OK, ""));
+      }
+      // The change may have been made. Setting the same value twice does no harm.
+      lastProblem = response.text();
+      loop.schedule(RETRY_INTERVAL, this::send);
+    }
+
+    private boolean canBeDeferred() {
+      return !isDeferred
+          && !isFinished
+          && pendingChanges.size() <= MAX_DEFERRED_CHANGES
+          && AgentToolRequests.concernsNodeAttribute(new CommandArguments(arguments));
+    }
+
+    private void finish(CommandResponse response) {
+      finish(new AgentToolResponse(response.exitCode(), response.text()));
     }
 
     private void finish(AgentToolResponse response) {
       if (!isFinished) {
         isFinished = true;
         pendingChanges.remove(attribute(), this);
-        respond.accept(response);
+        if (!isDeferred) {
+          respond.accept(response);
+        }
       }
     }
   }

@@ -1,6 +1,8 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.state.StatusDraft;
 import dev.drover.daemon.command.AgentToolRequests.AttributeScope;
 import dev.drover.daemon.command.AgentToolRequests.BanResource;
 import dev.drover.daemon.command.AgentToolRequests.ChangeAttribute;
@@ -19,6 +21,14 @@ import dev.drover.daemon.command.AgentToolRequests.ShowQuorum;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandDispatcher;
 import dev.drover.daemon.command.ParsedOperatorCommands.CommandArguments;
+import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.membership.ReachableNodes;
+import dev.drover.model.status.ClusterState;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,24 +40,42 @@ public final class AgentToolHandler {
   public static final String VERB = "agent";
 
   private final LeaderCommandDispatcher requests = new LeaderCommandDispatcher();
+  private final Map<String, BiConsumer<CommandArguments, AgentQuery>> queryHandlers =
+      new HashMap<>();
+  private final AgentAttributeHandler attributes;
+  private final ReplicatedState replicatedState;
+  private final ReachableNodes reachableNodes;
 
-  AgentToolHandler(AgentAttributeHandler attributes, AgentQueryHandler queries) {
-    requests.register("get", ReadAttribute::read, attributes::read);
-    requests.register("get-all", ListAttributeValues::read, attributes::listValues);
-    requests.register("get-meta", ReadMetaOption::read, attributes::readMetaOption);
+  AgentToolHandler(
+      AgentAttributeHandler attributes,
+      AgentQueryHandler queries,
+      ReplicatedState replicatedState,
+      ReachableNodes reachableNodes) {
+    this.attributes = attributes;
+    this.replicatedState = replicatedState;
+    this.reachableNodes = reachableNodes;
     requests.register("set", ChangeAttribute::readSet, attributes::change);
     requests.register("delete", ChangeAttribute::readDelete, attributes::change);
     requests.register("ban", BanResource::read, attributes::ban);
-    requests.register("quorum", arguments -> new ShowQuorum(), queries::showQuorum);
+    registerQuery("get", ReadAttribute::read, attributes::read);
+    registerQuery("get-all", ListAttributeValues::read, attributes::listValues);
+    registerQuery("get-meta", ReadMetaOption::read, attributes::readMetaOption);
+    registerQuery("quorum", arguments -> new ShowQuorum(), queries::showQuorum);
+    registerQuery("partition", arguments -> new ListReachableNodes(), queries::listReachableNodes);
+    registerQuery("nodes", arguments -> new ListNodes(), queries::listNodes);
+    registerQuery("node-number", ShowNodeNumber::read, queries::showNodeNumber);
+    registerQuery("status", ShowClusterStatus::read, queries::showStatus);
+    registerQuery("plan", arguments -> new ShowPlannedActions(), queries::showPlannedActions);
+    registerQuery("locate", LocateResource::read, queries::locate);
+    registerQuery("operations", ListOperations::read, queries::listOperations);
+    registerQuery("cib", QueryCib::read, queries::queryCib);
+  }
+
+  private <Q> void registerQuery(
+      String kind, Function<CommandArguments, Q> reader, BiConsumer<Q, AgentQuery> handler) {
+    queryHandlers.put(kind, (arguments, query) -> handler.accept(reader.apply(arguments), query));
     requests.register(
-        "partition", arguments -> new ListReachableNodes(), queries::listReachableNodes);
-    requests.register("nodes", arguments -> new ListNodes(), queries::listNodes);
-    requests.register("node-number", ShowNodeNumber::read, queries::showNodeNumber);
-    requests.register("status", ShowClusterStatus::read, queries::showStatus);
-    requests.register("plan", arguments -> new ShowPlannedActions(), queries::showPlannedActions);
-    requests.register("locate", LocateResource::read, queries::locate);
-    requests.register("operations", ListOperations::read, queries::listOperations);
-    requests.register("cib", QueryCib::read, queries::queryCib);
+        kind, reader, (command, request) -> handler.accept(command, attributes.queryOf(request)));
   }
 
   /** Returns why a worker node may not send a command; null if it may. */
@@ -67,5 +95,35 @@ public final class AgentToolHandler {
 
   void handle(CommandArguments arguments, LeaderCommandContext request) {
     requests.execute(AgentToolRequests.kindOf(arguments), arguments, request);
+  }
+
+  /**
+   * Answers a query from the last replicated state, as that of a partition without quorum.
+   *
+   * @throws IllegalArgumentException if the request is invalid, or no query
+   */
+  void answerWithoutLeader(CommandArguments arguments, Consumer<CommandResponse> respond) {
+    String kind = AgentToolRequests.kindOf(arguments);
+    BiConsumer<CommandArguments, AgentQuery> handler = queryHandlers.get(kind);
+    if (handler == null) {
+      throw new IllegalArgumentException("found the request `" + kind + "`, expected a query");
+    }
+    if (replicatedState.current().snapshot().index() == 0) {
+      // An agent must not take an empty state for a cluster in which it is the first.
+      respond.accept(CommandResponse.unavailable("the cluster has no leader at present"));
+      return;
+    }
+    ClusterState known = replicatedState.current().state();
+    StatusDraft draft = new StatusDraft(known);
+    draft.setQuorum(false);
+    known.status().nodes().stream()
+        .filter(
+            node -> "true".equals(node.membershipStatus()) && !reachableNodes.contains(node.name()))
+        .forEach(node -> draft.node(node.name()).markLost());
+    ClusterState state = draft.toState();
+    handler.accept(
+        arguments,
+        new AgentQuery(
+            state, node -> TransientAttributeUpdates.valuesWithPrivate(state, node), respond));
   }
 }

@@ -25,6 +25,13 @@ final class AgentToolRequests {
     return CHANGES.contains(arguments.values().getOrDefault("do", ""));
   }
 
+  /** Returns whether a request concerns a transient or permanent attribute of a node. */
+  static boolean concernsNodeAttribute(CommandArguments arguments) {
+    String scope = arguments.get("scope");
+    return AttributeScope.TRANSIENT.sentName().equals(scope)
+        || AttributeScope.PERMANENT.sentName().equals(scope);
+  }
+
   /**
    * Returns the arguments after checking their texts, which may come from an untrusted node.
    *

@@ -118,7 +118,9 @@ public record CommandDependencies(
     AgentToolHandler agentTools =
         new AgentToolHandler(
             new AgentAttributeHandler(context, replicatedState, attributes, appender),
-            new AgentQueryHandler(context, rules, reachableNodes));
+            new AgentQueryHandler(context, rules, reachableNodes),
+            replicatedState,
+            reachableNodes);
     RulesUpdateHandler rulesUpdate =
         new RulesUpdateHandler(
             context,
@@ -192,6 +194,7 @@ public record CommandDependencies(
         status,
         rulesUpdate,
         agentQuestions,
+        agentTools,
         stopRequests,
         observer.conditions(),
         new FencingDeviceTester(context, replicatedState, fencingService),

@@ -66,6 +66,7 @@ public final class CommandRouter {
   private final StatusReporter statusReporter;
   private final RulesUpdateHandler rulesUpdate;
   private final AgentQuestionHandler agentQuestions;
+  private final AgentToolHandler agentTools;
   private final StopRequestHandler stopRequests;
   private final NodeConditionCollector conditions;
   private final FencingDeviceTester fencingDeviceTester;
@@ -81,6 +82,7 @@ public final class CommandRouter {
       StatusReporter statusReporter,
       RulesUpdateHandler rulesUpdate,
       AgentQuestionHandler agentQuestions,
+      AgentToolHandler agentTools,
       StopRequestHandler stopRequests,
       NodeConditionCollector conditions,
       FencingDeviceTester fencingDeviceTester,
@@ -94,6 +96,7 @@ public final class CommandRouter {
     this.statusReporter = statusReporter;
     this.rulesUpdate = rulesUpdate;
     this.agentQuestions = agentQuestions;
+    this.agentTools = agentTools;
     this.stopRequests = stopRequests;
     this.conditions = conditions;
     this.fencingDeviceTester = fencingDeviceTester;
@@ -160,6 +163,16 @@ public final class CommandRouter {
     execute(
         new ClusterMessage.CommandRequest(0, context.node(), AgentToolHandler.VERB, arguments),
         respond);
+  }
+
+  /** Answers a query of a resource agent on this node from the last replicated state. */
+  public void answerToolWithoutLeader(
+      Map<String, String> arguments, Consumer<CommandResponse> respond) {
+    try {
+      agentTools.answerWithoutLeader(new CommandArguments(arguments), respond);
+    } catch (IllegalArgumentException invalid) {
+      respond.accept(CommandResponse.invalid(String.valueOf(invalid.getMessage())));
+    }
   }
 
   private void execute(ClusterMessage.CommandRequest command, Consumer<CommandResponse> respond) {

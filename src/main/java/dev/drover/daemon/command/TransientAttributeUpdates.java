@@ -1,5 +1,6 @@
 package dev.drover.daemon.command;
 
+import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
@@ -49,10 +50,16 @@ final class TransientAttributeUpdates {
 
   private record Name(String node, String attribute) {}
 
+  /** Changes when a node leaves the cluster, or its daemon restarts. */
+  private record Membership(@Nullable String status, @Nullable String daemonStartId) {}
+
   /** The latest requested value, and the callbacks of all its requests. */
   private static final class PendingValue {
     private final List<Runnable> callbacks = new ArrayList<>();
     private @Nullable String value;
+
+    /** The membership of the node when the value was requested. */
+    private Optional<Membership> membership = Optional.empty();
   }
 
   private final BiConsumer<Duration, Runnable> scheduler;
@@ -109,6 +116,7 @@ final class TransientAttributeUpdates {
     checkSize(leader, name, value);
     PendingValue pendingValue = pendingValues.computeIfAbsent(name, unseen -> new PendingValue());
     pendingValue.value = value;
+    pendingValue.membership = membershipOf(leader, node);
     pendingValue.callbacks.add(onApplied);
     if (dampening.isZero()) {
       apply(leader, attribute);
@@ -150,8 +158,7 @@ final class TransientAttributeUpdates {
   /** Returns the latest requested attributes of a node, including private and dampened ones. */
   Map<String, String> latestValues(StatusWriter leader, String node) {
     useLeader(leader);
-    Map<String, String> all = new HashMap<>(values(leader.state(), node));
-    all.putAll(privateValues(leader.state(), node));
+    Map<String, String> all = valuesWithPrivate(leader.state(), node);
     pendingValues.forEach(
         (name, pendingValue) -> {
           if (name.node.equals(node)) {
@@ -190,6 +197,11 @@ final class TransientAttributeUpdates {
     Map<Name, PendingValue> changes = new LinkedHashMap<>(all);
     // The values that returned to the old ones need no change.
     changes.entrySet().removeIf(each -> isUnchanged(leader, each.getKey(), each.getValue()));
+    // A node that has left or restarted meanwhile must not get a value from before.
+    changes
+        .entrySet()
+        .removeIf(
+            each -> !each.getValue().membership.equals(membershipOf(leader, each.getKey().node)));
     if (!changes.isEmpty()) {
       change(leader, changes);
     }
@@ -214,6 +226,15 @@ final class TransientAttributeUpdates {
           "the attributes of `%s` would have more than `%d` bytes together"
               .formatted(added.node, MAX_NODE_BYTES));
     }
+  }
+
+  private static Optional<Membership> membershipOf(StatusWriter leader, String node) {
+    return findNode(leader.state(), node)
+        .filter(state -> state.membershipStatus() != null)
+        .map(
+            state ->
+                new Membership(
+                    state.membershipStatus(), state.flags().get(NodeReport.DAEMON_START_ID)));
   }
 
   private static long bytes(String text) {
@@ -255,6 +276,13 @@ final class TransientAttributeUpdates {
   /** Returns the transient attributes of a node, without the private ones. */
   static Map<String, String> values(ClusterState state, String node) {
     return findNode(state, node).map(NodeState::attributes).orElse(Map.of());
+  }
+
+  /** Returns a new map with all transient attributes of a node. */
+  static Map<String, String> valuesWithPrivate(ClusterState state, String node) {
+    Map<String, String> all = new HashMap<>(values(state, node));
+    all.putAll(privateValues(state, node));
+    return all;
   }
 
   private static Map<String, String> privateValues(ClusterState state, String node) {

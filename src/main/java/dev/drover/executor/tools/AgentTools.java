@@ -82,7 +82,7 @@ public final class AgentTools {
       write(name, name, "rwx------");
       if (!Files.isExecutable(programFolder().resolve(name))) {
         throw new IOException(
-            "`%s` cannot be executed%nMaybe its file system is mounted with noexec"
+            "`%s` cannot be executed%nhint: check whether its file system is mounted with noexec"
                 .formatted(programFolder().resolve(name)));
       }
     }

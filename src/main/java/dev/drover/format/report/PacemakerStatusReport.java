@@ -9,9 +9,11 @@ import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ResourceHistory;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,22 +77,33 @@ public final class PacemakerStatusReport {
   }
 
   /** Writes the recorded operations of a node, like {@code crm_resource --list-operations}. */
-  public static String operations(NodeState node) {
-    return node.history().stream()
-        .flatMap(
-            history ->
-                history.operations().stream()
-                    .sorted(Comparator.comparingInt(OperationRecord::callId))
-                    .map(operation -> operationLine(node, history, operation)))
-        .collect(Collectors.joining("\n"));
+  public static String operations(NodeState node, ClusterAssessment assessment) {
+    Map<String, Role> roles = new HashMap<>();
+    assessment.resources().stream()
+        .flatMap(ResourceAssessment::primitives)
+        .filter(primitive -> primitive.activeOn().contains(node.name()))
+        .forEach(
+            primitive -> {
+              roles.put(primitive.id(), primitive.role());
+              roles.put(primitive.baseName(), primitive.role());
+            });
+    List<String> lines = new ArrayList<>();
+    for (ResourceHistory history : node.history()) {
+      Role role = roles.getOrDefault(history.resource(), Role.STOPPED);
+      history.operations().stream()
+          .sorted(Comparator.comparingInt(OperationRecord::callId))
+          .forEach(operation -> lines.add(operationLine(node, history, role, operation)));
+    }
+    return String.join("\n", lines);
   }
 
   private static String operationLine(
-      NodeState node, ResourceHistory history, OperationRecord operation) {
-    return "%s\t(%s):\t %s (node=%s, call=%d, rc=%d, last-rc-change='%s'): %s"
+      NodeState node, ResourceHistory history, Role role, OperationRecord operation) {
+    return "%s\t(%s):\t %s: %s (node=%s, call=%d, rc=%d, last-rc-change='%s'): %s"
         .formatted(
             history.resource(),
             history.agent(),
+            role.label(),
             operation.key(),
             node.name(),
             operation.callId(),

@@ -247,6 +247,15 @@ class TransientAttributeUpdatesTest {
   }
 
   @Test
+  void dampenedValueOfNodeThatLeftIsDropped() {
+    leader.change(status -> status.node("a").markOnline(), "joined");
+    set("1", DAMPENING);
+    leader.change(status -> status.node("a").markShutDown(Set.of()), "shut down");
+    scheduledTasks.remove().run();
+    assertEquals("", showAttributes());
+  }
+
+  @Test
   void latestValuesIncludeDampenedOnes() {
     set("1", DAMPENING);
     assertEquals(Map.of("pingd", "1"), attributeUpdates.latestValues(leader, "a"));

@@ -277,7 +277,7 @@ class AgentToolsTest {
     AgentToolRunner.ToolExit toolExit = toolRunner.run(variables, "crm_attribute", "-n", "x", "-G");
     assertEquals(124, toolExit.exitCode());
     assertEquals(
-        "crm_attribute: no response within 1 s. Maybe the daemon is not running\n",
+        "crm_attribute: no response within 1 s; check that the Drover daemon is running\n",
         toolExit.errorOutput());
     assertEquals(List.of(), remainingFiles());
   }
