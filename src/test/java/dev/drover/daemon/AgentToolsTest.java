@@ -1,14 +1,18 @@
 package dev.drover.daemon;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.controller.protocol.ClusterMessage;
+import dev.drover.controller.protocol.LeaderToken;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -118,6 +122,24 @@ class AgentToolsTest {
     assertEquals(105, runTool("agent1", "crm_attribute -l reboot -n lsn -G").exit);
     assertEquals(new ToolResult(0, ""), runTool("a", "attrd_updater -n lsn -D -N agent1"));
     assertEquals(new ToolResult(0, ""), runTool("agent1", "attrd_updater -p -n lsn -Qq"));
+  }
+
+  @Test
+  void onlyChangedOrdinaryAttributeCausesDecision() throws Exception {
+    cluster.waitUntil("the cluster is idle", cluster::isIdle);
+    LeaderToken before = latestDecision();
+    assertEquals(0, runTool("agent1", "attrd_updater -p -n quiet -U 1").exit);
+    assertEquals(0, runTool("agent1", "attrd_updater -n quiet -D").exit);
+    assertEquals(before, latestDecision());
+    assertEquals(0, runTool("agent1", "attrd_updater -n loud -U 1").exit);
+    assertNotEquals(before, latestDecision());
+  }
+
+  private LeaderToken latestDecision() throws Exception {
+    ClusterMember leader = cluster.daemon("a").member();
+    return CompletableFuture.supplyAsync(
+            () -> leader.activeLeader().clusterController().token(), leader.loop())
+        .get(60, TimeUnit.SECONDS);
   }
 
   @ParameterizedTest
