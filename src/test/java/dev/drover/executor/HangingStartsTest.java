@@ -24,10 +24,10 @@ class HangingStartsTest {
 
   @TempDir Path ocfRoot;
 
-  private AgentCall createCall(String task) {
+  private AgentCall createCall(String task, String resource) {
     return new AgentCall(
         AGENT,
-        "web",
+        resource,
         task,
         Duration.ZERO,
         TestPrograms.LONG_TIMEOUT,
@@ -55,13 +55,13 @@ class HangingStartsTest {
       List<CompletableFuture<AgentResult>> starts = new ArrayList<>();
       for (int i = 0; i <= MAX_CONCURRENT; i++) {
         CompletableFuture<AgentResult> start = new CompletableFuture<>();
-        agents.start(createCall("start"), start::complete);
+        agents.start(createCall("start", "slow" + i), start::complete);
         starts.add(start);
       }
       for (String task : List.of("stop", "demote", "monitor")) {
         assertEquals(
             0,
-            TestAgentCalls.runAndWait(agents, createCall(task)).operationResult().exitCode(),
+            TestAgentCalls.runAndWait(agents, createCall(task, "web")).operationResult().exitCode(),
             task);
       }
       starts.forEach(start -> assertFalse(start.isDone(), "the start must still hang"));

@@ -8,6 +8,7 @@ import dev.drover.executor.PacemakerToolCheck;
 import dev.drover.executor.ReloadSupportCache;
 import dev.drover.executor.ReloadSupportCache.ReloadSupportReader;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.SerialResourceAgent;
 import dev.drover.executor.ServiceAgent;
 import dev.drover.executor.compose.ComposeAgent;
 import dev.drover.executor.process.LocalProgramRunner;
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * Runs the resource agents of this machine, whatever their standard.
  *
  * <p>Stops, monitors, metadata requests and all other tasks have separate limits, so that hanging
- * starts do not delay stops and monitors.
+ * starts do not delay stops and monitors of other resources. The calls of one resource run one at a
+ * time.
  */
 public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
   /** The folder for OCF agents on Debian and Red Hat, unless {@code OCF_ROOT} is set. */
@@ -51,6 +53,7 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
   private final Map<String, ResourceAgent> monitorAgents;
   private final Map<String, ResourceAgent> metadataAgents;
   private final Map<String, ResourceAgent> otherAgents;
+  private final ResourceAgent serialAgent = new SerialResourceAgent(this::startNow);
 
   /**
    * Creates the agents, which are looked up in the given folders.
@@ -117,6 +120,12 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
 
   @Override
   public RunningCall start(AgentCall call, Consumer<AgentResult> whenEnded) {
+    return call.task().equals("meta-data")
+        ? startNow(call, whenEnded)
+        : serialAgent.start(call, whenEnded);
+  }
+
+  private RunningCall startNow(AgentCall call, Consumer<AgentResult> whenEnded) {
     Map<String, ResourceAgent> agents = agentsFor(call.task());
     ResourceAgent agent = agents.get(call.agent().standard());
     if (agent == null) {
