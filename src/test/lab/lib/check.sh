@@ -36,8 +36,22 @@ reason_to_skip() {
     echo "$problem"
   elif [ "${LAB_WORKLOAD:-plain}" = full ]; then
     missing_for_workload
+  elif [ -n "${LAB_DATABASE-}" ]; then
+    missing_for_database
   fi
 }
+
+# Prints what is missing for the database, whatever the stack, or nothing.
+missing_for_database() (
+  module=''
+  . "$LAB/database/$LAB_DATABASE.sh"
+  for file in "$program" "/usr/lib/ocf/resource.d/heartbeat/$agent" ${module:+"/usr/lib/python3/dist-packages/$module"}; do
+    [ -e "$file" ] || {
+      echo "\`$file\` is missing; run $LAB/install"
+      return
+    }
+  done
+)
 
 # Prints what is missing for `workload=full`, whatever the stack, or nothing.
 missing_for_workload() {

@@ -11,6 +11,8 @@ LAB_NODE_PREFIX=${LAB_NODE_PREFIX:-node}
 LAB_WITNESS=${LAB_WITNESS-}
 # the resources besides the measured service: `plain` for none, or `full`
 LAB_WORKLOAD=${LAB_WORKLOAD:-plain}
+# the name of a file in database/; empty if the lab runs its own service
+LAB_DATABASE=${LAB_DATABASE-}
 # the timeout of each node's watchdog in seconds; empty if nodes have none
 LAB_WATCHDOG=${LAB_WATCHDOG-}
 SERVICE_NET=10.90.0
@@ -29,7 +31,7 @@ STOP_DELAY=$LAB_RUN/shared/stop-delay
 ANSWERS=$LAB_RUN/answers
 # uses the system's python3, even if the user's PATH has another one
 PATH=/usr/sbin:/usr/bin:/sbin:/bin
-export LAB LAB_RUN LAB_NODES LAB_NODE_PREFIX LAB_STACK LAB_WITNESS LAB_WORKLOAD LAB_WATCHDOG
+export LAB LAB_RUN LAB_NODES LAB_NODE_PREFIX LAB_STACK LAB_WITNESS LAB_WORKLOAD LAB_DATABASE LAB_WATCHDOG
 export SERVICE_NET CLUSTER_NET VIP CLIENT_ADDRESS POWER_ADDRESS POWER_PORT SERVICE_PORT
 export VIOLATIONS TRACE UPGRADED STOP_DELAY ANSWERS PATH
 

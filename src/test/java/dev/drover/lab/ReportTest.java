@@ -57,4 +57,27 @@ class ReportTest {
         """,
         LabProgram.run(Map.of(), "report", file.toString()).output());
   }
+
+  @Test
+  void comparesTheStepsOfDatabases() throws Exception {
+    String step =
+        """
+        {"database": "redis", "step": "%s", "stack": "%s", "verdict": "%s", "outage_ms": %s, "lost_writes": %s}
+        """;
+    Path file =
+        Files.writeString(
+            folder.resolve("steps"),
+            step.formatted("start", "drover", "no write succeeds", null, null)
+                + step.formatted("off", "drover", "ok", 2000, 1)
+                + step.formatted("off", "drover", "node2 does not follow node3", 4000, 2)
+                + step.formatted("off", "pacemaker", "ok", 12000, 0));
+    assertEquals(
+        """
+        | database | step | drover | pacemaker | ratio |
+        |---|---|---|---|---|
+        | redis | start | 0/1, no writes, lost 0 |  | – |
+        | redis | off | 1/2, 2.0 / **3.0** / 4.0, lost 3 | 1/1, 12.0 / **12.0** / 12.0, lost 0 | 0.25 |
+        """,
+        LabProgram.run(Map.of(), "report", file.toString()).output());
+  }
 }
