@@ -10,6 +10,19 @@
     - changed: {ClusterOption: [fencing-enabled, false]}
     - with: {ClusterOption: [fencing-watchdog-timeout, "-1"]}
     - changed: {Resource: {standard: stonith}}
+    - with: {NoUsableFencingDevice: n1}
+
+"With fencing enabled, operators are warned of a node whose fencing devices may not be used":
+  fires:
+    given: [{ClusterOption: [fencing-enabled, true]}, {NoUsableFencingDevice: n1}]
+    concludes:
+      - NodeWarning:
+          - n1
+          - "the devices that could fence this node are disabled, or banned from all other nodes: when it fails, its services start nowhere else"
+          - drover stonith config
+  silent:
+    - changed: {ClusterOption: [fencing-enabled, false]}
+    - with: {ClusterOption: [fencing-watchdog-timeout, "-1"]}
 
 "Operators are warned of a node that could not be fenced in fencing-max-attempts attempts":
   fires:

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -129,9 +130,11 @@ public final class FencingExecutor {
    * Checks whether a device may be able to fence a node. Returns false only if every device rules
    * it out. The future never fails.
    *
+   * @param excludedDevices the devices that must not be used
    * @param timeout for a device that has no timeout of its own
    */
-  public CompletableFuture<Boolean> hasDeviceFor(String node, Duration timeout) {
+  public CompletableFuture<Boolean> hasDeviceFor(
+      String node, Set<String> excludedDevices, Duration timeout) {
     FencingConfiguration currentConfiguration;
     synchronized (this) {
       currentConfiguration = configuration;
@@ -140,6 +143,9 @@ public final class FencingExecutor {
         CompletableFuture.completedFuture(
             !currentConfiguration.topology().levelsFor(node).isEmpty());
     for (FencingDevice device : currentConfiguration.devices()) {
+      if (excludedDevices.contains(device.id())) {
+        continue;
+      }
       hasDevice =
           hasDevice.thenCombine(
               targetCheck.check(device, node, timeout),

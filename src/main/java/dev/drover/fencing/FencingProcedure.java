@@ -130,12 +130,13 @@ final class FencingProcedure {
 
   /** Checks all devices at the same time, so that the delays of slow ones do not add up. */
   private List<CheckedDevice> checkDevices(List<FencingDevice> devices) {
-    return devices.stream()
-        .map(
-            device ->
-                new CheckedDevice(
-                    device, targetCheck.check(device, request.node(), request.timeout())))
-        .toList();
+    return devices.stream().map(device -> new CheckedDevice(device, check(device))).toList();
+  }
+
+  private CompletableFuture<CheckResult> check(FencingDevice device) {
+    return request.excludedDevices().contains(device.id())
+        ? CompletableFuture.completedFuture(CheckResult.EXCLUDED)
+        : targetCheck.check(device, request.node(), request.timeout());
   }
 
   private CompletableFuture<Boolean> canFence(CheckedDevice candidate) {

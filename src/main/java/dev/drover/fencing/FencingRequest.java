@@ -3,6 +3,7 @@ package dev.drover.fencing;
 import dev.drover.fencing.agent.FenceAgentAction;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeout for an action of a device that has no timeout of its own; more than zero
  * @param levels the devices of each fencing level of the node, in the order in which they are
  *     tried; null for the configured levels
+ * @param excludedDevices the devices that must not be used; a level with one of them fails
  */
 public record FencingRequest(
     String node,
@@ -21,7 +23,19 @@ public record FencingRequest(
     String requestedBy,
     Duration delay,
     Duration timeout,
-    @Nullable List<List<String>> levels) {
+    @Nullable List<List<String>> levels,
+    Set<String> excludedDevices) {
+  /** Creates a request for which every device may be used. */
+  public FencingRequest(
+      String node,
+      FenceAgentAction action,
+      String requestedBy,
+      Duration delay,
+      Duration timeout,
+      @Nullable List<List<String>> levels) {
+    this(node, action, requestedBy, delay, timeout, levels, Set.of());
+  }
+
   /** Rejects invalid values. */
   public FencingRequest {
     if (action != FenceAgentAction.ON && !action.isFencing()) {

@@ -13,6 +13,7 @@ import dev.drover.model.fact.WaitsForOtherActionsOnNode;
 import dev.drover.model.fact.WatchdogTimeout;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.ExecutionPolicy.UnmanagedResources;
+import dev.drover.model.plan.FencingDeviceAccess;
 import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.facts.NodeTable;
 import java.time.Duration;
@@ -30,7 +31,8 @@ import java.util.stream.Collectors;
 final class ExecutionPolicyBuilder {
   private ExecutionPolicyBuilder() {}
 
-  static ExecutionPolicy build(RuleSession session, NodeTable nodes) {
+  static ExecutionPolicy build(
+      RuleSession session, NodeTable nodes, FencingDeviceAccess deviceAccess) {
     Map<ExecutionLimitKind, Integer> limits = new EnumMap<>(ExecutionLimitKind.class);
     session
         .facts(ExecutionLimit.class)
@@ -63,7 +65,8 @@ final class ExecutionPolicyBuilder {
             .collect(Collectors.toUnmodifiableSet()),
         unmanagedResources(session, nodes),
         quorumLossGracePeriods(session, nodes),
-        fencingLevels(session, nodes));
+        fencingLevels(session, nodes),
+        deviceAccess);
   }
 
   private static UnmanagedResources unmanagedResources(RuleSession session, NodeTable nodes) {

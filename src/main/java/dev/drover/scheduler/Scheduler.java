@@ -20,6 +20,7 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.Decision.ResourcePlacement;
 import dev.drover.model.plan.ExecutionPolicy;
+import dev.drover.model.plan.FencingDeviceAccess;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.Conclusion;
 import dev.drover.rules.RuleEngine;
@@ -37,6 +38,7 @@ import dev.drover.scheduler.explanation.DecisionTracer.DecisionTrace;
 import dev.drover.scheduler.explanation.OnDemandExplanation;
 import dev.drover.scheduler.facts.DecisionInput;
 import dev.drover.scheduler.facts.MissingDigests;
+import dev.drover.scheduler.facts.NodeTable;
 import dev.drover.scheduler.facts.OptionDefaults;
 import dev.drover.scheduler.ordering.ActionOrderer;
 import dev.drover.scheduler.ordering.draft.OrderingInput;
@@ -229,13 +231,17 @@ public final class Scheduler {
       ConstraintFacts constraintFacts = new ConstraintFacts(state, decisionInput, now);
       ValuesByResource<PrimitiveState> primitiveStates =
           applyConstraints(constraintFacts, evaluatedHistories);
+      FencingDeviceAccess deviceAccess = chooseFencingDevices();
+      assessment =
+          assessment.withNodeProblems(
+              AssessmentBuilder.nodeProblems(session, decisionInput.nodes()));
       session.fireStage(SCORE);
       PlacementResult placementResult = place(constraintFacts, evaluatedHistories, primitiveStates);
       act(evaluatedHistories, primitiveStates, placementResult);
       ActionPlanner actionPlanner =
           createActions(constraintFacts, evaluatedHistories, primitiveStates, placementResult);
       ExecutionPolicy executionPolicy =
-          ExecutionPolicyBuilder.build(session, decisionInput.nodes());
+          ExecutionPolicyBuilder.build(session, decisionInput.nodes(), deviceAccess);
       if (isTraced) {
         conclusions = session.conclusions();
       }
@@ -325,6 +331,15 @@ public final class Scheduler {
         }
       }
       return primitiveStates;
+    }
+
+    /** Reads which fencing devices may be used, and tells the rules which nodes have none left. */
+    private FencingDeviceAccess chooseFencingDevices() {
+      NodeTable nodes = decisionInput.nodes();
+      FencingDeviceAccess access = FencingDeviceFacts.readAccess(session, state, nodes);
+      session.insertAll(FencingDeviceFacts.nodesWithoutUsableDevice(access, state, nodes, now));
+      session.fireStage(FENCE);
+      return access;
     }
 
     private ValuesByResource<PrimitiveState> primitiveStates(

@@ -9,6 +9,7 @@ import dev.drover.fencing.FencingResult.Certainty;
 import dev.drover.fencing.agent.FenceAgentAction;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -99,7 +100,7 @@ class FencingExecutorTest {
 
   private boolean hasDeviceForNode() {
     CompletableFuture<Boolean> result =
-        setup.createExecutor().hasDeviceFor("n1", FencingTestSetup.TIMEOUT);
+        setup.createExecutor().hasDeviceFor("n1", Set.of(), FencingTestSetup.TIMEOUT);
     setup.timer.advanceOneHour();
     return result.join();
   }

@@ -1,14 +1,16 @@
 package dev.drover.controller.protocol;
 
 import dev.drover.model.StoredName;
+import dev.drover.model.plan.FencingDeviceAccess;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A node that the leader wants fenced, with action, delay and timeout.
  *
- * <p>Two assignments are equal even if their levels differ, because members of older releases
- * return an assignment without them.
+ * <p>Two assignments are equal even if their levels or excluded devices differ, because members of
+ * older releases return an assignment without them.
  *
  * @param number unique together with {@link OperationAssignment#number}
  * @param target the name of the node
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param timeoutMs how long a device may take, in milliseconds; 0 for the default
  * @param levels the devices of each fencing level that rules chose for the node, in the order in
  *     which they are tried; null if the configuration decides
+ * @param excludedDevices the devices that the assigned member must not use; null if there are none.
+ *     Members of older releases ignore this.
  */
 public record FencingAssignment(
     LeaderToken token,
@@ -28,7 +32,36 @@ public record FencingAssignment(
     long delayMs,
     @StoredName("failures") int previousFailures,
     long timeoutMs,
-    @Nullable List<List<String>> levels) {
+    @Nullable List<List<String>> levels,
+    @Nullable Set<String> excludedDevices) {
+  /** Creates an assignment for which every device may be used. */
+  public FencingAssignment(
+      LeaderToken token,
+      long number,
+      String target,
+      String action,
+      long delayMs,
+      int previousFailures,
+      long timeoutMs,
+      @Nullable List<List<String>> levels) {
+    this(token, number, target, action, delayMs, previousFailures, timeoutMs, levels, null);
+  }
+
+  /** Returns the assignment for one member, without the devices that this member may not use. */
+  public FencingAssignment forMember(String member, FencingDeviceAccess access) {
+    Set<String> excluded = access.excludedDevices(member, target);
+    return new FencingAssignment(
+        token,
+        number,
+        target,
+        action,
+        delayMs,
+        previousFailures,
+        timeoutMs,
+        levels,
+        excluded.isEmpty() ? null : excluded);
+  }
+
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof FencingAssignment that && identity().equals(that.identity());

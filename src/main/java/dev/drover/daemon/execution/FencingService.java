@@ -36,6 +36,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -141,7 +143,8 @@ public final class FencingService implements AutoCloseable {
             requester,
             Duration.ofMillis(assignment.delayMs()),
             timeout(assignment),
-            assignment.levels());
+            assignment.levels(),
+            excludedDevices(assignment));
     var unused =
         fencingExecutor
             .fence(request)
@@ -195,7 +198,12 @@ public final class FencingService implements AutoCloseable {
       return CompletableFuture.completedFuture(true);
     }
     useConfiguration(state);
-    return fencingExecutor.hasDeviceFor(assignment.target(), timeout(assignment));
+    return fencingExecutor.hasDeviceFor(
+        assignment.target(), excludedDevices(assignment), timeout(assignment));
+  }
+
+  private static Set<String> excludedDevices(FencingAssignment assignment) {
+    return Objects.requireNonNullElse(assignment.excludedDevices(), Set.of());
   }
 
   private static String describe(FencingResult result) {

@@ -18,6 +18,8 @@ import dev.drover.daemon.membership.NodeLossConfirmation;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.watchdog.LeaseClock;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.plan.ExecutionPolicy;
+import dev.drover.model.plan.FencingDeviceAccess;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.raft.replica.RaftReplica;
@@ -108,7 +110,10 @@ public final class ActiveLeader
     this.reportCollector = new NodeReportCollector(dependencies, this);
     this.fencingDispatcher =
         new FencingDispatcher(
-            dependencies.node(), dependencies.fencingMembers(), dependencies.messageSender()::send);
+            dependencies.node(),
+            dependencies.fencingMembers(),
+            this::deviceAccess,
+            dependencies.messageSender()::send);
     this.clusterController = new ClusterController(transitionPlanner, this, token, state);
     this.shutdownApprover =
         new ShutdownApprover(dependencies, replica, clusterController::state, () -> isClosed);
@@ -312,13 +317,18 @@ public final class ActiveLeader
   @Override
   public void startFencing(FencingAssignment assignment) {
     fencingStartTimes.put(assignment, dependencies.clock().instant());
-    stateReplicator.sendAfterCommit(() -> watchdogFencing.fence(assignment, this::assignFencing));
+    stateReplicator.sendAfterCommit(
+        () -> watchdogFencing.fence(fencingDispatcher.restrict(assignment), this::assignFencing));
   }
 
   @Override
   public void cancelFencing(FencingAssignment assignment) {
     stateReplicator.sendAfterCommit(
         () -> watchdogFencing.cancel(assignment, fencingDispatcher::cancel));
+  }
+
+  private FencingDeviceAccess deviceAccess() {
+    return clusterController.executionPolicy().orElse(ExecutionPolicy.UNLIMITED).deviceAccess();
   }
 
   private void assignFencing(FencingAssignment assignment) {

@@ -6,6 +6,7 @@ import dev.drover.daemon.execution.FencingService;
 import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.fencing.device.FencingDeviceReader.ParsedDevice;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.plan.FencingDeviceAccess;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
@@ -21,12 +23,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the member that carries out a fencing request. The leader tries first, unless it is the
- * target. After a failure the next member tries, because it may reach a device that the leader does
- * not. On the event loop only.
+ * target or may not use its devices. After a failure the next member tries, because it may reach a
+ * device that the leader does not. On the event loop only.
  */
 final class FencingDispatcher {
   private final String node;
   private final Supplier<Set<String>> fencingMembers;
+  private final Supplier<FencingDeviceAccess> deviceAccess;
   private final BiPredicate<String, ClusterMessage> send;
   private final Map<FencingAssignment, String> assignedMembers = new LinkedHashMap<>();
 
@@ -35,12 +38,17 @@ final class FencingDispatcher {
    *
    * @param node the leader's name
    * @param fencingMembers the reachable members, with the leader
+   * @param deviceAccess which devices each member may use at present
    * @param send sends a message, and returns false if there is no connection
    */
   FencingDispatcher(
-      String node, Supplier<Set<String>> fencingMembers, BiPredicate<String, ClusterMessage> send) {
+      String node,
+      Supplier<Set<String>> fencingMembers,
+      Supplier<FencingDeviceAccess> deviceAccess,
+      BiPredicate<String, ClusterMessage> send) {
     this.node = node;
     this.fencingMembers = fencingMembers;
+    this.deviceAccess = deviceAccess;
     this.send = send;
   }
 
@@ -50,10 +58,25 @@ final class FencingDispatcher {
    * @return false if the member is unreachable
    */
   boolean assign(FencingAssignment assignment) {
-    List<String> candidates = candidates(assignment.target());
-    String member = candidates.get(assignment.previousFailures() % candidates.size());
-    assignedMembers.put(assignment, member);
-    return send.test(member, new ClusterMessage.FencingAssignmentMessage(assignment));
+    String member = chooseMember(assignment);
+    FencingAssignment restricted = assignment.forMember(member, deviceAccess.get());
+    assignedMembers.put(restricted, member);
+    return send.test(member, new ClusterMessage.FencingAssignmentMessage(restricted));
+  }
+
+  /** Returns an assignment as the member that is next in turn would get it. */
+  FencingAssignment restrict(FencingAssignment assignment) {
+    return assignment.forMember(chooseMember(assignment), deviceAccess.get());
+  }
+
+  private String chooseMember(FencingAssignment assignment) {
+    return deviceAccess
+        .get()
+        .chooseExecutor(
+            candidates(assignment.target()),
+            assignment.target(),
+            Objects.requireNonNullElse(assignment.levels(), List.of()),
+            assignment.previousFailures());
   }
 
   /** Cancels a fencing unless a device was already asked. */

@@ -107,14 +107,15 @@ final class TwoMemberFencing {
             : "; " + WatchdogFencingTimeout.quorumProblem(2);
     fencingStarter.fence(
         new FencingAssignment(
-            LeaderToken.NONE,
-            0,
-            peer,
-            details.action(),
-            details.delay().toMillis(),
-            0,
-            decision.executionPolicy().fencingTimeout().toMillis(),
-            decision.executionPolicy().fencingLevels().get(peer)),
+                LeaderToken.NONE,
+                0,
+                peer,
+                details.action(),
+                details.delay().toMillis(),
+                0,
+                decision.executionPolicy().fencingTimeout().toMillis(),
+                decision.executionPolicy().fencingLevels().get(peer))
+            .forMember(context.node(), decision.executionPolicy().deviceAccess()),
         state,
         (certainty, reason) ->
             context

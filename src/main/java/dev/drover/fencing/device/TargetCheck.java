@@ -35,6 +35,10 @@ public final class TargetCheck {
    * @param reason never empty; the device is its subject
    */
   public record CheckResult(boolean canFence, boolean isCertain, String reason) {
+    /** The result for a device that the rules exclude. */
+    public static final CheckResult EXCLUDED =
+        new CheckResult(false, "is disabled, or banned from this node");
+
     /** Creates a certain result. */
     public CheckResult(boolean canFence, String reason) {
       this(canFence, true, reason);

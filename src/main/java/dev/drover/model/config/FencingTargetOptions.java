@@ -1,8 +1,12 @@
 package dev.drover.model.config;
 
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +27,17 @@ public record FencingTargetOptions(
         parameterOrEmpty(device, "pcmk_host_map"),
         parameter(device, "pcmk_host_check"),
         parameterOrEmpty(device, "pcmk_delay_base"));
+  }
+
+  /** Reads the options of all fencing devices, in the order of the configuration. */
+  public static List<FencingTargetOptions> allOf(Configuration configuration) {
+    return configuration.resources().stream().flatMap(FencingTargetOptions::within).toList();
+  }
+
+  private static Stream<FencingTargetOptions> within(ResourceConfig resource) {
+    return resource.agent() != null && resource.agent().isFenceDevice()
+        ? Stream.of(of(resource))
+        : resource.members().stream().flatMap(FencingTargetOptions::within);
   }
 
   /**
@@ -66,36 +81,36 @@ public record FencingTargetOptions(
   /**
    * Determines which nodes the configured fencing devices can fence.
    *
-   * @param coversAllNodes whether at least one device may fence any node
-   * @param nodes the nodes that the devices name, in lower case
+   * @param devicesForAll the devices that may fence any node
+   * @param devicesByNode the devices that name a node, by its name in lower case
    */
-  public record FencingCoverage(boolean coversAllNodes, Set<String> nodes) {
+  public record FencingCoverage(Set<String> devicesForAll, Map<String, Set<String>> devicesByNode) {
     /** Combines all fencing devices of a configuration. */
     public static FencingCoverage of(Configuration configuration) {
-      Set<String> hosts = new HashSet<>();
-      boolean all = false;
-      for (ResourceConfig resource : configuration.resources()) {
-        all |= addHosts(resource, hosts);
+      Set<String> forAll = new HashSet<>();
+      Map<String, Set<String>> byNode = new HashMap<>();
+      for (FencingTargetOptions device : allOf(configuration)) {
+        device
+            .hosts()
+            .forEach(
+                host -> byNode.computeIfAbsent(host, name -> new HashSet<>()).add(device.id()));
+        if (device.mayFenceAny()) {
+          forAll.add(device.id());
+        }
       }
-      return new FencingCoverage(all, hosts);
-    }
-
-    private static boolean addHosts(ResourceConfig resource, Set<String> hosts) {
-      boolean all = false;
-      if (resource.agent() != null && resource.agent().isFenceDevice()) {
-        FencingTargetOptions device = FencingTargetOptions.of(resource);
-        hosts.addAll(device.hosts());
-        all = device.mayFenceAny();
-      }
-      for (ResourceConfig member : resource.members()) {
-        all |= addHosts(member, hosts);
-      }
-      return all;
+      return new FencingCoverage(forAll, byNode);
     }
 
     /** Returns whether a device can fence a node, or may be able to. */
     public boolean covers(String node) {
-      return coversAllNodes || nodes.contains(node.toLowerCase(Locale.ROOT));
+      return coversWithout(node, Set.of());
+    }
+
+    /** Returns the same as {@link #covers}, if some devices are not used. */
+    public boolean coversWithout(String node, Set<String> excluded) {
+      return !excluded.containsAll(devicesForAll)
+          || !excluded.containsAll(
+              devicesByNode.getOrDefault(node.toLowerCase(Locale.ROOT), Set.of()));
     }
   }
 }

@@ -29,6 +29,11 @@ public record ClusterAssessment(
     this(quorate, ManagementMode.NORMAL, nodes, resources);
   }
 
+  /** Returns this assessment with other problems of nodes. */
+  public ClusterAssessment withNodeProblems(List<NodeProblem> problems) {
+    return new ClusterAssessment(quorate, management, nodes, resources, problems);
+  }
+
   /** Returns the problems that need attention, one line each. */
   public List<String> warnings() {
     return nodeProblems.stream().map(NodeProblem::line).toList();

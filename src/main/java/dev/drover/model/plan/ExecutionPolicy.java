@@ -21,6 +21,7 @@ import java.util.Set;
  * @param quorumGrace how long each node continues normally after it lost quorum, by node name
  * @param fencingLevels the devices of each fencing level that rules chose for a node, in the order
  *     in which they are tried, by node name; for other nodes, the configuration decides
+ * @param deviceAccess which fencing devices each node may use
  */
 public record ExecutionPolicy(
     Map<ExecutionLimitKind, Integer> limits,
@@ -31,7 +32,8 @@ public record ExecutionPolicy(
     Set<String> lastTasks,
     UnmanagedResources unmanaged,
     Map<String, Duration> quorumGrace,
-    Map<String, List<List<String>>> fencingLevels) {
+    Map<String, List<List<String>>> fencingLevels,
+    FencingDeviceAccess deviceAccess) {
   /** The policy without any limit or timeout. */
   public static final ExecutionPolicy UNLIMITED =
       new ExecutionPolicy(
@@ -54,7 +56,8 @@ public record ExecutionPolicy(
         lastTasks,
         UnmanagedResources.NONE,
         Map.of(),
-        Map.of());
+        Map.of(),
+        FencingDeviceAccess.UNRESTRICTED);
   }
 
   /** Returns a limit; the largest integer if there is none. */

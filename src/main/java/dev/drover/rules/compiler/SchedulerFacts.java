@@ -32,8 +32,10 @@ final class SchedulerFacts {
           StageNames.FENCE,
           Set.of(
               "Active",
+              "BannedFencingDevice",
               "Blocked",
               "ClusterManagement",
+              "DisabledFencingDevice",
               "Failed",
               "FailureIgnored",
               "HealthColour",

@@ -69,7 +69,7 @@ public final class AssessmentBuilder {
     }
   }
 
-  /** Builds the assessment from the rules' conclusions. */
+  /** Builds the assessment from the rules' conclusions, without the problems of nodes. */
   public ClusterAssessment build(RuleSession session, boolean quorate) {
     session
         .facts(TargetRole.class)
@@ -86,23 +86,22 @@ public final class AssessmentBuilder {
         quorate,
         managementMode(session),
         NodeAssessor.assess(decisionInput, onlineNodes, session),
-        resources,
-        nodeProblems(session));
+        resources);
   }
 
   /** Returns each distinct problem, with the nodes that have it. */
-  private List<NodeProblem> nodeProblems(RuleSession session) {
+  public static List<NodeProblem> nodeProblems(RuleSession session, NodeTable nodes) {
     return session.facts(NodeWarning.class).stream()
         .collect(Collectors.groupingBy(NodeWarning::text, TreeMap::new, Collectors.toList()))
         .values()
         .stream()
-        .map(this::nodeProblem)
+        .map(sameText -> nodeProblem(sameText, nodes))
         .toList();
   }
 
-  private NodeProblem nodeProblem(List<NodeWarning> sameText) {
+  private static NodeProblem nodeProblem(List<NodeWarning> sameText, NodeTable nodes) {
     return new NodeProblem(
-        sameText.stream().map(warning -> nodeName(warning.node())).sorted().toList(),
+        sameText.stream().map(warning -> nodes.nameOf(warning.node())).sorted().toList(),
         sameText.get(0).text(),
         sameText.get(0).command());
   }

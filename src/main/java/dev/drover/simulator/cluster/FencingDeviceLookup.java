@@ -4,31 +4,53 @@ import dev.drover.fencing.FencingTopology;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.FencingTargetOptions;
 import dev.drover.model.config.HostParameterParser;
-import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.plan.ExecutionPolicy;
+import dev.drover.model.plan.FencingDeviceAccess;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
 import dev.drover.scheduler.facts.FencingTopologyBuilder;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /** Finds which configured devices can fence a node, and their delay. */
 final class FencingDeviceLookup {
-  private final List<FencingTargetOptions> devices = new ArrayList<>();
+  private final List<FencingTargetOptions> devices;
   private final FencingTopology topology;
 
-  FencingDeviceLookup(ClusterState state, Instant now) {
-    state.configuration().resources().forEach(this::collectDevices);
+  /**
+   * Creates a lookup of the devices that the member in turn may use, as in a live cluster.
+   *
+   * @param members the members that the leader reaches, with itself
+   */
+  FencingDeviceLookup(
+      ClusterState state,
+      Instant now,
+      ExecutionPolicy policy,
+      List<String> members,
+      String target) {
     topology = FencingTopologyBuilder.build(state, now);
-  }
-
-  private void collectDevices(ResourceConfig resource) {
-    if (resource.agent() != null && resource.agent().isFenceDevice()) {
-      devices.add(FencingTargetOptions.of(resource));
-    }
-    resource.members().forEach(this::collectDevices);
+    List<String> others = members.stream().filter(member -> !member.equals(target)).toList();
+    int failures =
+        state.status().nodes().stream()
+            .filter(node -> node.name().equals(target))
+            .mapToInt(node -> node.failureCount(NodeState.FENCING_FAILURES))
+            .sum();
+    FencingDeviceAccess access = policy.deviceAccess();
+    String executor =
+        access.chooseExecutor(
+            others.isEmpty() ? List.of(target) : others,
+            target,
+            policy.fencingLevels().getOrDefault(target, List.of()),
+            failures);
+    Set<String> excluded = access.excludedDevices(executor, target);
+    devices =
+        FencingTargetOptions.allOf(state.configuration()).stream()
+            .filter(device -> !excluded.contains(device.id()))
+            .toList();
   }
 
   /**

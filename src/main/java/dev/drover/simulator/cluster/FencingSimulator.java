@@ -37,7 +37,13 @@ public final class FencingSimulator {
     if (FencingEffects.isUnfencing(action)) {
       return new SimulatedOperation(SWITCH_DURATION, () -> OperationResult.exited(0));
     }
-    FencingDeviceLookup devices = new FencingDeviceLookup(partition.state(), machines.clock());
+    FencingDeviceLookup devices =
+        new FencingDeviceLookup(
+            partition.state(),
+            machines.clock(),
+            runningTransition.decision.executionPolicy(),
+            partition.members(),
+            target);
     List<List<String>> deviceGroups =
         runningTransition
             .decision

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -49,12 +50,30 @@ class FencingServiceTest {
     }
   }
 
+  @Test
+  void excludedDeviceIsNotUsed() throws Exception {
+    TestScripts.write(folder, "fence_ring", TestScripts.FENCE_AGENT);
+    ClusterState state = ClusterFileReader.read(CLUSTER, "cluster.yaml");
+    DaemonLogger logger = new DaemonLogger(new PrintWriter(new StringWriter()));
+    try (FencingService service =
+        new FencingService(List.of(folder), InstantSource.system(), new Random(1), logger)) {
+      String reason = fence(service, state, null, "configured");
+      assertTrue(reason.contains("is disabled, or banned from this node"), reason);
+      List<List<String>> levels = List.of(List.of("chosen", "configured"), List.of("chosen"));
+      assertTrue(fence(service, state, levels, "configured").startsWith("by chosen in "));
+    }
+  }
+
   private static String fence(
-      FencingService service, ClusterState state, @Nullable List<List<String>> levels)
+      FencingService service,
+      ClusterState state,
+      @Nullable List<List<String>> levels,
+      String... excluded)
       throws Exception {
     CompletableFuture<String> result = new CompletableFuture<>();
     service.startFencing(
-        new FencingAssignment(LeaderToken.NONE, 1, "b", "off", 0, 0, 10_000, levels),
+        new FencingAssignment(
+            LeaderToken.NONE, 1, "b", "off", 0, 0, 10_000, levels, Set.of(excluded)),
         state,
         "a",
         (certainty, reason) -> result.complete(reason));

@@ -4,14 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.model.AgentId;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.FencingTargetOptions.FencingCoverage;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
+import dev.drover.model.plan.FencingDeviceAccess;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,13 +25,17 @@ import org.junit.jupiter.api.Test;
 
 class FencingDispatcherTest {
   private final List<String> assignedMembers = new ArrayList<>();
+  private final List<ClusterMessage> messages = new ArrayList<>();
+  private FencingDeviceAccess access = FencingDeviceAccess.UNRESTRICTED;
 
   private FencingDispatcher dispatcher(String... present) {
     return new FencingDispatcher(
         "b",
         () -> Set.of(present),
+        () -> access,
         (node, clusterMessage) -> {
           assignedMembers.add(node);
+          messages.add(clusterMessage);
           return !node.equals("unreached");
         });
   }
@@ -44,6 +51,36 @@ class FencingDispatcherTest {
       fencingDispatcher.assign(assignment(failures, "d", failures));
     }
     assertEquals(List.of("b", "a", "c", "b"), assignedMembers);
+  }
+
+  @Test
+  void onlyMembersWithAUsableDeviceTakeTurns() {
+    access =
+        new FencingDeviceAccess(
+            new FencingCoverage(Set.of(), Map.of("d", Set.of("ipmi", "pdu", "old"))),
+            Set.of("old"),
+            Map.of("a", Set.of("pdu"), "b", Set.of("ipmi", "pdu")));
+    FencingDispatcher fencingDispatcher = dispatcher("a", "b", "c", "d");
+    for (int failures = 0; failures < 3; failures++) {
+      fencingDispatcher.assign(assignment(failures, "d", failures));
+    }
+    assertEquals(List.of("a", "c", "a"), assignedMembers);
+    assertEquals(
+        List.of(Set.of("old", "pdu"), Set.of("old"), Set.of("old", "pdu")),
+        messages.stream()
+            .map(message -> ((ClusterMessage.FencingAssignmentMessage) message).assignment())
+            .map(FencingAssignment::excludedDevices)
+            .toList());
+  }
+
+  @Test
+  void banDoesNotKeepTheLastMemberFromFencingItself() {
+    access =
+        new FencingDeviceAccess(
+            new FencingCoverage(Set.of("ipmi", "old"), Map.of()),
+            Set.of("old"),
+            Map.of("b", Set.of("ipmi")));
+    assertEquals(Set.of("old"), dispatcher("b").restrict(assignment(1, "b", 0)).excludedDevices());
   }
 
   @Test

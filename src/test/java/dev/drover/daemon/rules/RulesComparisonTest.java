@@ -12,6 +12,7 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.ExecutionPolicy.UnmanagedResources;
+import dev.drover.model.plan.FencingDeviceAccess;
 import dev.drover.model.plan.TransitionGraph;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,7 +69,8 @@ class RulesComparisonTest {
             Set.of(),
             new UnmanagedResources(Set.of(), Set.of()),
             Map.of(),
-            Map.of("a", List.of(devices)));
+            Map.of("a", List.of(devices)),
+            FencingDeviceAccess.UNRESTRICTED);
     Decision decision =
         new Decision(
             new ClusterAssessment(true, List.of(), List.of()),
