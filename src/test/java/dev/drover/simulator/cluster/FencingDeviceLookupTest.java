@@ -2,6 +2,8 @@ package dev.drover.simulator.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.drover.model.plan.ExecutionPolicy;
+import dev.drover.model.status.ClusterState;
 import dev.drover.simulator.TestClusters;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class FencingDeviceLookupTest {
   private final FencingDeviceLookup devices =
-      new FencingDeviceLookup(
+      lookup(
           TestClusters.of(
               List.of("dock", "quay"),
               TestClusters.device(
@@ -19,8 +21,12 @@ class FencingDeviceLookupTest {
               TestClusters.device(
                   "plug",
                   Map.of(
-                      "pcmk_host_map", "dock:1;quay:2", "pcmk_delay_base", "dock:3s;quay:1min"))),
-          Instant.EPOCH);
+                      "pcmk_host_map", "dock:1;quay:2", "pcmk_delay_base", "dock:3s;quay:1min"))));
+
+  private static FencingDeviceLookup lookup(ClusterState state) {
+    return new FencingDeviceLookup(
+        state, Instant.EPOCH, ExecutionPolicy.UNLIMITED, List.of("quay"), "dock");
+  }
 
   @Test
   void triesEachDeviceThatCanFenceTheNode() {
@@ -46,9 +52,7 @@ class FencingDeviceLookupTest {
   }
 
   private static List<List<String>> deviceGroups(Map<String, String> parameters) {
-    return new FencingDeviceLookup(
-            TestClusters.of(List.of("dock", "quay"), TestClusters.device("d", parameters)),
-            Instant.EPOCH)
+    return lookup(TestClusters.of(List.of("dock", "quay"), TestClusters.device("d", parameters)))
         .deviceGroups("dock");
   }
 
@@ -62,11 +66,10 @@ class FencingDeviceLookupTest {
   @Test
   void readsDelaysLikeRealDevices() {
     FencingDeviceLookup device =
-        new FencingDeviceLookup(
+        lookup(
             TestClusters.of(
                 List.of("dock", "quay"),
-                TestClusters.device("d", Map.of("pcmk_delay_base", " DOCK:3s;quay=4s"))),
-            Instant.EPOCH);
+                TestClusters.device("d", Map.of("pcmk_delay_base", " DOCK:3s;quay=4s"))));
     assertEquals(Duration.ofSeconds(3), device.delayBefore(List.of("d"), "dock"));
     assertEquals(Duration.ofSeconds(4), device.delayBefore(List.of("d"), "quay"));
   }
