@@ -57,7 +57,6 @@ class ArchitectureTest {
   private static final String[] PARSERS = {
     HERE + "format..",
     HERE + "controller.protocol..",
-    HERE + "executor.compose..",
     HERE + "simulator.reader..",
     HERE + "simulator.report..",
     HERE + "transport.peer..",

@@ -1,26 +1,45 @@
 package dev.drover.executor.compose;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /**
- * A container of a Compose project, as the engine lists it.
+ * A container of a Compose project, as the engine describes it.
  *
- * @param service the project's service to which the container belongs
  * @param state {@code running}, {@code exited}, {@code restarting}, {@code created}, …
  * @param health {@code healthy}, {@code unhealthy}, {@code starting}; empty without a health check
+ * @param isOneOff whether {@code compose run} created the container for a single command
+ * @param service the project's service to which the container belongs
  */
-record ComposeContainer(String name, String service, String state, String health) {
-  private static final JsonMapper JSON = new JsonMapper();
-  private static final String SERVICE_LABEL = "com.docker.compose.service";
+record ComposeContainer(
+    String name,
+    String state,
+    String health,
+    String restartPolicy,
+    boolean isOneOff,
+    String service) {
+  /** The label with the name of a container's project. Every implementation of Compose sets it. */
+  static final String PROJECT_LABEL = "com.docker.compose.project";
+
+  /** The template for {@code inspect}. Unlike those for {@code ps}, it works with all engines. */
+  private static final String FORMAT =
+      String.join(
+          "|",
+          "{{.Name}}",
+          "{{.State.Status}}",
+          "{{if .State.Health}}{{.State.Health.Status}}{{end}}",
+          "{{.HostConfig.RestartPolicy.Name}}",
+          "{{index .Config.Labels \"com.docker.compose.oneoff\"}}",
+          "{{index .Config.Labels \"com.docker.compose.service\"}}");
+
+  private static final int FIELDS = 6;
+  private static final int MAX_ATTEMPTS = 3;
   private static final int MAX_SHOWN_CHARACTERS = 80;
+
+  /** The states of docker and podman in which a container has no process. */
+  private static final Set<String> INACTIVE_STATES =
+      Set.of("configured", "created", "initialized", "stopped", "exited", "dead", "removing");
 
   /** Checks whether the container runs and its health check has not failed. */
   boolean isHealthy() {
@@ -29,70 +48,94 @@ record ComposeContainer(String name, String service, String state, String health
 
   /** Checks whether the container may have a process. */
   boolean isActive() {
-    return !state.equals("created") && !state.equals("exited") && !state.equals("dead");
+    return !INACTIVE_STATES.contains(state);
+  }
+
+  /** Checks whether the engine may start the container by itself. */
+  boolean hasRestartPolicy() {
+    return !restartPolicy.isEmpty() && !restartPolicy.equals("no");
+  }
+
+  /** Describes a container that is not healthy, or should not be active. */
+  String describe() {
+    boolean isHealthRelevant = state.equals("running") && health.equals("unhealthy");
+    return "container `%s` is `%s`".formatted(name, isHealthRelevant ? health : state);
+  }
+
+  static List<String> namesOf(List<ComposeContainer> containers) {
+    return containers.stream().map(ComposeContainer::name).toList();
   }
 
   /**
-   * Returns all listed containers.
+   * Lists all containers of a project by their label, which needs neither Compose nor its file.
    *
-   * @throws IllegalArgumentException if the text is no such list; the message is for people
+   * @param whenFailed receives the reason if the engine gives no list
    */
-  static List<ComposeContainer> read(String output) {
-    List<ComposeContainer> containers = new ArrayList<>();
-    try (MappingIterator<JsonNode> values = JSON.readerFor(JsonNode.class).readValues(output)) {
-      while (values.hasNextValue()) {
-        JsonNode value = values.nextValue();
-        for (JsonNode container : value.isArray() ? value : List.of(value)) {
-          containers.add(parseContainer(container));
-        }
+  static void list(
+      ComposeProject project,
+      ComposeOperation operation,
+      Consumer<List<ComposeContainer>> whenListed,
+      Consumer<String> whenFailed) {
+    list(project, operation, whenListed, whenFailed, MAX_ATTEMPTS);
+  }
+
+  private static void list(
+      ComposeProject project,
+      ComposeOperation operation,
+      Consumer<List<ComposeContainer>> whenListed,
+      Consumer<String> whenFailed,
+      int attempts) {
+    // The inspection fails if a container was removed since the listing, as by `run --rm`.
+    Consumer<String> retry =
+        attempts > 1
+            ? reason -> list(project, operation, whenListed, whenFailed, attempts - 1)
+            : whenFailed;
+    operation.run(
+        operation.engineCommand(
+            "ps", "--all", "--quiet", "--filter", "label=" + PROJECT_LABEL + "=" + project.name()),
+        ids -> {
+          if (ids.isBlank()) {
+            whenListed.accept(List.of());
+            return;
+          }
+          operation.run(
+              ComposeOperation.concat(
+                  operation.engineCommand("container", "inspect", "--format", FORMAT),
+                  ids.strip().lines().toList()),
+              output -> read(project, output, whenListed, operation::fail),
+              retry);
+        },
+        whenFailed);
+  }
+
+  private static void read(
+      ComposeProject project,
+      String output,
+      Consumer<List<ComposeContainer>> whenRead,
+      Consumer<String> whenInvalid) {
+    List<String> lines = List.of(output.strip().split("\n", -1));
+    for (String line : lines) {
+      if (line.split("\\|", -1).length < FIELDS) {
+        whenInvalid.accept(
+            "`%s container inspect` printed `%s`, expected %d fields"
+                .formatted(
+                    project.runtime(),
+                    line.substring(0, Math.min(MAX_SHOWN_CHARACTERS, line.length())),
+                    FIELDS));
+        return;
       }
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(
-          "expected a list of containers in JSON: " + e.getOriginalMessage(), e);
-    } catch (IOException e) {
-      throw new IllegalArgumentException("expected a list of containers in JSON", e);
     }
-    return containers;
+    whenRead.accept(lines.stream().map(line -> parse(project, line)).toList());
   }
 
-  private static ComposeContainer parseContainer(JsonNode node) {
-    String service = text(node, "Service");
-    if (service.isEmpty()) {
-      service = parseServiceLabel(node.path("Labels"));
-    }
-    String state = text(node, "State").toLowerCase(Locale.ROOT);
-    if (service.isEmpty() || state.isEmpty()) {
-      String shown = node.toString();
-      throw new IllegalArgumentException(
-          "found `%s`, expected a container with `Service` and `State`"
-              .formatted(shown.substring(0, Math.min(MAX_SHOWN_CHARACTERS, shown.length()))));
-    }
-    String name = text(node, "Name");
-    if (name.isEmpty()) {
-      JsonNode names = node.path("Names");
-      name = names.isArray() ? names.path(0).asText() : names.asText(service);
-    }
-    return new ComposeContainer(name, service, state, parseHealth(node));
-  }
-
-  /** Docker lists labels in one text such as {@code a=1,b=2}. */
-  private static String parseServiceLabel(JsonNode labels) {
-    return labels.isTextual()
-        ? Stream.of(labels.asText().split(","))
-            .filter(label -> label.startsWith(SERVICE_LABEL + "="))
-            .map(label -> label.substring(SERVICE_LABEL.length() + 1))
-            .findFirst()
-            .orElse("")
-        : text(labels, SERVICE_LABEL);
-  }
-
-  /** Older versions mention the health only in a text such as {@code Up 2 hours (unhealthy)}. */
-  private static String parseHealth(JsonNode node) {
-    String health = text(node, "Health");
-    return health.isEmpty() && text(node, "Status").contains("(unhealthy)") ? "unhealthy" : health;
-  }
-
-  private static String text(JsonNode node, String member) {
-    return node.path(member).asText("");
+  private static ComposeContainer parse(ComposeProject project, String line) {
+    String[] fields = line.split("\\|", FIELDS);
+    String name = fields[0].replaceFirst("^/", "");
+    String service = fields[5];
+    // podman-compose marks one-off containers only by their name.
+    boolean isOneOff =
+        fields[4].equalsIgnoreCase("true")
+            || name.replaceFirst("\\d+$", "").equals(project.name() + "_" + service + "_tmp");
+    return new ComposeContainer(name, fields[1], fields[2], fields[3], isOneOff, service);
   }
 }

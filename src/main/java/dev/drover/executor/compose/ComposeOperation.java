@@ -12,13 +12,15 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
-/** Runs the commands of one operation in sequence, within its timeout. */
+/**
+ * Runs the commands of one operation in sequence, within its timeout. Each callback must either run
+ * another command or finish the operation. A timeout or cancellation finishes it without callback.
+ */
 final class ComposeOperation implements RunningCall {
   private final ContainerEngine engine;
-  private final Path program;
+  private final Path engineProgram;
   private final AgentCall call;
   private final Consumer<AgentResult> whenEnded;
   private final long startNanos = System.nanoTime();
@@ -26,44 +28,56 @@ final class ComposeOperation implements RunningCall {
   private volatile boolean cancelled;
 
   ComposeOperation(
-      ContainerEngine engine, Path program, AgentCall call, Consumer<AgentResult> whenEnded) {
+      ContainerEngine engine, Path engineProgram, AgentCall call, Consumer<AgentResult> whenEnded) {
     this.engine = engine;
-    this.program = program;
+    this.engineProgram = engineProgram;
     this.call = call;
     this.whenEnded = whenEnded;
   }
 
-  /**
-   * Runs a command. If it fails, the operation ends with an error.
-   *
-   * @param whenSucceeded receives the output; returns the operation's result, or null if it has
-   *     started another command
-   */
-  void run(List<String> arguments, Function<String, @Nullable AgentResult> whenSucceeded) {
-    run(arguments, whenSucceeded, this::failed);
+  ContainerEngine engine() {
+    return engine;
+  }
+
+  /** Returns the command that calls docker or podman with some arguments. */
+  List<String> engineCommand(String... arguments) {
+    return concat(List.of(engineProgram.toString()), List.of(arguments));
+  }
+
+  static List<String> concat(List<String> first, List<String> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
   }
 
   /**
    * Runs a command.
    *
-   * @param whenFailed receives the reason if the command ends with an error; returns the
-   *     operation's result, or null if it has started another command
+   * @param whenSucceeded receives the output
+   * @param whenFailed receives the reason if the command exits with an error
    */
-  void run(
-      List<String> arguments,
-      Function<String, @Nullable AgentResult> whenSucceeded,
-      Function<String, @Nullable AgentResult> whenFailed) {
-    Duration remaining = call.timeout().minus(elapsed());
-    Duration timeout = remaining.toMillis() > 0 ? remaining : Duration.ofMillis(1);
+  void run(List<String> command, Consumer<String> whenSucceeded, Consumer<String> whenFailed) {
+    Duration timeout = remaining().toMillis() > 0 ? remaining() : Duration.ofMillis(1);
     programs.add(
         engine.run(
-            program,
-            arguments,
+            Path.of(command.get(0)),
+            command.subList(1, command.size()),
             timeout,
-            programResult -> handleEnd(programResult, arguments, whenSucceeded, whenFailed)));
+            result -> {
+              if (result.endKind() != ProgramResult.EndKind.EXITED) {
+                finish(AgentResult.fromProgramResult(call, result));
+              } else if (result.exitCode() != 0) {
+                whenFailed.accept(describeFailure(result, command));
+              } else {
+                whenSucceeded.accept(result.output());
+              }
+            }));
     if (cancelled) {
       cancel();
     }
+  }
+
+  /** Runs a command whose effect is checked afterwards, so that its exit code does not matter. */
+  void attempt(List<String> command, Runnable next) {
+    run(command, output -> next.run(), reason -> next.run());
   }
 
   @Override
@@ -73,43 +87,35 @@ final class ComposeOperation implements RunningCall {
     programs.forEach(ProgramRunner.RunningProgram::cancel);
   }
 
-  /** Returns the result of an operation that failed for a reason. */
-  AgentResult failed(String reason) {
-    return AgentResult.completed(OcfExitCode.GENERIC_ERROR, reason, elapsed());
+  void finish(AgentResult result) {
+    whenEnded.accept(result);
   }
 
-  Duration elapsed() {
+  void finish(int exitCode) {
+    finish(AgentResult.completed(exitCode, "", elapsed()));
+  }
+
+  void fail(String reason) {
+    finish(AgentResult.completed(OcfExitCode.GENERIC_ERROR, reason, elapsed()));
+  }
+
+  void finishAsNotInstalled(String reason) {
+    finish(AgentResult.notInstalled(reason));
+  }
+
+  Duration remaining() {
+    return call.timeout().minus(elapsed());
+  }
+
+  private Duration elapsed() {
     return Duration.ofNanos(System.nanoTime() - startNanos);
   }
 
-  private void handleEnd(
-      ProgramResult programResult,
-      List<String> arguments,
-      Function<String, @Nullable AgentResult> whenSucceeded,
-      Function<String, @Nullable AgentResult> whenFailed) {
-    AgentResult result;
-    if (programResult.endKind() != ProgramResult.EndKind.EXITED) {
-      result = AgentResult.fromProgramResult(call, programResult);
-    } else if (programResult.exitCode() != 0) {
-      result = whenFailed.apply(describeFailure(programResult, arguments));
-    } else {
-      result = whenSucceeded.apply(programResult.output());
-    }
-    if (result != null) {
-      whenEnded.accept(result);
-    }
-  }
-
   /** Reports the last line, which is the error. The lines before it describe the progress. */
-  private String describeFailure(ProgramResult programResult, List<String> arguments) {
+  private static String describeFailure(ProgramResult result, List<String> command) {
     String lastLine =
-        programResult
-            .errorOutput()
-            .lines()
-            .filter(line -> !line.isBlank())
-            .reduce("", (a, line) -> line);
-    return "`%s %s` failed with exit code %d: %s"
-        .formatted(
-            program, String.join(" ", arguments), programResult.exitCode(), lastLine.strip());
+        result.errorOutput().lines().filter(line -> !line.isBlank()).reduce("", (a, line) -> line);
+    return "`%s` failed with exit code %d: %s"
+        .formatted(String.join(" ", command), result.exitCode(), lastLine.strip());
   }
 }

@@ -4,7 +4,6 @@ import dev.drover.executor.AgentCall;
 import dev.drover.model.AgentId;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,10 +28,6 @@ record ComposeProject(
   private static final Set<String> RUNTIMES = Set.of("docker", "podman");
   private static final Set<String> PARAMETERS =
       Set.of("project_directory", "file", "project", "services", "runtime");
-
-  /** The names of the file, in the order in which Compose prefers them. */
-  private static final List<String> FILE_NAMES =
-      List.of("compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml");
 
   /** The names that Compose accepts. */
   private static final Pattern PROJECT_NAME = Pattern.compile("[a-z0-9][a-z0-9_-]*");
@@ -82,37 +77,9 @@ record ComposeProject(
         RUNTIMES.contains(agent.type()) ? resource.replace(':', '-') : agent.type());
   }
 
-  /** Returns the first arguments of a command that needs the project's file. */
-  List<String> commandWithFile() {
-    List<String> command = new ArrayList<>(List.of("compose"));
-    if (folder != null) {
-      command.addAll(List.of("--project-directory", folder.toString()));
-    }
-    if (file != null) {
-      command.addAll(List.of("-f", file.toString()));
-    }
-    command.addAll(List.of("-p", name));
-    return command;
-  }
-
-  /** Returns the same arguments for podman-compose, which does not search a folder for the file. */
-  List<String> commandWithFilePath() {
-    Path path = file != null ? file : findFile();
-    return new ArrayList<>(List.of("compose", "-f", path.toString(), "-p", name));
-  }
-
-  private Path findFile() {
-    Path searchedFolder = requiredPath();
-    return FILE_NAMES.stream()
-        .map(searchedFolder::resolve)
-        .filter(Files::exists)
-        .findFirst()
-        .orElse(searchedFolder.resolve(FILE_NAMES.get(0)));
-  }
-
-  /** Returns the first arguments of a command that finds the containers by their labels. */
-  List<String> commandWithName() {
-    return new ArrayList<>(List.of("compose", "-p", name));
+  /** Checks whether this machine has the project's file or folder. */
+  boolean isInstalled() {
+    return Files.exists(requiredPath());
   }
 
   /** Returns the file or folder that a start needs on this machine. */

@@ -13,8 +13,15 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds and runs the docker or podman program. */
+/** Finds and runs the programs of docker, podman and Compose. */
 final class ContainerEngine {
+  /**
+   * The programs that are parents of containers, by engine. The program {@code docker} may be a
+   * wrapper of podman.
+   */
+  private static final Map<String, List<String>> PARENT_PROGRAMS =
+      Map.of("docker", List.of("containerd-shim", "conmon"), "podman", List.of("conmon"));
+
   private final List<Path> folders;
   private final ProgramRunner programRunner;
 
@@ -28,10 +35,19 @@ final class ContainerEngine {
     this.programRunner = programRunner;
   }
 
-  /** Returns the path of an engine's program, or null if it is missing. */
-  @Nullable Path findProgram(String runtime) {
+  /** Checks whether any container of an engine has a process on this machine. */
+  static boolean hasContainerProcess(String runtime) {
+    List<String> parentPrograms = PARENT_PROGRAMS.getOrDefault(runtime, List.of(runtime));
+    return ProcessHandle.allProcesses()
+        .flatMap(process -> process.info().command().stream())
+        .map(command -> Path.of(command).getFileName().toString())
+        .anyMatch(program -> parentPrograms.stream().anyMatch(program::startsWith));
+  }
+
+  /** Returns the path of a program, or null if it is missing. */
+  @Nullable Path findProgram(String name) {
     return folders.stream()
-        .map(folder -> folder.resolve(runtime))
+        .map(folder -> folder.resolve(name))
         .filter(Files::isExecutable)
         .findFirst()
         .orElse(null);

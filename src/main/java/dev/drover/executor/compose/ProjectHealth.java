@@ -3,54 +3,69 @@ package dev.drover.executor.compose;
 import dev.drover.model.status.OcfExitCode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 
-/**
- * The exit code and problems that follow from the state of a project's containers.
- *
- * @param exitCode 0 if all containers are healthy, 1 if there is a problem, 7 if nothing runs
- * @param reason names each service or container with a problem; empty if there is none
- */
-record ProjectHealth(int exitCode, String reason) {
-  /** Checks whether no container of the services is active. */
-  static boolean isStopped(List<String> services, List<ComposeContainer> containers) {
-    return relevantContainers(services, containers).noneMatch(ComposeContainer::isActive);
+/** Finds out whether all services of a resource have healthy containers. */
+final class ProjectHealth {
+  private ProjectHealth() {}
+
+  /** Returns the containers of some services, or of all if none is given, without one-off ones. */
+  static List<ComposeContainer> containersOf(
+      List<String> services, List<ComposeContainer> containers) {
+    return containers.stream()
+        .filter(container -> !container.isOneOff())
+        .filter(container -> services.isEmpty() || services.contains(container.service()))
+        .toList();
   }
 
   /**
-   * Assesses the containers of a project.
+   * Finds the services that must have a container: the configured ones, or else those in the file.
    *
-   * @param services the services that must have a container; if empty, the existing containers
-   *     count
+   * @param whenFound receives an empty list if Compose cannot tell; the existing containers count
+   *     then
    */
-  static ProjectHealth assess(List<String> services, List<ComposeContainer> containers) {
-    if (isStopped(services, containers)) {
-      return new ProjectHealth(OcfExitCode.NOT_RUNNING, "");
+  static void findServices(
+      ComposeProject project, ComposeOperation operation, Consumer<List<String>> whenFound) {
+    if (!project.services().isEmpty() || !project.isInstalled()) {
+      whenFound.accept(project.services());
+      return;
     }
+    Consumer<String> whenUnknown = reason -> whenFound.accept(List.of());
+    ComposeProgram.find(
+        project,
+        operation,
+        compose ->
+            operation.run(
+                compose.command(project, "config", "--services"),
+                output ->
+                    whenFound.accept(
+                        output.lines().map(String::strip).filter(line -> !line.isEmpty()).toList()),
+                whenUnknown),
+        whenUnknown);
+  }
+
+  /** Finishes an operation with success, or with each service and container that has a problem. */
+  static void report(
+      List<String> services, List<ComposeContainer> containers, ComposeOperation operation) {
+    List<String> problems = findProblems(services, containers);
+    if (problems.isEmpty()) {
+      operation.finish(OcfExitCode.OK);
+    } else {
+      operation.fail(String.join(", ", problems));
+    }
+  }
+
+  static List<String> findProblems(List<String> services, List<ComposeContainer> containers) {
     List<String> problems = new ArrayList<>();
     for (String service : services) {
-      if (containers.stream().noneMatch(container -> container.service().equals(service))) {
+      if (containersOf(List.of(service), containers).isEmpty()) {
         problems.add("service `%s` has no container".formatted(service));
       }
     }
-    relevantContainers(services, containers)
-        .filter(relevantContainer -> !relevantContainer.isHealthy())
-        .map(ProjectHealth::describe)
+    containersOf(services, containers).stream()
+        .filter(container -> !container.isHealthy())
+        .map(ComposeContainer::describe)
         .forEach(problems::add);
-    return problems.isEmpty()
-        ? new ProjectHealth(OcfExitCode.OK, "")
-        : new ProjectHealth(OcfExitCode.GENERIC_ERROR, String.join(", ", problems));
-  }
-
-  /** Returns the containers of the services; all of them if no services are given. */
-  static Stream<ComposeContainer> relevantContainers(
-      List<String> services, List<ComposeContainer> containers) {
-    return containers.stream()
-        .filter(container -> services.isEmpty() || services.contains(container.service()));
-  }
-
-  private static String describe(ComposeContainer container) {
-    String state = container.state().equals("running") ? container.health() : container.state();
-    return "container `%s` is `%s`".formatted(container.name(), state);
+    return problems;
   }
 }

@@ -50,7 +50,7 @@ public final class RestartedProjectFinder {
   /** Returns the command that keeps docker from starting a project when its machine boots. */
   public static String disableCommand(String project) {
     return "docker update --restart=no $(docker ps --all --quiet --filter label=%s=%s)"
-        .formatted(ProjectWithoutCompose.PROJECT_LABEL, project);
+        .formatted(ComposeContainer.PROJECT_LABEL, project);
   }
 
   /**
@@ -66,8 +66,7 @@ public final class RestartedProjectFinder {
     }
     engine.run(
         docker,
-        List.of(
-            "ps", "--all", "--quiet", "--filter", "label=" + ProjectWithoutCompose.PROJECT_LABEL),
+        List.of("ps", "--all", "--quiet", "--filter", "label=" + ComposeContainer.PROJECT_LABEL),
         TIMEOUT,
         result -> {
           List<String> containers = result.output().lines().limit(MAX_CONTAINERS).toList();
@@ -92,7 +91,7 @@ public final class RestartedProjectFinder {
                 "inspect",
                 "--format",
                 "{{.HostConfig.RestartPolicy.Name}} {{.State.Status}} {{index .Config.Labels \"%s\"}}"
-                    .formatted(ProjectWithoutCompose.PROJECT_LABEL)));
+                    .formatted(ComposeContainer.PROJECT_LABEL)));
     command.addAll(containers);
     engine.run(
         docker,

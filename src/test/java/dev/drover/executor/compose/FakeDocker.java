@@ -4,124 +4,147 @@ import dev.drover.executor.process.TestPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /**
- * A script that is called like docker. Files contain its calls and its output. The commands {@code
- * up} and {@code down} change the list of containers.
+ * A script that answers as docker, podman and Compose do in {@link RealEngineTest}. It keeps its
+ * containers in a file, as the lines that {@code inspect} prints.
  */
 final class FakeDocker {
+  /** The ways in which Compose is installed, with the output of {@code version}. */
+  enum Compose {
+    PLUGIN("Docker Compose version v2.40.1"),
+    VERSION_1("docker-compose version 1.29.2, build unknown"),
+    PODMAN_COMPOSE("podman-composer version  1.0.3"),
+    NONE("");
+
+    final String version;
+
+    Compose(String version) {
+      this.version = version;
+    }
+  }
+
   private static final String SCRIPT =
       """
       #!/bin/sh
-      echo "$*" >>%1$s/calls
-      . %1$s/broken
-      case " $* " in
-        *" ps "*" --quiet "*) cat %1$s/made ;;
-        *" inspect "*) cat %1$s/policies ;;
-        *" update "*) . %1$s/updating ;;
-        *" up --no-start "*) ;;
-        *" ps "*) cat %1$s/listed ;;
-        *" config "*) cat %1$s/services ;;
-        *" up "*) cat %1$s/behaviour >%1$s/run; . %1$s/run; cp %1$s/after-up %1$s/listed ;;
-        *" down "*) : >%1$s/listed ;;
+      PATH=/usr/bin:/bin
+      directory=$PWD
+      cd %1$s
+      echo "${0##*/} $*" >>calls
+      compose=$(cat compose)
+      . ./hooks
+      case $compose:${0##*/}:$1 in
+        PLUGIN:*:compose | *:*-compose:*) ;;
+        *:compose) echo 'docker: unknown command: docker compose' >&2; exit 1 ;;
+        *:ps) cut -d'|' -f1 containers | tr -d /; exit ;;
+        *:container | *:inspect) cat containers; exit ;;
+        *:update) exit ;;
+        *:stop) shift 3; for name; do sed -i "s,^/$name|[a-z]*,/$name|exited," containers; done; exit ;;
+        *:rm) shift 2; for name; do sed -i "\\,^/$name|,d" containers; done; exit ;;
+      esac
+      echo "$directory" >directory
+      case "$compose $* " in
+        *" version ") cat version ;;
+        VERSION_1*" --wait "*) echo 'Usage: [options]' ;;
+        PODMAN_COMPOSE*" --project-directory "* | PODMAN_COMPOSE*" --wait "* \\
+          | PODMAN_COMPOSE*" config "* | PODMAN_COMPOSE*" --remove-orphans "*)
+          echo 'podman-compose: error: unrecognized arguments' >&2; exit 2 ;;
+        *" config --services ") cat services ;;
+        *" up --no-start "*) cat created >>containers ;;
+        *" up --detach "*) sed -i 's/|created|/|running|/' containers ;;
+        *" down "*" --remove-orphans ") : >containers ;;
+        *" down "*) for service in $(cat services); do sed -i "/||$service$/d" containers; done ;;
+        *" stop "*) for word; do sed -i "/|$word$/s/|running|/|exited|/" containers; done ;;
       esac
       """;
 
-  final Path folder;
+  private final Path folder;
 
   FakeDocker(Path folder) throws IOException {
     this.folder = folder;
-    TestPrograms.writeExecutable(folder.resolve("docker"), SCRIPT.formatted(folder));
-    for (String file :
-        List.of("listed", "services", "behaviour", "after-up", "calls", "updating", "broken")) {
-      Files.writeString(folder.resolve(file), "");
+    installProgram("docker");
+    for (String file : List.of("containers", "created", "services", "calls", "hooks")) {
+      write(file);
     }
-    createContainers("1=no");
+    install(Compose.PLUGIN);
   }
 
-  FakeDocker listContainers(String... containers) throws IOException {
-    Files.writeString(folder.resolve("listed"), String.join("\n", containers));
+  /** Sets the implementation of Compose. podman-compose comes with podman. */
+  FakeDocker install(Compose compose) throws IOException {
+    write("compose", compose.name());
+    write("version", compose.version);
+    if (compose == Compose.VERSION_1) {
+      installProgram("docker-compose");
+    } else if (compose == Compose.PODMAN_COMPOSE) {
+      installProgram("podman");
+      installProgram("podman-compose");
+    }
     return this;
   }
 
-  FakeDocker listContainersAfterUp(String... containers) throws IOException {
-    Files.writeString(folder.resolve("after-up"), String.join("\n", containers));
+  private void installProgram(String name) {
+    TestPrograms.writeExecutable(folder.resolve(name), SCRIPT.formatted(folder));
+  }
+
+  private FakeDocker write(String file, String... lines) throws IOException {
+    Files.write(folder.resolve(file), List.of(lines));
     return this;
   }
 
-  FakeDocker setServices(String... services) throws IOException {
-    Files.writeString(folder.resolve("services"), String.join("\n", services) + "\n");
-    return this;
+  /** Sets the existing containers, each as the line that {@code inspect} prints. */
+  FakeDocker setContainers(String... containers) throws IOException {
+    return write("containers", containers);
   }
 
-  /** Sets the containers that {@code up} creates, each as {@code ID=POLICY}. */
+  /** Sets the containers that {@code up} creates. */
   FakeDocker createContainers(String... containers) throws IOException {
-    String ids = "";
-    for (String container : containers) {
-      ids += container.replaceFirst("=.*", "\n");
-    }
-    Files.writeString(folder.resolve("made"), ids);
-    Files.writeString(folder.resolve("policies"), String.join("\n", containers));
-    return this;
+    return write("created", containers);
   }
 
-  /** Creates a container, and sets what {@code inspect} prints. */
-  FakeDocker setInspection(String... lines) throws IOException {
-    Files.writeString(folder.resolve("made"), "1\n");
-    Files.writeString(folder.resolve("policies"), String.join("\n", lines));
-    return this;
+  /** Sets the services of the project's file. */
+  FakeDocker setServices(String... services) throws IOException {
+    return write("services", services);
   }
 
-  /** Rejects changes of restart policies, like podman before 5.1. */
-  FakeDocker failUpdates() throws IOException {
+  /** Runs shell commands before each call whose arguments contain some words. */
+  FakeDocker before(String words, String shell) throws IOException {
     Files.writeString(
-        folder.resolve("updating"), "echo 'Error: unknown flag: --restart' >&2; exit 125\n");
-    return this;
-  }
-
-  /** Sets the shell commands that {@code up} runs first. */
-  FakeDocker runBeforeUp(String shell) throws IOException {
-    Files.writeString(folder.resolve("behaviour"), shell + "\n");
-    return this;
-  }
-
-  /** Lets every command of Compose fail, as without its plugin. */
-  FakeDocker removeCompose() throws IOException {
-    Files.writeString(
-        folder.resolve("broken"),
-        "if [ \"$1\" = compose ]; then echo \"'compose' is not a docker command\" >&2; exit 1; fi\n");
+        folder.resolve("hooks"),
+        "case \" $* \" in *'%s'*) %s ;; esac\n".formatted(words, shell),
+        StandardOpenOption.APPEND);
     return this;
   }
 
   /** Lets every command fail, as without docker's daemon. */
   FakeDocker stopDaemon() throws IOException {
-    Files.writeString(
-        folder.resolve("broken"), "echo 'Cannot connect to the Docker daemon' >&2; exit 1\n");
-    return this;
+    return before("", "echo 'Cannot connect to the Docker daemon' >&2; exit 1");
   }
 
-  /** Adds podman, whose Compose commands are those of podman-compose. */
-  FakeDocker usePodmanCompose() throws IOException {
-    Files.copy(folder.resolve("docker"), folder.resolve("podman"));
-    Files.writeString(
-        folder.resolve("broken"),
-        """
-        case " $* " in
-          *" compose version "*) echo 'podman-compose version 1.0.3' ;;
-          *" --project-directory "* | *" --wait "*) echo 'unrecognized arguments' >&2; exit 2 ;;
-        esac
-        """);
-    return this;
+  /** Returns the calls that may change something. */
+  List<String> readChanges() throws IOException {
+    return readCalls().stream()
+        .filter(call -> !call.matches(".* (ps|inspect|version|config)( .*)?"))
+        .toList();
   }
 
   List<String> readCalls() throws IOException {
     return Files.readAllLines(folder.resolve("calls"));
   }
 
+  /** Returns the working directory of the last call of Compose. */
+  Path readWorkingDirectory() throws IOException {
+    return Path.of(Files.readString(folder.resolve("directory")).strip());
+  }
+
+  List<String> readContainerNames() throws IOException {
+    return Files.readAllLines(folder.resolve("containers")).stream()
+        .map(line -> line.substring(1, line.indexOf('|')))
+        .toList();
+  }
+
   static String describeContainer(String service, String state, String health) {
-    return """
-    {"Name":"p-%1$s-1","Service":"%1$s","State":"%2$s","Health":"%3$s","ExitCode":0}"""
-        .formatted(service, state, health);
+    return "/p-%1$s-1|%2$s|%3$s|||%1$s".formatted(service, state, health);
   }
 }

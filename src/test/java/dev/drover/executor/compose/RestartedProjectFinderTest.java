@@ -39,7 +39,7 @@ class RestartedProjectFinderTest {
   @Test
   void findsProjectsThatDockerStartsAtBoot() throws IOException {
     new FakeDocker(folder)
-        .setInspection(
+        .setContainers(
             "always running shop",
             "always exited stopped",
             "always created new",
