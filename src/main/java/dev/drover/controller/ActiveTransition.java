@@ -10,6 +10,7 @@ import dev.drover.controller.transition.OwedNotifications;
 import dev.drover.controller.transition.PacemakerActionOrder;
 import dev.drover.controller.transition.PlannedNotifications;
 import dev.drover.controller.transition.PlannedOperation;
+import dev.drover.controller.transition.RunningProbes;
 import dev.drover.controller.transition.Transition;
 import dev.drover.controller.transition.UnfinishedOperation;
 import dev.drover.model.AgentId;
@@ -21,6 +22,7 @@ import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NotificationRound;
+import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OperationResult;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,6 +51,7 @@ final class ActiveTransition {
   private final Transition transition;
   private final ConcurrencyLimits limits;
   private final Set<String> uncleanNodes;
+  private final RunningProbes runningProbes;
 
   /** The resources, by the names that agents get, whose results may release held actions. */
   private final Set<String> awaitedResources = new HashSet<>();
@@ -66,7 +69,8 @@ final class ActiveTransition {
       LeaderToken token,
       ClusterState state,
       StatusDraft status,
-      List<UnfinishedOperation> unfinished) {
+      List<UnfinishedOperation> unfinished,
+      List<Instance> probes) {
     this.decision = decision;
     basis = new PlanBasis(state, decision);
     recorder = new ActionRecorder(decision.decision());
@@ -97,6 +101,8 @@ final class ActiveTransition {
     Set<Integer> held =
         HeldActionFinder.find(decision, recorder.names(), notifications, unfinished, begunRounds);
     transition.hold(held);
+    runningProbes = new RunningProbes(decision, recorder.names(), probes);
+    transition.hold(runningProbes.heldActions());
     if (!held.isEmpty()) {
       unfinished.forEach(operation -> awaitedResources.add(operation.instance().resource()));
     }
@@ -138,9 +144,10 @@ final class ActiveTransition {
     return decision.agentCalls().containsKey(action.id()) ? notifications.roundOf(action) : null;
   }
 
-  /** Whether a result of a resource needs a new plan, because actions may be held for it. */
-  boolean awaits(String resource) {
-    return awaitedResources.contains(resource);
+  /** Notes the end of an operation, and returns whether a new plan may release held actions. */
+  boolean releasesHeldActions(Action ended, Instance instance) {
+    return (ended.isProbe() && runningProbes.probeEnded(instance))
+        || awaitedResources.contains(instance.resource());
   }
 
   /** Whether an action has ended that may make another transition necessary. */
@@ -157,6 +164,19 @@ final class ActiveTransition {
   boolean includesFencing(String node) {
     return decision.decision().transition().executedActions().stream()
         .anyMatch(action -> action.kind() == ExecutorKind.FENCE && node.equals(action.node()));
+  }
+
+  /** Returns the guest nodes that the transition fences by stopping a resource. */
+  List<String> guestsFencedByStopOf(String resource) {
+    return decision.decision().assessment().nodes().stream()
+        .filter(node -> resource.equals(node.container()))
+        .map(NodeAssessment::name)
+        .filter(
+            guest ->
+                decision.decision().transition().executedActions().stream()
+                    .anyMatch(
+                        action -> action.task().equals("stonith") && guest.equals(action.node())))
+        .toList();
   }
 
   /** Whether carrying out the transition changes the cluster, so that another one may be needed. */

@@ -451,6 +451,15 @@ public final class ClusterController {
           }
           NotificationRecorder.recordResult(status, operation, assignment.call(), result);
         });
+    ActiveTransition latest = latestTransition;
+    if (latest != null
+        && operation.entry().task().equals("stop")
+        && operation.isExpectedResult(result)) {
+      // The next plan may come before the pseudo action that records this.
+      latest
+          .guestsFencedByStopOf(operation.entry().resource())
+          .forEach(guest -> recordGuestFencing(latest, guest));
+    }
     Action action = pending == null ? null : pending.action;
     if (action == null || activeTransition == null) {
       needsPlan = true;
@@ -459,7 +468,8 @@ public final class ClusterController {
     // As in Pacemaker, an agent cannot stop a transition by failing a notification.
     boolean isAsExpected = operation.isExpectedResult(result) || action.isWithoutEffect();
     activeTransition.finish(action, isAsExpected);
-    needsPlan |= !isAsExpected || activeTransition.awaits(operation.entry().resource());
+    needsPlan |=
+        !isAsExpected || activeTransition.releasesHeldActions(action, operation.instance());
   }
 
   /**
@@ -543,9 +553,16 @@ public final class ClusterController {
       token = token.next();
       decision = transitionPlanner.plan(state, now);
     }
+    listener.transitionPlanned(decision, state);
     StatusDraft status = new StatusDraft(state);
     ActiveTransition transition =
-        new ActiveTransition(decision, token, state, status, unfinishedOperations());
+        new ActiveTransition(
+            decision,
+            token,
+            state,
+            status,
+            unfinishedOperations(),
+            operationTracker.runningProbes());
     if (!state.status().notificationRounds().isEmpty()) {
       state = status.toState();
     }
@@ -554,7 +571,6 @@ public final class ClusterController {
     latestTransition = transition;
     needsPlan = false;
     hasDeferredChange = false;
-    listener.transitionPlanned(decision);
   }
 
   private List<UnfinishedOperation> unfinishedOperations() {
@@ -594,17 +610,21 @@ public final class ClusterController {
   private void performPseudoAction(ActiveTransition transition, Action action) {
     String node = action.node();
     if (action.task().equals("stonith") && node != null) {
-      // A guest node was fenced by stopping its container.
-      editStatus(
-          status -> {
-            status.node(node, true).clear();
-            NotificationRecorder.recordFencing(status, transition.notifications, node);
-          });
+      recordGuestFencing(transition, node);
     } else if (action.task().equals(Action.UPDATE_MAINTENANCE)) {
       editStatus(status -> ClusterActionEffects.recordMaintenance(status, action));
     }
     listener.actionPerformed(action);
     transition.finish(action, true);
+  }
+
+  /** Records that a guest node was fenced by stopping its container. */
+  private void recordGuestFencing(ActiveTransition transition, String guest) {
+    editStatus(
+        status -> {
+          status.node(guest, true).clear();
+          NotificationRecorder.recordFencing(status, transition.notifications, guest);
+        });
   }
 
   private void startOperation(ActiveTransition transition, Action action, Instant now) {

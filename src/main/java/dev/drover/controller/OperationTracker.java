@@ -15,6 +15,7 @@ import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NotificationRound.Instance;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -109,6 +110,15 @@ final class OperationTracker {
     return plannedOperations()
         .filter(operation -> !operation.entry().task().equals("monitor"))
         .map(operation -> new UnfinishedOperation(operation.instance(), operation.entry().task()))
+        .toList();
+  }
+
+  /** Returns the resources that are being probed, with their nodes. */
+  List<Instance> runningProbes() {
+    return plannedOperations()
+        .filter(operation -> operation.entry().task().equals("monitor"))
+        .filter(operation -> operation.entry().intervalMs() == 0)
+        .map(PlannedOperation::instance)
         .toList();
   }
 

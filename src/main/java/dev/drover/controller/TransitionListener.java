@@ -4,6 +4,7 @@ import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision.ExecutableDecision;
+import dev.drover.model.status.ClusterState;
 
 /**
  * Port: learns which decision and action each step of a {@link ClusterController} belongs to. No
@@ -14,7 +15,7 @@ public interface TransitionListener {
   TransitionListener NONE = new TransitionListener() {};
 
   /** Handles a decision that replaces the previous one. All later calls belong to it. */
-  default void transitionPlanned(ExecutableDecision decision) {}
+  default void transitionPlanned(ExecutableDecision decision, ClusterState state) {}
 
   /** Handles an operation before the {@link ActionDispatcher} gets it. */
   default void operationAssigned(Action action, OperationAssignment assignment) {}

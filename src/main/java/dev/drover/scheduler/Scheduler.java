@@ -9,6 +9,7 @@ import static dev.drover.rules.source.StageNames.PLACE;
 import static dev.drover.rules.source.StageNames.SCORE;
 
 import dev.drover.model.fact.CloneOptions;
+import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.HeldWithoutFencing;
 import dev.drover.model.fact.OrderPair;
 import dev.drover.model.fact.Placed;
@@ -200,6 +201,7 @@ public final class Scheduler {
     private List<Conclusion> conclusions = List.of();
 
     private List<OrderPair> orders = List.of();
+    private List<Colocation> colocations = List.of();
     private Supplier<ActionOrder> actionOrder = () -> ActionOrder.NONE;
 
     /**
@@ -267,7 +269,8 @@ public final class Scheduler {
           calls.build(decision.transition()),
           actionOrder.get(),
           calls.buildNotifyCalls(state.status().notificationRounds(), decision.assessment()),
-          orders);
+          orders,
+          colocations);
     }
 
     /** Evaluates the operation histories, one record of each after the other. */
@@ -421,13 +424,10 @@ public final class Scheduler {
         PlacementResult placementResult) {
       session.fireStage(ORDER);
       session.fireStage(EXECUTE);
+      colocations = constraintFacts.configuredColocations(session);
       OrderingInput orderingInput =
           OrderingInputBuilder.of(
-              decisionInput,
-              session,
-              primitiveStates,
-              placementResult.placements(),
-              constraintFacts.configuredColocations(session));
+              decisionInput, session, primitiveStates, placementResult.placements(), colocations);
       ActionPlanner actionPlanner =
           new ActionPlanner(decisionInput, evaluatedHistories, orderingInput, session);
       actionPlanner.createActions(

@@ -1,53 +1,52 @@
 package dev.drover.simulator;
 
+import dev.drover.controller.EventLine;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.transition.ClusterActionEffects;
-import dev.drover.controller.transition.FencingRetry;
+import dev.drover.controller.transition.FencingEffects;
 import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.simulator.StepReport.AppliedEvent;
 import dev.drover.simulator.cluster.InjectedFaults;
 import dev.drover.simulator.cluster.Partition;
-import dev.drover.simulator.cluster.QuorumCalculator;
 import dev.drover.simulator.cluster.ServiceNames;
 import dev.drover.simulator.cluster.SimulatedMachines;
 import dev.drover.simulator.cluster.SimulatedMembership;
 import dev.drover.simulator.cluster.SimulatedMonitors;
+import dev.drover.simulator.cluster.SimulatedWorld;
+import dev.drover.simulator.cluster.StartedAction;
 import dev.drover.simulator.scenario.ConfigurationChange;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
-import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Applies scenario events to the simulated machines, and to what each partition knows of them. */
 final class EventApplier {
+  private final SimulatedWorld world;
   private final SimulatedMachines machines;
   private final SimulatedMembership membership;
-  private final QuorumCalculator quorumCalculator;
   private final InjectedFaults faults;
   private final SimulatedMonitors monitors;
-  private final TransitionSimulator transitionSimulator;
+  private final PendingInterruptions interruptions;
+  private final List<AppliedEvent> appliedEvents = new ArrayList<>();
   private Configuration configuration;
 
-  EventApplier(
-      SimulatedMachines machines,
-      SimulatedMembership membership,
-      QuorumCalculator quorumCalculator,
-      InjectedFaults faults,
-      SimulatedMonitors monitors,
-      TransitionSimulator transitionSimulator,
-      Configuration configuration) {
-    this.machines = machines;
-    this.membership = membership;
-    this.quorumCalculator = quorumCalculator;
-    this.faults = faults;
-    this.monitors = monitors;
-    this.transitionSimulator = transitionSimulator;
+  EventApplier(SimulatedWorld world, Configuration configuration) {
+    this.world = world;
+    this.machines = world.machines();
+    this.membership = world.membership();
+    this.faults = world.faults();
+    this.monitors = world.monitors();
+    this.interruptions = new PendingInterruptions(world);
     this.configuration = configuration;
   }
 
@@ -55,7 +54,59 @@ final class EventApplier {
     return configuration;
   }
 
-  void apply(ScenarioEvent event) {
+  /**
+   * Applies the events of a step, and continues until the cluster is idle. The cluster decides only
+   * after all of them, and while time passes.
+   *
+   * @return the events in the order in which they happened
+   */
+  List<AppliedEvent> runStep(List<ScenarioEvent> events) {
+    List<Runnable> simultaneous = new ArrayList<>();
+    for (ScenarioEvent event : events) {
+      simultaneous.add(() -> apply(event));
+      if (event instanceof ScenarioEvent.TimePasses passes) {
+        runTogether(simultaneous);
+        world.pass(passes.time());
+        simultaneous.add(this::decideAgain);
+      }
+    }
+    if (!events.isEmpty()) {
+      simultaneous.add(
+          () -> membership.partitions().forEach(each -> each.leader().awaitFencingRetries()));
+    }
+    runTogether(simultaneous);
+    world.runUntilIdle();
+    interruptions.endStep();
+    List<AppliedEvent> applied = List.copyOf(appliedEvents);
+    appliedEvents.clear();
+    return applied;
+  }
+
+  private void runTogether(List<Runnable> events) {
+    world.runTogether(() -> events.forEach(Runnable::run));
+    events.clear();
+  }
+
+  private void decideAgain() {
+    membership.partitions().forEach(each -> each.leader().controller().replan(machines.clock()));
+  }
+
+  /** Sets what chooses an event to happen during each action that starts from now on. */
+  void interruptActions(Function<StartedAction, Optional<ScenarioEvent>> choice) {
+    interruptions.forEachAction(action -> choice.apply(action).map(event -> () -> apply(event)));
+  }
+
+  private void apply(ScenarioEvent event) {
+    if (event instanceof ScenarioEvent.During during) {
+      interruptions.add(
+          during.action().description(),
+          started ->
+              PerformedActionLog.matches(
+                  configuration, during.action(), started.action(), started.service()),
+          () -> during.events().forEach(this::apply));
+      return;
+    }
+    appliedEvents.add(new AppliedEvent(machines.clock(), event));
     if (event instanceof NodeEvent nodeEvent) {
       applyNodeEvent(nodeEvent);
     } else if (event instanceof AgentEvent agentEvent) {
@@ -63,17 +114,19 @@ final class EventApplier {
     } else if (event instanceof ConfigurationChange change) {
       configuration = change.applyTo(configuration);
       membership.setConfiguration(configuration);
-    } else if (event instanceof ScenarioEvent.TimePasses passes) {
-      advanceTime(passes);
+    } else if (event instanceof ScenarioEvent.LeaderChanges) {
+      membership.partitions().forEach(Partition::changeLeader);
+    } else if (event instanceof ScenarioEvent.ClusterRechecks) {
+      decideAgain();
     } else if (event instanceof ScenarioEvent.QuorumChanged quorum) {
-      quorumCalculator.overrideQuorum(quorum.quorate());
+      world.quorum().overrideQuorum(quorum.quorate());
       membership.updateStatus(status -> status.setQuorum(quorum.quorate()));
     } else if (event instanceof ScenarioEvent.NetworkSplits split) {
       machines.splitNetwork(split.partitions());
-      transitionSimulator.updateMembership();
+      membership.update();
     } else if (event instanceof ScenarioEvent.NetworkHeals) {
       machines.healNetwork();
-      transitionSimulator.updateMembership();
+      membership.update();
     } else if (event instanceof ScenarioEvent.TicketChanged ticket) {
       long granted = ticket.granted() ? machines.clock().getEpochSecond() : -1;
       membership.updateStatus(
@@ -92,29 +145,31 @@ final class EventApplier {
     String node = event.node();
     if (event instanceof NodeEvent.Boots) {
       machines.boot(node, event.description());
-      transitionSimulator.updateMembership();
+      membership.update();
     } else if (event instanceof NodeEvent.LosesPower) {
       machines.powerOff(node, event.description(), false);
-      transitionSimulator.updateMembership();
+      membership.update();
       membership.reportLost(node);
     } else if (event instanceof NodeEvent.DaemonFails) {
       machines.stopAnswering(node, event.description());
-      transitionSimulator.updateMembership();
+      membership.update();
       membership.reportLost(node);
     } else if (event instanceof NodeEvent.AnswersAgain) {
       machines.startAnswering(node, event.description());
-      transitionSimulator.updateMembership();
+      membership.update();
     } else if (event instanceof NodeEvent.ShutsDown) {
       setAttribute(node, "shutdown", Long.toString(machines.clock().getEpochSecond()));
     } else if (event instanceof NodeEvent.ConfirmedOff) {
       for (Partition partition : membership.partitions()) {
         if (!partition.contains(node)) {
-          partition.updateState(
-              status -> {
-                status.node(node).markOffline();
-                status.node(node).clear();
-              });
-          partition.requestDecision();
+          partition
+              .leader()
+              .controller()
+              .nodeConfirmedOff(
+                  node,
+                  status -> FencingEffects.markDown(status.node(node)),
+                  EventLine.info(event.description()),
+                  machines.clock());
         }
       }
     } else if (event instanceof NodeEvent.AttributeChanged reported) {
@@ -125,16 +180,7 @@ final class EventApplier {
   private void setAttribute(String node, String name, String value) {
     for (Partition partition : membership.partitions()) {
       if (partition.contains(node) || !membership.isMember(node)) {
-        partition.updateState(
-            status -> {
-              NodeDraft draft = status.node(node, !membership.isMember(node));
-              if (value.isEmpty()) {
-                draft.attributes().remove(name);
-              } else {
-                draft.attributes().put(name, value);
-              }
-            });
-        partition.requestDecision();
+        membership.setAttribute(partition, node, name, value, false);
       }
     }
   }
@@ -168,24 +214,9 @@ final class EventApplier {
       faults.hangDevice(hangs.resource());
     } else if (event instanceof AgentEvent.FencingDeviceRepaired repaired) {
       faults.repairDevice(repaired.resource());
-      for (Partition partition : membership.partitions()) {
-        partition.fencingFailures.clear();
-        partition.updateState(FencingRetry.forgetFailures(partition.state(), node -> false));
-        partition.requestDecision();
-      }
+    } else if (event instanceof AgentEvent.AgentSetsAttribute sets) {
+      faults.add(sets, services);
     }
-  }
-
-  private void advanceTime(ScenarioEvent.TimePasses passes) {
-    transitionSimulator.runUntilIdle();
-    Instant until = machines.clock().plus(passes.time());
-    while (monitors.runNextFailing(until)) {
-      transitionSimulator.runUntilIdle();
-    }
-    if (machines.clock().isBefore(until)) {
-      machines.setClock(until);
-    }
-    membership.partitions().forEach(Partition::requestDecision);
   }
 
   /**
@@ -202,7 +233,6 @@ final class EventApplier {
                   .filter(node -> cleared.node() == null || cleared.node().equals(node))
                   .map(status::node)
                   .forEach(node -> clearFailures(node, services)));
-      partition.requestDecision();
     }
   }
 

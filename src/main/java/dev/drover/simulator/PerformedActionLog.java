@@ -3,12 +3,14 @@ package dev.drover.simulator;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.model.plan.Notification;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.cluster.ServiceNames;
 import dev.drover.simulator.scenario.Expectation.ActionPattern;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the actions of a step that a scenario action describes, and describes actions in the words
@@ -37,12 +39,24 @@ final class PerformedActionLog {
 
   /** Returns the actions that match a scenario action, whether or not they succeeded. */
   List<PerformedAction> find(ActionPattern actionPattern) {
-    Set<String> services =
-        ServiceNames.primitivesOf(configuration, actionPattern.target())
-            .collect(Collectors.toUnmodifiableSet());
+    Set<String> services = services(configuration, actionPattern);
     return actions.stream()
-        .filter(performed -> matches(actionPattern, services, performed))
+        .filter(
+            performed ->
+                matches(
+                    actionPattern, services, performed.executed().action(), performed.service()))
         .toList();
+  }
+
+  /** Returns whether an action on a service matches a scenario action. */
+  static boolean matches(
+      Configuration configuration, ActionPattern pattern, Action action, @Nullable String service) {
+    return matches(pattern, services(configuration, pattern), action, service);
+  }
+
+  private static Set<String> services(Configuration configuration, ActionPattern pattern) {
+    return ServiceNames.primitivesOf(configuration, pattern.target())
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   /**
@@ -50,14 +64,16 @@ final class PerformedActionLog {
    * that its nodes know.
    */
   private static boolean matches(
-      ActionPattern actionPattern, Set<String> services, PerformedAction performed) {
-    Action action = performed.executed().action();
+      ActionPattern actionPattern,
+      Set<String> services,
+      Action action,
+      @Nullable String serviceName) {
     if (actionPattern.type() == ActionPattern.ActionType.FENCE) {
       return action.kind() == ExecutorKind.FENCE && actionPattern.target().equals(action.node());
     }
     String resource = action.resource();
     return resource != null
-        && (actionPattern.target().equals(performed.service())
+        && (actionPattern.target().equals(serviceName)
             || services.stream().anyMatch(service -> ServiceNames.isInstanceOf(resource, service)))
         && (actionPattern.node() == null || actionPattern.node().equals(action.node()))
         && matchesTask(actionPattern.type(), action);
@@ -67,9 +83,18 @@ final class PerformedActionLog {
     return switch (type) {
       case START, STOP, PROMOTE, DEMOTE -> action.task().equals(type.label());
       case MONITOR -> action.task().equals("monitor") && action.intervalMs() > 0;
-      case PROBE -> action.task().equals("monitor") && action.intervalMs() == 0;
+      case PROBE -> action.isProbe();
       case MIGRATE -> action.task().equals("migrate_from");
       case FENCE -> false;
+      case PRE_START,
+          POST_START,
+          PRE_STOP,
+          POST_STOP,
+          PRE_PROMOTE,
+          POST_PROMOTE,
+          PRE_DEMOTE,
+          POST_DEMOTE ->
+          taskName(action).equals(type.label());
     };
   }
 
@@ -84,13 +109,20 @@ final class PerformedActionLog {
   }
 
   static String describe(PerformedAction performed) {
-    Action action = performed.executed().action();
-    String what =
-        action.kind() == ExecutorKind.FENCE
-            ? "fence " + action.node()
-            : action.task() + " " + action.resource() + " on " + action.node();
+    String what = describe(performed.executed().action());
     return performed.succeeded()
         ? what
         : what + (performed.isResultLost() ? " (lost)" : " (failed)");
+  }
+
+  static String describe(Action action) {
+    return action.kind() == ExecutorKind.FENCE
+        ? "fence " + action.node()
+        : taskName(action) + " " + action.resource() + " on " + action.node();
+  }
+
+  private static String taskName(Action action) {
+    Notification notification = Notification.of(action.parameters());
+    return notification == null ? action.task() : notification.label();
   }
 }

@@ -1,15 +1,18 @@
 package dev.drover.simulator;
 
 import dev.drover.model.Role;
+import dev.drover.model.fact.ValueParser;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.status.ResourceHistory;
 import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.cluster.ServiceNames;
 import dev.drover.simulator.cluster.SimulatedMachines;
 import dev.drover.simulator.cluster.SimulatedMachines.StateChange;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,9 +20,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Checks that the cluster makes no resource active twice, and starts nothing on a node that it
- * considers unclean. A remote node is clean as soon as the connection resource with its name has
- * started. Violations by operators or broken agents are not reported.
+ * Checks that the cluster makes no resource active twice, promotes no more instances than allowed,
+ * keeps mandatory orders, sends post-notifications, and starts nothing on a node that it considers
+ * unclean. A remote node is clean as soon as the connection resource with its name has started.
+ * Violations by operators or broken agents are not reported.
  */
 final class SafetyChecks {
   private static final Set<String> STARTING_TASKS =
@@ -31,16 +35,71 @@ final class SafetyChecks {
   static List<String> findViolations(StepReport step) {
     List<String> violations = new ArrayList<>();
     Map<String, Map<String, Role>> servicesBefore = step.servicesBefore();
+    Map<String, Long> promotionLimits = promotionLimits(step);
     for (StateChange stateChange : step.stateChanges()) {
       if (stateChange.byCluster()) {
         findActiveTwice(step, servicesBefore, stateChange, violations);
+        findPromotedTooOften(promotionLimits, servicesBefore, stateChange, violations);
       }
       servicesBefore = stateChange.runningServices();
     }
     for (DecisionRound round : step.rounds()) {
       findStartsOnUncleanNodes(round, violations);
     }
+    violations.addAll(OrderCheck.findViolations(step));
+    violations.addAll(NotificationCheck.findViolations(step));
     return List.copyOf(violations);
+  }
+
+  /** Returns {@code promoted-max} of each primitive that was promoted, as its agent was told. */
+  private static Map<String, Long> promotionLimits(StepReport step) {
+    Map<String, Long> limits = new HashMap<>();
+    for (PerformedAction performed : step.performedActions()) {
+      String limit = performed.meta().get("promoted-max");
+      String service = performed.service();
+      if (limit != null
+          && service != null
+          && performed.executed().action().task().equals("promote")) {
+        limits.merge(
+            ResourceHistory.withoutInstanceNumber(service),
+            ValueParser.parseLong(limit, 1),
+            Math::max);
+      }
+    }
+    return limits;
+  }
+
+  private static void findPromotedTooOften(
+      Map<String, Long> limits,
+      Map<String, Map<String, Role>> servicesBefore,
+      StateChange stateChange,
+      List<String> violations) {
+    limits.forEach(
+        (service, limit) -> {
+          List<String> promoted = promotedOn(stateChange.runningServices(), service);
+          if (promoted.size() > limit
+              && promoted.size() > promotedOn(servicesBefore, service).size()) {
+            violations.add(
+                "after %s %s is promoted on %s, although promoted-max is %d"
+                    .formatted(
+                        stateChange.cause(), service, String.join(" and ", promoted), limit));
+          }
+        });
+  }
+
+  /** Returns the machine of each promoted instance of a primitive. */
+  private static List<String> promotedOn(Map<String, Map<String, Role>> running, String primitive) {
+    List<String> machines = new ArrayList<>();
+    running.forEach(
+        (machine, services) ->
+            services.forEach(
+                (service, role) -> {
+                  if (role == Role.PROMOTED
+                      && ResourceHistory.withoutInstanceNumber(service).equals(primitive)) {
+                    machines.add(machine);
+                  }
+                }));
+    return machines;
   }
 
   private static void findActiveTwice(

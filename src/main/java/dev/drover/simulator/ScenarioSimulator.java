@@ -1,23 +1,24 @@
 package dev.drover.simulator;
 
+import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.RecordedResourceNames;
 import dev.drover.model.NodeKind;
 import dev.drover.model.Role;
+import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.ClusterAssessment;
-import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.simulator.StepReport.AppliedEvent;
+import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.StepReport.ExpectationResult;
 import dev.drover.simulator.StepReport.PartitionView;
-import dev.drover.simulator.cluster.InjectedFaults;
 import dev.drover.simulator.cluster.Partition;
-import dev.drover.simulator.cluster.QuorumCalculator;
 import dev.drover.simulator.cluster.SimulatedMachines;
 import dev.drover.simulator.cluster.SimulatedMachines.StateChange;
-import dev.drover.simulator.cluster.SimulatedMembership;
-import dev.drover.simulator.cluster.SimulatedMonitors;
+import dev.drover.simulator.cluster.SimulatedWorld;
+import dev.drover.simulator.cluster.SimulationLog.LoggedDecision;
+import dev.drover.simulator.cluster.StartedAction;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.Scenario.QuorumRule;
@@ -28,14 +29,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Simulates a cluster through the steps of a scenario. */
+/**
+ * Simulates a cluster through the steps of a scenario. The daemon's controller carries out the
+ * decisions; machines, agents and fencing devices are simulated.
+ */
 public final class ScenarioSimulator {
-  private final DecisionFunction decisionFunction;
   private final SimulatedMachines machines;
-  private final SimulatedMembership membership;
-  private final TransitionSimulator transitionSimulator;
+  private final SimulatedWorld world;
   private final EventApplier eventApplier;
 
   /**
@@ -46,32 +49,11 @@ public final class ScenarioSimulator {
    * @param clock the start time
    */
   public ScenarioSimulator(
-      DecisionFunction decisionFunction,
-      ClusterState cluster,
-      QuorumRule quorumRule,
-      Instant clock) {
-    this.decisionFunction = decisionFunction;
+      TransitionPlanner planner, ClusterState cluster, QuorumRule quorumRule, Instant clock) {
     machines = new SimulatedMachines(clock);
-    ClusterAssessment assessment = decisionFunction.decide(cluster, clock).assessment();
-    startServices(assessment);
-    int members =
-        (int) assessment.nodes().stream().filter(node -> node.kind() == NodeKind.MEMBER).count();
-    QuorumCalculator quorumCalculator =
-        new QuorumCalculator(quorumRule, members, cluster.status().quorate());
-    membership = new SimulatedMembership(machines, quorumCalculator, cluster);
-    InjectedFaults faults = new InjectedFaults();
-    SimulatedMonitors monitors = new SimulatedMonitors(machines, membership, faults);
-    transitionSimulator =
-        new TransitionSimulator(decisionFunction, machines, membership, faults, monitors);
-    eventApplier =
-        new EventApplier(
-            machines,
-            membership,
-            quorumCalculator,
-            faults,
-            monitors,
-            transitionSimulator,
-            cluster.configuration());
+    startServices(planner.plan(cluster, clock).decision().assessment());
+    world = new SimulatedWorld(planner, machines, cluster, quorumRule);
+    eventApplier = new EventApplier(world, cluster.configuration());
   }
 
   private void startServices(ClusterAssessment assessment) {
@@ -104,10 +86,10 @@ public final class ScenarioSimulator {
   }
 
   /** Simulates all steps of a scenario. */
-  public static List<StepReport> run(DecisionFunction decisionFunction, Scenario scenario) {
+  public static List<StepReport> run(TransitionPlanner planner, Scenario scenario) {
     ScenarioSimulator simulator =
         new ScenarioSimulator(
-            decisionFunction, scenario.cluster(), scenario.quorumRule(), scenario.startTime());
+            planner, scenario.cluster(), scenario.quorumRule(), scenario.startTime());
     List<StepReport> reports = new ArrayList<>();
     for (Step step : scenario.steps()) {
       reports.add(simulator.run(step, scenario.permanentExpectations()));
@@ -123,12 +105,7 @@ public final class ScenarioSimulator {
   public StepReport run(Step step, List<Expectation> additionalExpectations) {
     Instant startTime = machines.clock();
     Map<String, Map<String, Role>> servicesBefore = machines.runningServices();
-    List<AppliedEvent> appliedEvents = new ArrayList<>();
-    for (ScenarioEvent event : step.events()) {
-      appliedEvents.add(new AppliedEvent(machines.clock(), event));
-      eventApplier.apply(event);
-    }
-    transitionSimulator.runUntilIdle();
+    List<AppliedEvent> appliedEvents = eventApplier.runStep(step.events());
     StepReport unchecked = createReport(step, startTime, appliedEvents, servicesBefore);
     ExpectationChecker checker = new ExpectationChecker(unchecked);
     List<ExpectationResult> expectationResults =
@@ -152,6 +129,11 @@ public final class ScenarioSimulator {
         unchecked.notes());
   }
 
+  /** Sets what chooses an event to happen during each action that starts from now on. */
+  void interruptActions(Function<StartedAction, Optional<ScenarioEvent>> choice) {
+    eventApplier.interruptActions(choice);
+  }
+
   /** Checks an expectation against the report of a step. */
   public static ExpectationResult checkExpectation(StepReport step, Expectation expectation) {
     return new ExpectationChecker(step).check(expectation);
@@ -162,7 +144,8 @@ public final class ScenarioSimulator {
       Instant startTime,
       List<AppliedEvent> appliedEvents,
       Map<String, Map<String, Role>> servicesBefore) {
-    List<PartitionView> views = membership.partitions().stream().map(this::createView).toList();
+    List<PartitionView> views =
+        world.membership().partitions().stream().map(ScenarioSimulator::createView).toList();
     List<StateChange> stateChanges = machines.takeStateChanges();
     return new StepReport(
         step,
@@ -170,22 +153,31 @@ public final class ScenarioSimulator {
         machines.clock(),
         appliedEvents,
         eventApplier.configuration(),
-        transitionSimulator.takeRounds(),
+        world.log().takeDecisions().stream().map(ScenarioSimulator::createRound).toList(),
         views,
         stateChanges,
         servicesBefore,
         machines.runningServices(),
         List.of(),
         List.of(),
-        transitionSimulator.takeErrors(),
-        transitionSimulator.takeNotes());
+        world.log().takeErrors(),
+        world.log().takeNotes());
   }
 
-  private PartitionView createView(Partition partition) {
-    Decision decision =
-        Optional.ofNullable(partition.lastDecision)
-            .filter(last -> !partition.needsDecision)
-            .orElseGet(() -> decisionFunction.decide(partition.state(), machines.clock()));
-    return new PartitionView(partition.members(), partition.state(), decision);
+  private static DecisionRound createRound(LoggedDecision logged) {
+    boolean didAnything =
+        logged.performedActions().stream()
+            .anyMatch(performed -> performed.executed().action().kind() != ExecutorKind.PSEUDO);
+    return new DecisionRound(
+        logged.members(),
+        logged.time(),
+        logged.decision().decision(),
+        logged.decision().configuredOrders(),
+        didAnything ? List.copyOf(logged.performedActions()) : List.of());
+  }
+
+  private static PartitionView createView(Partition partition) {
+    return new PartitionView(
+        partition.members(), partition.state(), partition.leader().currentDecision());
   }
 }

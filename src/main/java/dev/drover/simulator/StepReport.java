@@ -2,6 +2,7 @@ package dev.drover.simulator;
 
 import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.fact.OrderPair;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
@@ -11,6 +12,7 @@ import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Scenario.Step;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param endTime when the cluster became idle
  * @param appliedEvents the events of the step, in order
  * @param configuration the configuration at the end of the step
- * @param rounds all decisions, in the order in which their transitions ended
+ * @param rounds all decisions, in the order in which they were made
  * @param views how each partition sees the cluster at the end of the step
  * @param stateChanges all changes of the running services, in order
  * @param servicesBefore the role of each service on each machine at the start of the step
@@ -71,7 +73,10 @@ public record StepReport(
 
   /** Returns all actions, in the order in which they ended. */
   public List<PerformedAction> performedActions() {
-    return rounds.stream().flatMap(round -> round.performedActions().stream()).toList();
+    return rounds.stream()
+        .flatMap(round -> round.performedActions().stream())
+        .sorted(Comparator.comparing(PerformedAction::endTime))
+        .toList();
   }
 
   /**
@@ -79,6 +84,7 @@ public record StepReport(
    *
    * @param members the nodes of the partition
    * @param time when the partition decided
+   * @param configuredOrders the order constraints at that time
    * @param performedActions the actions that were started, including pseudo actions, in the order
    *     in which they ended
    */
@@ -86,6 +92,7 @@ public record StepReport(
       List<String> members,
       Instant time,
       Decision decision,
+      List<OrderPair> configuredOrders,
       List<PerformedAction> performedActions) {}
 
   /**

@@ -9,6 +9,7 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
+import dev.drover.simulator.TestPlanners;
 import dev.drover.simulator.reader.ScenarioReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,7 +83,7 @@ class SimulationMatchesClusterTest {
     Files.writeString(file.resolve("cluster.yaml"), text);
     List<StepReport> steps =
         ScenarioSimulator.run(
-            SchedulerLoader.create(Path.of("rules"))::explain,
+            TestPlanners.explaining(SchedulerLoader.create(Path.of("rules"))),
             ScenarioReader.read(SCENARIO, "events", file));
     steps.forEach(step -> assertTrue(step.holds(), () -> step.violations() + " " + step.errors()));
     return steps;

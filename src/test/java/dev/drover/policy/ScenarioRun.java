@@ -3,6 +3,7 @@ package dev.drover.policy;
 import dev.drover.format.InputException;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.Derivation;
+import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
@@ -79,8 +80,9 @@ record ScenarioRun(String name, List<RecordedDecision> decisions, List<StepRepor
     List<StepReport> reports =
         ScenarioSimulator.run(
             (state, now) -> {
-              Decision decision = scheduler.explain(state, now);
-              asked.add(new RecordedDecision(state, now, decision));
+              ExecutableDecision decision =
+                  scheduler.decideWithAgentCalls(state, now, Scheduler.Detail.DERIVATIONS);
+              asked.add(new RecordedDecision(state, now, decision.decision()));
               return decision;
             },
             scenario);

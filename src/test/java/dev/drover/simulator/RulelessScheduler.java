@@ -1,5 +1,6 @@
 package dev.drover.simulator;
 
+import dev.drover.controller.TransitionPlanner;
 import dev.drover.model.NodeKind;
 import dev.drover.model.Role;
 import dev.drover.model.config.ResourceConfig;
@@ -8,10 +9,12 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.Decision.ResourcePlacement;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.NodeAssessment.RecoveryWaitCondition;
+import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.ResourceAssessmentBuilder;
 import dev.drover.model.plan.TransitionGraph;
@@ -30,7 +33,7 @@ import java.util.Set;
  * Decides without rules, for tests of the simulator. It fences every lost node. Then it starts
  * every primitive that does not run on the first online node.
  */
-final class RulelessScheduler implements DecisionFunction {
+final class RulelessScheduler implements TransitionPlanner {
   private static final ExecutionPolicy EXECUTION_POLICY =
       new ExecutionPolicy(
           Map.of(ExecutionLimitKind.FENCING_ATTEMPTS, 10),
@@ -41,7 +44,22 @@ final class RulelessScheduler implements DecisionFunction {
           Set.of());
 
   @Override
-  public Decision decide(ClusterState state, Instant now) {
+  public ExecutableDecision plan(ClusterState state, Instant now) {
+    Decision decision = decide(state);
+    Map<Integer, PlannedAgentCall> calls = new LinkedHashMap<>();
+    for (Action action : decision.transition().actions()) {
+      state.configuration().resources().stream()
+          .filter(resource -> resource.id().equals(action.resource()))
+          .forEach(
+              resource ->
+                  calls.put(
+                      action.id(),
+                      new PlannedAgentCall(resource.agent(), Map.of(), Map.of(), 0, 20_000, "")));
+    }
+    return new ExecutableDecision(decision, calls);
+  }
+
+  private static Decision decide(ClusterState state) {
     List<Action> actions = new ArrayList<>();
     List<ActionDependency> actionDependencies = new ArrayList<>();
     List<NodeAssessment> nodes = new ArrayList<>();

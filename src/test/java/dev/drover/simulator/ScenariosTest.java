@@ -59,7 +59,7 @@ class ScenariosTest {
   }
 
   private void run(Scenario scenario) {
-    List<StepReport> steps = ScenarioSimulator.run(scheduler::explain, scenario);
+    List<StepReport> steps = ScenarioSimulator.run(TestPlanners.explaining(scheduler), scenario);
     assertTrue(
         steps.stream().allMatch(StepReport::holds),
         () -> ScenarioReport.of(scenario.name(), steps, false));

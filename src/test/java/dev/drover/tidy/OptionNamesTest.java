@@ -45,6 +45,9 @@ class OptionNamesTest {
           "daemon/command/CommandPermissions.java",
           // a clone with one instance runs on one node, whatever the rules decide
           "daemon/diagnosis/SingleNodeServices.java",
+          // the safety checks judge what the rules have decided, so they must not ask the rules
+          "simulator/OrderCheck.java",
+          "simulator/SafetyChecks.java",
           // a restored cluster begins in maintenance
           "cli/archive/ClusterRestoration.java");
 

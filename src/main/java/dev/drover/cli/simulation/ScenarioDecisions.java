@@ -1,26 +1,29 @@
 package dev.drover.cli.simulation;
 
+import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.rules.DecisionTimeLimit;
-import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.Derivation;
+import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.scheduler.Scheduler;
-import dev.drover.simulator.DecisionFunction;
+import dev.drover.scheduler.Scheduler.Detail;
+import dev.drover.simulator.preview.DecisionFunction;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Scenario;
 import java.time.Instant;
 import java.util.AbstractList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the decision functions of simulations, which compute no more than is needed. */
+/** Creates the planners of simulations, which compute no more than is needed. */
 final class ScenarioDecisions {
   private ScenarioDecisions() {}
 
-  /** Creates the decision function of a scenario. */
-  static DecisionFunction forScenario(
+  /** Creates the planner of a scenario. */
+  static TransitionPlanner forScenario(
       Scheduler scheduler, boolean withDerivations, Scenario scenario) {
     boolean expectsReasons =
         Stream.concat(
@@ -31,45 +34,59 @@ final class ScenarioDecisions {
   }
 
   /**
-   * Creates a decision function.
+   * Creates a planner.
    *
    * @param withDerivations whether decisions contain the rules and facts behind them
    */
-  static DecisionFunction create(Scheduler scheduler, boolean withDerivations) {
-    DecisionFunction decisionFunction = withDerivations ? scheduler::explain : scheduler::decide;
-    return cacheLastDecision(
-        scheduler.hasOwnRules()
-            ? (state, now) ->
-                DecisionTimeLimit.decideOffline(() -> decisionFunction.decide(state, now))
-            : decisionFunction);
+  static TransitionPlanner create(Scheduler scheduler, boolean withDerivations) {
+    Detail detail = withDerivations ? Detail.DERIVATIONS : Detail.SCORES;
+    return limitAndCache(
+            scheduler, (state, now) -> scheduler.decideWithAgentCalls(state, now, detail))
+        ::apply;
+  }
+
+  /** Creates the decision function of a single transition, which calls no agents. */
+  static DecisionFunction forPreview(Scheduler scheduler, boolean withDerivations) {
+    return limitAndCache(scheduler, withDerivations ? scheduler::explain : scheduler::decide)
+        ::apply;
   }
 
   /**
-   * Creates a decision function that computes derivations only when they are read. Few decisions of
-   * a scenario need them.
+   * Creates a planner that computes derivations only when they are read. Few decisions of a
+   * scenario need them.
    */
-  private static DecisionFunction explainingOnDemand(Scheduler scheduler) {
-    DecisionFunction plain = create(scheduler, false);
-    DecisionFunction explaining = create(scheduler, true);
+  private static TransitionPlanner explainingOnDemand(Scheduler scheduler) {
+    TransitionPlanner plain = create(scheduler, false);
+    TransitionPlanner explaining = create(scheduler, true);
     return (state, now) -> {
-      Decision decision = plain.decide(state, now);
-      return decision.withDerivations(
-          new LazyDerivations(() -> explaining.decide(state, now).derivations()));
+      ExecutableDecision executable = plain.plan(state, now);
+      return executable.withDecision(
+          executable
+              .decision()
+              .withDerivations(
+                  new LazyDerivations(() -> explaining.plan(state, now).decision().derivations())));
     };
   }
 
-  /** Wraps a decision function, so that it does not decide twice in a row about the same state. */
-  private static DecisionFunction cacheLastDecision(DecisionFunction decisionFunction) {
-    return new DecisionFunction() {
+  /**
+   * Limits the time of an operator's own rules, and does not decide twice in a row about the same
+   * state.
+   */
+  private static <T> BiFunction<ClusterState, Instant, T> limitAndCache(
+      Scheduler scheduler, BiFunction<ClusterState, Instant, T> decide) {
+    return new BiFunction<>() {
       private @Nullable ClusterState state;
       private @Nullable Instant moment;
-      private @Nullable Decision decision;
+      private @Nullable T decision;
 
       @Override
-      public Decision decide(ClusterState requestedState, Instant now) {
-        Decision result = decision;
+      public T apply(ClusterState requestedState, Instant now) {
+        T result = decision;
         if (result == null || !now.equals(moment) || !requestedState.equals(state)) {
-          result = decisionFunction.decide(requestedState, now);
+          result =
+              scheduler.hasOwnRules()
+                  ? DecisionTimeLimit.decideOffline(() -> decide.apply(requestedState, now))
+                  : decide.apply(requestedState, now);
           state = requestedState;
           moment = now;
           decision = result;

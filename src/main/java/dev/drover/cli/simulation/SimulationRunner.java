@@ -123,7 +123,7 @@ final class SimulationRunner {
     try {
       simulatedDecision =
           SimulatedDecision.simulate(
-              ScenarioDecisions.create(scheduler(), outputOptions.explain),
+              ScenarioDecisions.forPreview(scheduler(), outputOptions.explain),
               state,
               injectionOptions.injections(),
               injectionOptions.failingOperations(),

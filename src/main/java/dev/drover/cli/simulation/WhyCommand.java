@@ -185,7 +185,10 @@ public final class WhyCommand implements Callable<Integer> {
     }
     ScenarioSimulator simulator =
         new ScenarioSimulator(
-            scheduler::decide, scenario.cluster(), scenario.quorumRule(), scenario.startTime());
+            ScenarioDecisions.create(scheduler, false),
+            scenario.cluster(),
+            scenario.quorumRule(),
+            scenario.startTime());
     List<PartitionView> views = List.of();
     for (Step step : scenario.steps().subList(0, last)) {
       views = simulator.run(new Step(step.title(), step.events(), List.of()), List.of()).views();

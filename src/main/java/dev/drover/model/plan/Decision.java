@@ -2,6 +2,7 @@ package dev.drover.model.plan;
 
 import dev.drover.model.Role;
 import dev.drover.model.Score;
+import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.OrderPair;
 import dev.drover.model.status.NotificationRound.Instance;
 import java.util.List;
@@ -93,21 +94,24 @@ public record Decision(
    * @param notifyCalls the call of each active instance that is owed a post-notification, without
    *     the variables of the notification
    * @param configuredOrders the order constraints, with sets and tags resolved
+   * @param configuredColocations the colocation constraints, likewise
    */
   public record ExecutableDecision(
       Decision decision,
       Map<Integer, PlannedAgentCall> agentCalls,
       ActionOrder order,
       Map<Instance, PlannedAgentCall> notifyCalls,
-      List<OrderPair> configuredOrders) {
+      List<OrderPair> configuredOrders,
+      List<Colocation> configuredColocations) {
     /** Creates a decision that has no order but that of its transition, and owes nothing. */
     public ExecutableDecision(Decision decision, Map<Integer, PlannedAgentCall> agentCalls) {
-      this(decision, agentCalls, ActionOrder.NONE, Map.of(), List.of());
+      this(decision, agentCalls, ActionOrder.NONE, Map.of(), List.of(), List.of());
     }
 
     /** Returns a copy with another form of the same decision, such as one with derivations. */
     public ExecutableDecision withDecision(Decision sameDecision) {
-      return new ExecutableDecision(sameDecision, agentCalls, order, notifyCalls, configuredOrders);
+      return new ExecutableDecision(
+          sameDecision, agentCalls, order, notifyCalls, configuredOrders, configuredColocations);
     }
   }
 }

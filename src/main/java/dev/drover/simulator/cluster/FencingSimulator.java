@@ -1,98 +1,108 @@
 package dev.drover.simulator.cluster;
 
+import dev.drover.controller.ClusterController;
+import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.controller.transition.FencingActionDetails;
 import dev.drover.controller.transition.FencingEffects;
-import dev.drover.controller.transition.FencingRetry;
 import dev.drover.controller.transition.WatchdogFencingTimeout;
-import dev.drover.model.plan.Action;
+import dev.drover.model.fact.ExecutionLimitKind;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.NodeState;
-import dev.drover.model.status.OperationResult;
-import dev.drover.simulator.cluster.SimulatedAgents.SimulatedOperation;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/** Simulates fencing: powers machines off unless the fencing devices fail. */
-public final class FencingSimulator {
+/** Simulates the fencing for one leader: powers machines off unless the fencing devices fail. */
+final class FencingSimulator {
   private static final Duration SWITCH_DURATION = Duration.ofSeconds(2);
 
-  private static final OperationResult FAILED =
-      new OperationResult(OperationResult.DONE, 1, "no fence device works");
+  /** How long fencing takes, and whether it succeeds. */
+  private record Outcome(Duration duration, boolean succeeds) {}
 
+  /**
+   * A fencing that has not ended.
+   *
+   * @param switchTime from then on it cannot be cancelled
+   */
+  private record RunningFencing(
+      StartedAction started, Instant switchTime, SimulatedTimer.Task end) {}
+
+  private final SimulatedWorld world;
   private final SimulatedMachines machines;
-  private final InjectedFaults faults;
+  private final Partition partition;
+  private final ClusterController controller;
+  private final Map<FencingAssignment, RunningFencing> running = new HashMap<>();
 
-  public FencingSimulator(SimulatedMachines machines, InjectedFaults faults) {
-    this.machines = machines;
-    this.faults = faults;
+  /** The next attempt for each node whose fencing has failed. */
+  private final Map<String, SimulatedTimer.Task> retries = new LinkedHashMap<>();
+
+  FencingSimulator(SimulatedWorld world, Partition partition, ClusterController controller) {
+    this.world = world;
+    this.machines = world.machines();
+    this.partition = partition;
+    this.controller = controller;
   }
 
-  /** Starts fencing a node for a partition. */
-  public SimulatedOperation simulateFencing(
-      Partition partition,
-      Partition.RunningTransition runningTransition,
-      Action action,
-      String target) {
-    if (FencingEffects.isUnfencing(action)) {
-      return new SimulatedOperation(SWITCH_DURATION, () -> OperationResult.exited(0));
+  void start(StartedAction started, FencingAssignment assignment) {
+    Outcome outcome = findOutcome(started, assignment);
+    running.put(
+        assignment,
+        new RunningFencing(
+            started,
+            machines.clock().plus(outcome.duration).minus(SWITCH_DURATION),
+            world
+                .timer()
+                .schedule(outcome.duration, () -> complete(assignment, outcome.succeeds))));
+    world.log().actionStarted(started, outcome.duration);
+  }
+
+  private Outcome findOutcome(StartedAction started, FencingAssignment assignment) {
+    if (FencingEffects.isUnfencing(started.action())) {
+      return new Outcome(SWITCH_DURATION, true);
     }
+    String target = assignment.target();
+    ExecutionPolicy policy = decisionOf(started).executionPolicy();
     FencingDeviceLookup devices =
         new FencingDeviceLookup(
-            partition.state(),
-            machines.clock(),
-            runningTransition.decision.executionPolicy(),
-            partition.members(),
-            target);
+            partition.state(), machines.clock(), policy, partition.members(), target);
     List<List<String>> deviceGroups =
-        runningTransition
-            .decision
-            .executionPolicy()
-            .fencingLevels()
-            .getOrDefault(target, devices.deviceGroups(target));
+        policy.fencingLevels().getOrDefault(target, devices.deviceGroups(target));
     if (deviceGroups.isEmpty()) {
       WatchdogFencingTimeout watchdogTimeout =
-          WatchdogFencingTimeout.of(
-              target,
-              watchdogResetMs(partition, target),
-              runningTransition.decision.executionPolicy().watchdogTimeout());
+          WatchdogFencingTimeout.of(target, watchdogResetMs(target), policy.watchdogTimeout());
       return watchdogTimeout.rejectionReason().isEmpty()
-          ? new SimulatedOperation(watchdogTimeout.duration(), () -> powerOff(target))
-          : new SimulatedOperation(SWITCH_DURATION, () -> FAILED);
+          ? new Outcome(watchdogTimeout.duration(), true)
+          : new Outcome(SWITCH_DURATION, false);
     }
-    Duration wait =
-        FencingActionDetails.of(action)
-            .delay()
-            .plus(createRetry(partition, runningTransition, action, 0).delay());
+    Duration wait = FencingActionDetails.of(started.action()).delay();
     for (List<String> deviceGroup : deviceGroups) {
       Optional<String> failingDevice =
           deviceGroup.stream()
-              .filter(device -> !devices.canFence(device, target) || faults.cannotFence(device))
+              .filter(
+                  device -> !devices.canFence(device, target) || world.faults().cannotFence(device))
               .findFirst();
       if (!deviceGroup.isEmpty() && failingDevice.isEmpty()) {
-        Duration delay = devices.delayBefore(deviceGroup, target);
-        return new SimulatedOperation(
-            wait.plus(delay).plus(SWITCH_DURATION), () -> powerOff(target));
+        return new Outcome(
+            wait.plus(devices.delayBefore(deviceGroup, target)).plus(SWITCH_DURATION), true);
       }
-      if (failingDevice.filter(faults::isDeviceHanging).isPresent()) {
-        wait = wait.plus(runningTransition.decision.executionPolicy().fencingTimeout());
+      if (failingDevice.filter(world.faults()::isDeviceHanging).isPresent()) {
+        wait = wait.plus(policy.fencingTimeout());
       }
     }
-    return new SimulatedOperation(wait.plus(SWITCH_DURATION), () -> FAILED);
+    return new Outcome(wait.plus(SWITCH_DURATION), false);
   }
 
-  private static FencingRetry createRetry(
-      Partition partition,
-      Partition.RunningTransition runningTransition,
-      Action action,
-      int newFailures) {
-    FencingActionDetails details = FencingActionDetails.of(action);
-    int failures = partition.fencingFailures.getOrDefault(details.target(), 0) + newFailures;
-    return FencingRetry.afterFailures(
-        failures, details.target(), details.action(), runningTransition.decision.executionPolicy());
+  private static Decision decisionOf(StartedAction started) {
+    return started.decision().decision().decision();
   }
 
-  private static long watchdogResetMs(Partition partition, String target) {
+  private long watchdogResetMs(String target) {
     return partition.state().status().nodes().stream()
         .filter(known -> known.name().equals(target))
         .mapToLong(NodeState::selfFencingTimeMs)
@@ -100,49 +110,84 @@ public final class FencingSimulator {
         .orElse(0);
   }
 
-  private OperationResult powerOff(String target) {
-    machines.powerOff(target, "fence " + target, true);
-    return OperationResult.exited(0);
+  /** Ends a fencing as failed, unless its device is switching already. */
+  void cancel(FencingAssignment assignment) {
+    RunningFencing fencing = running.get(assignment);
+    if (fencing != null && machines.clock().isBefore(fencing.switchTime)) {
+      world.timer().cancel(fencing.end);
+      world.timer().schedule(Duration.ZERO, () -> complete(assignment, false));
+    }
   }
 
-  /** Records the result of fencing in the status of the partition. */
-  public void recordResult(
-      Partition partition,
-      Partition.RunningTransition runningTransition,
-      Action action,
-      OperationResult result) {
-    String target = action.node();
-    if (target == null) {
+  private void complete(FencingAssignment assignment, boolean succeeded) {
+    RunningFencing fencing = running.remove(assignment);
+    if (fencing == null) {
       return;
     }
-    if (result.exitCode() != 0) {
-      FencingRetry retry = createRetry(partition, runningTransition, action, 1);
-      partition.fencingFailures.put(target, retry.failures());
-      partition.updateState(retry.recordFailures(partition.state()));
-      return;
+    StartedAction started = fencing.started;
+    started.finish(!succeeded, succeeded ? 0 : 1, machines.clock());
+    if (succeeded && !FencingEffects.isUnfencing(started.action())) {
+      powerOff(assignment.target(), decisionOf(started));
     }
-    partition.fencingFailures.remove(target);
-    partition.updateState(
-        FencingRetry.forgetFailures(partition.state(), other -> !other.equals(target)));
-    boolean remote = runningTransition.recorder.names().isRemote(target);
-    partition.updateState(
-        status -> FencingEffects.record(status, action, remote, machines.clock()));
-    if (FencingEffects.isUnfencing(action)) {
-      return;
+    controller.fencingFinished(assignment, succeeded, "simulated", machines.clock());
+    if (!succeeded) {
+      scheduleRetry(assignment, decisionOf(started).executionPolicy());
     }
-    partition.removeMember(target);
-    // Guest nodes in containers of the fenced machine stop as well.
-    for (NodeAssessment guest : runningTransition.decision.assessment().nodes()) {
-      if (guest.container() != null && runsOn(runningTransition, guest.container(), target)) {
+    String target = assignment.target();
+    if (!world.membership().isMember(target) && !machines.machine(target).hasPower()) {
+      world.monitors().reportLostConnection(target);
+    }
+    world.membership().update();
+  }
+
+  /** Powers a machine off, and with it the guest nodes in its containers. */
+  private void powerOff(String target, Decision decision) {
+    machines.powerOff(target, "fence " + target, true);
+    for (NodeAssessment guest : decision.assessment().nodes()) {
+      if (guest.container() != null && runsOn(decision, guest.container(), target)) {
         machines.stopAllServices(guest.name(), "fence " + target);
       }
     }
   }
 
-  private static boolean runsOn(
-      Partition.RunningTransition runningTransition, String container, String node) {
-    return runningTransition.decision.assessment().resources().stream()
+  private static boolean runsOn(Decision decision, String container, String node) {
+    return decision.assessment().resources().stream()
         .flatMap(resource -> resource.primitives())
         .anyMatch(view -> view.id().equals(container) && view.activeOn().contains(node));
+  }
+
+  /**
+   * Schedules the next attempt. A live cluster never stops trying, so after the limit of attempts
+   * the simulated one counts as idle, and retries only while time passes or after an event.
+   */
+  private void scheduleRetry(FencingAssignment failed, ExecutionPolicy policy) {
+    SimulatedTimer.Task retry =
+        world
+            .timer()
+            .scheduleInBackground(
+                world.stretch(controller.fencingRetryDelay(failed)),
+                () -> controller.retryFencing(failed, machines.clock()));
+    Optional.ofNullable(retries.put(failed.action() + " " + failed.target(), retry))
+        .ifPresent(world.timer()::cancel);
+    int maxAttempts = policy.limit(ExecutionLimitKind.FENCING_ATTEMPTS);
+    if (failed.previousFailures() + 1 < maxAttempts) {
+      world.timer().await(retry);
+    } else {
+      world
+          .log()
+          .addNote("gave up fencing " + failed.target() + " after " + maxAttempts + " attempts");
+    }
+  }
+
+  /** Keeps the cluster from being idle until each failed fencing was tried once more. */
+  void awaitRetries() {
+    retries.values().forEach(world.timer()::await);
+  }
+
+  /** Ends all fencing, because the leader that asked for it is gone. */
+  void close() {
+    running.values().forEach(fencing -> world.timer().cancel(fencing.end));
+    running.clear();
+    retries.values().forEach(world.timer()::cancel);
   }
 }

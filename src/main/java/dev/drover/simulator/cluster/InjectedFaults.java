@@ -1,5 +1,6 @@
 package dev.drover.simulator.cluster;
 
+import dev.drover.model.plan.Notification;
 import dev.drover.model.status.OperationResult;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import java.util.ArrayList;
@@ -9,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Stores which agents and fencing devices fail, and how. */
+/** Stores which agents and fencing devices fail and how, and which attributes agents set. */
 public final class InjectedFaults {
   /** The exit code for a failure without a more specific one. */
   public static final int GENERIC_ERROR = 1;
@@ -41,6 +42,9 @@ public final class InjectedFaults {
     }
   }
 
+  private record AttributeWrite(AgentEvent.AgentSetsAttribute event, Set<String> services) {}
+
+  private final List<AttributeWrite> attributeWrites = new ArrayList<>();
   private final List<Fault> faults = new ArrayList<>();
   private final Set<String> brokenDevices = new HashSet<>();
   private final Set<String> hangingDevices = new HashSet<>();
@@ -65,6 +69,31 @@ public final class InjectedFaults {
     OperationResult result =
         new OperationResult(OperationResult.TIMEOUT, GENERIC_ERROR, "timed out");
     faults.add(new Fault(services, event.operation(), event.node(), result, event.times()));
+  }
+
+  /**
+   * Makes an operation set an attribute from now on, instead of the value that it set before.
+   *
+   * @param services the services of the event's resource
+   */
+  public void add(AgentEvent.AgentSetsAttribute event, Set<String> services) {
+    attributeWrites.removeIf(write -> event.replaces(write.event));
+    attributeWrites.add(new AttributeWrite(event, services));
+  }
+
+  /** Returns the attributes that an operation or notification sets. */
+  List<AgentEvent.AgentSetsAttribute> attributeWrites(StartedAction started) {
+    Notification notification = Notification.of(started.meta());
+    String operation =
+        notification == null
+            ? SimulatedAgents.operationName(started.action())
+            : notification.label();
+    return attributeWrites.stream()
+        .filter(write -> started.service() != null && write.services.contains(started.service()))
+        .map(AttributeWrite::event)
+        .filter(event -> event.operation().equals(operation))
+        .filter(event -> event.node() == null || event.node().equals(started.action().node()))
+        .toList();
   }
 
   public void repair(AgentEvent.AgentRepaired event, Set<String> services) {

@@ -3,6 +3,7 @@ package dev.drover.simulator.cluster;
 import dev.drover.model.plan.Action.ExecutedAction;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,13 +11,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param members the nodes of the partition that decided on the action
  * @param service the name under which nodes know the resource; null if the action has none
- * @param isResultLost whether the node failed before the action ended, so that its result is
- *     unknown
+ * @param meta the meta variables that the agent got; empty without an agent
+ * @param isResultLost whether the node failed before the action ended, or a stop cancelled it
  */
 public record PerformedAction(
     List<String> members,
     ExecutedAction executed,
     @Nullable String service,
+    Map<String, String> meta,
     Instant startTime,
     Instant endTime,
     boolean isResultLost) {

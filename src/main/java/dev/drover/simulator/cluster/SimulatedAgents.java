@@ -1,8 +1,11 @@
 package dev.drover.simulator.cluster;
 
+import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.transition.OperationHistoryWriter;
+import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
 import dev.drover.model.Role;
 import dev.drover.model.plan.Action;
+import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import java.time.Duration;
@@ -23,7 +26,6 @@ public final class SimulatedAgents {
   public record SimulatedOperation(Duration duration, Supplier<OperationResult> result) {}
 
   private static final Duration DEFAULT_DURATION = Duration.ofSeconds(1);
-  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
 
   private final SimulatedMachines machines;
   private final InjectedFaults faults;
@@ -33,54 +35,44 @@ public final class SimulatedAgents {
     this.faults = faults;
   }
 
-  /**
-   * Starts an operation.
-   *
-   * @param service the name under which the node knows the resource
-   * @param promotable whether the service starts in the unpromoted role
-   * @param migrationTarget the target node of {@code migrate_to}
-   */
-  public SimulatedOperation simulateOperation(
-      Action action,
-      String service,
-      String node,
-      boolean promotable,
-      Optional<String> migrationTarget) {
-    Optional<OperationResult> fault = faults.useFault(service, operationName(action), node);
+  /** Starts an operation. */
+  SimulatedOperation simulateOperation(StartedAction started, OperationAssignment assignment) {
+    Action action = started.action();
+    HistoryEntry entry = assignment.operation().entry();
+    String node = assignment.operation().node();
+    Optional<OperationResult> fault =
+        faults.useFault(entry.resource(), operationName(action), node);
+    boolean hangs = fault.filter(SimulatedAgents::isTimeout).isPresent();
     Duration duration =
-        startDelay(action)
-            .plus(
-                fault
-                    .filter(SimulatedAgents::isTimeout)
-                    .map(f -> timeout(action))
-                    .orElse(DEFAULT_DURATION));
+        Duration.ofMillis(assignment.call().delayMs())
+            .plus(hangs ? Duration.ofMillis(assignment.call().timeoutMs()) : DEFAULT_DURATION);
     return new SimulatedOperation(
         duration,
         () ->
             fault.orElseGet(
-                () -> applyOperation(action, service, node, promotable, migrationTarget)));
+                () ->
+                    applyOperation(
+                        action,
+                        entry.resource(),
+                        node,
+                        isPromotable(started),
+                        Optional.ofNullable(entry.target()))));
+  }
+
+  private static boolean isPromotable(StartedAction started) {
+    return started.decision().decision().decision().assessment().resources().stream()
+        .filter(ResourceAssessment::promotable)
+        .flatMap(ResourceAssessment::primitives)
+        .anyMatch(primitive -> primitive.id().equals(started.action().resource()));
   }
 
   private static boolean isTimeout(OperationResult result) {
     return result.status() == OperationResult.TIMEOUT;
   }
 
-  private static String operationName(Action action) {
-    return action.task().equals("monitor") && action.intervalMs() == 0 ? "probe" : action.task();
-  }
-
-  private static Duration startDelay(Action action) {
-    return readDuration(action, Action.START_DELAY).orElse(Duration.ZERO);
-  }
-
-  private static Duration timeout(Action action) {
-    return readDuration(action, Action.TIMEOUT).orElse(DEFAULT_TIMEOUT);
-  }
-
-  private static Optional<Duration> readDuration(Action action, String name) {
-    return Optional.ofNullable(action.parameters().get(name))
-        .filter(text -> text.matches("\\d{1,12}"))
-        .map(text -> Duration.ofMillis(Long.parseLong(text)));
+  /** Returns the name of an operation in scenario files. */
+  static String operationName(Action action) {
+    return action.isProbe() ? "probe" : action.task();
   }
 
   /** Returns whether the service is the connection to a remote node without power. */
@@ -105,6 +97,12 @@ public final class SimulatedAgents {
       case "start":
         if (isUnreachable(service)) {
           return OperationResult.exited(InjectedFaults.GENERIC_ERROR);
+        }
+        if (machines.findMachine(service).filter(remote -> !remote.isMember()).isPresent()) {
+          // A remote node accepts one connection, and drops the previous one.
+          SimulatedMachines.rolesByMachine(machines.runningServices(), service).keySet().stream()
+              .filter(host -> !host.equals(node))
+              .forEach(host -> setRole(host, service, Role.STOPPED, cause));
         }
         setRole(
             node,

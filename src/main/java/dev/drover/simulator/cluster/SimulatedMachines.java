@@ -20,6 +20,7 @@ public final class SimulatedMachines {
     private final boolean isMember;
     private boolean hasPower;
     private boolean isAnswering;
+    private int daemonStarts;
     private final Map<String, Role> services = new LinkedHashMap<>();
 
     Machine(String name, boolean isMember) {
@@ -43,6 +44,11 @@ public final class SimulatedMachines {
     /** Returns whether the machine has power and its daemon runs. */
     boolean isAnswering() {
       return hasPower && isAnswering;
+    }
+
+    /** Returns an id that changes with each start of the machine's daemon. */
+    String daemonStartId() {
+      return "simulated-" + daemonStarts;
     }
 
     /** Returns the role of a service on this machine; stopped if it does not run here. */
@@ -162,6 +168,7 @@ public final class SimulatedMachines {
     Machine machine = machine(name);
     machine.hasPower = true;
     machine.isAnswering = true;
+    machine.daemonStarts++;
     machine.services.clear();
     recordChange(cause, false);
   }
@@ -175,6 +182,7 @@ public final class SimulatedMachines {
   /** Starts the daemon of a machine that has power. */
   public void startAnswering(String name, String cause) {
     Machine machine = machine(name);
+    machine.daemonStarts += machine.isAnswering ? 0 : 1;
     machine.isAnswering = machine.hasPower;
     recordChange(cause, false);
   }
@@ -215,6 +223,11 @@ public final class SimulatedMachines {
         .values()
         .forEach(machine -> running.put(machine.name, new LinkedHashMap<>(machine.services)));
     return running;
+  }
+
+  /** Returns the number of running services on all machines. */
+  int serviceCount() {
+    return machines.values().stream().mapToInt(machine -> machine.services.size()).sum();
   }
 
   /** Returns and removes all changes of the running services since the last call. */

@@ -1,11 +1,15 @@
 package dev.drover.simulator.cluster;
 
+import dev.drover.controller.PreviousLeaderFencing;
+import dev.drover.controller.protocol.NodeReport;
+import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.config.Configuration;
-import dev.drover.model.fact.ValueParser;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ReportedClusterStatus;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -14,12 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Tracks which members reach each other, and what each partition knows. */
 public final class SimulatedMembership {
   private record PartitionSnapshot(Partition partition, List<String> members, ClusterState state) {}
 
+  private final SimulatedWorld world;
   private final SimulatedMachines machines;
   private final QuorumCalculator quorumCalculator;
   private ClusterState initialStateOfNewMembers;
@@ -30,19 +34,34 @@ public final class SimulatedMembership {
    *
    * @param initial the reported cluster state, which every partition knows
    */
-  public SimulatedMembership(
-      SimulatedMachines machines, QuorumCalculator quorumCalculator, ClusterState initial) {
-    this.machines = machines;
-    this.quorumCalculator = quorumCalculator;
+  SimulatedMembership(SimulatedWorld world, ClusterState initial) {
+    this.world = world;
+    machines = world.machines();
+    quorumCalculator = world.quorum();
     initialStateOfNewMembers = withEmptyStatus(initial);
-    for (List<String> newMembers : machines.reachableGroups()) {
-      Partition partition = new Partition(newMembers, initial);
-      partition.updateState(
-          status ->
-              status.setQuorum(
-                  quorumCalculator.hasQuorum(newMembers.size(), initial.status().quorate())));
+    for (List<String> members : machines.reachableGroups()) {
+      StatusDraft status = new StatusDraft(initial);
+      status.setQuorum(quorumCalculator.hasQuorum(members.size(), initial.status().quorate()));
+      // What the state records of a member is what its running daemon has reported.
+      members.forEach(
+          member ->
+              status
+                  .node(member)
+                  .flags()
+                  .put(NodeReport.DAEMON_START_ID, machines.machine(member).daemonStartId()));
+      Partition partition = new Partition(world, members, status.toState());
+      // A report would make a node online whatever the state says, so only these send one.
+      initial.status().nodes().stream()
+          .filter(node -> members.contains(node.name()) && hasPendingOperation(node))
+          .forEach(node -> partition.receiveReport(node.name()));
       partitions.add(partition);
     }
+  }
+
+  private static boolean hasPendingOperation(NodeState node) {
+    return node.history().stream()
+        .flatMap(history -> history.operations().stream())
+        .anyMatch(OperationRecord::awaitsResult);
   }
 
   public List<Partition> partitions() {
@@ -69,7 +88,7 @@ public final class SimulatedMembership {
               .filter(snapshot -> snapshot.members.stream().anyMatch(newMembers::contains))
               .toList();
       if (parents.isEmpty()) {
-        Partition partition = new Partition(List.of(), initialStateOfNewMembers);
+        Partition partition = new Partition(world, List.of(), initialStateOfNewMembers);
         updateMembers(
             partition,
             List.of(),
@@ -82,7 +101,7 @@ public final class SimulatedMembership {
         Partition partition =
             reused.add(first.partition)
                 ? first.partition
-                : new Partition(first.members, first.state);
+                : new Partition(world, List.of(), first.state);
         boolean hasQuorum =
             parents.stream().anyMatch(snapshot -> snapshot.state.status().quorate());
         updateMembers(
@@ -94,6 +113,9 @@ public final class SimulatedMembership {
         after.add(partition);
       }
     }
+    partitions.stream()
+        .filter(partition -> !after.contains(partition))
+        .forEach(partition -> partition.leader().close());
     partitions = after;
   }
 
@@ -110,45 +132,47 @@ public final class SimulatedMembership {
     return reports;
   }
 
-  private static void updateMembers(
+  /**
+   * Tells the leader of a partition which members were lost and which have joined.
+   *
+   * @param oldMembers the members that the state of the partition knows as such
+   * @param reports what other partitions have recorded of their members
+   */
+  private void updateMembers(
       Partition partition,
       List<String> oldMembers,
       List<String> newMembers,
       Map<String, NodeState> reports,
       boolean hasQuorum) {
-    if (oldMembers.equals(newMembers) && partition.state().status().quorate() == hasQuorum) {
-      return;
-    }
-    partition.updateState(
-        status -> {
-          status.setQuorum(hasQuorum);
-          oldMembers.stream()
-              .filter(node -> !newMembers.contains(node))
-              .forEach(node -> status.node(node).markLost());
-          newMembers.stream()
-              .filter(node -> !oldMembers.contains(node))
-              .forEach(node -> addNode(status, node, reports.get(node)));
-        });
+    List<String> known = partition.members();
     partition.setMembers(newMembers);
-    partition.requestDecision();
+    if (partition.state().status().quorate() != hasQuorum) {
+      partition.updateState(status -> status.setQuorum(hasQuorum));
+    }
+    oldMembers.stream()
+        .filter(node -> !newMembers.contains(node))
+        .forEach(node -> partition.leader().controller().nodeLost(node, now()));
+    for (String node : newMembers) {
+      NodeState report = reports.get(node);
+      if (!oldMembers.contains(node) && report != null) {
+        partition.updateState(status -> status.replaceNode(report));
+      }
+      String recordedStart = PreviousLeaderFencing.latestStartId(partition.state(), node);
+      if (!known.contains(node) || !machines.machine(node).daemonStartId().equals(recordedStart)) {
+        partition.receiveReport(node);
+      }
+    }
   }
 
-  private static void addNode(StatusDraft status, String node, @Nullable NodeState report) {
-    if (report != null) {
-      status.replaceNode(report);
-    } else {
-      status.node(node).clearExceptLocked();
-      status.node(node).markOnline();
-    }
+  private Instant now() {
+    return machines.clock();
   }
 
   /** Replaces the configuration in all partitions. */
   public void setConfiguration(Configuration configuration) {
     initialStateOfNewMembers = new ClusterState(configuration, initialStateOfNewMembers.status());
     partitions.forEach(
-        partition ->
-            partition.updateState(new ClusterState(configuration, partition.state().status())));
-    partitions.forEach(Partition::requestDecision);
+        partition -> partition.leader().controller().configurationChanged(configuration, now()));
   }
 
   /** Changes the reported status in all partitions, and for members that boot later. */
@@ -157,20 +181,29 @@ public final class SimulatedMembership {
     edit.accept(draft);
     initialStateOfNewMembers = draft.toState();
     partitions.forEach(partition -> partition.updateState(edit));
-    partitions.forEach(Partition::requestDecision);
+  }
+
+  /** Sets a transient or private attribute of a node. An empty value removes it. */
+  public void setAttribute(
+      Partition partition, String node, String name, String value, boolean isPrivate) {
+    Consumer<StatusDraft> edit =
+        status -> {
+          NodeDraft draft = status.node(node, !isMember(node));
+          (isPrivate ? draft.privateAttributes() : draft.attributes())
+              .compute(name, (same, old) -> value.isEmpty() ? null : value);
+        };
+    if (isPrivate) {
+      partition.leader().controller().changeStatusWithoutPlanning(edit, now());
+    } else {
+      partition.updateState(edit);
+    }
   }
 
   /** Reports a node as lost that was still joining. */
   public void reportLost(String node) {
     for (Partition partition : partitions) {
-      boolean isReported =
-          partition.state().status().nodes().stream()
-              .filter(known -> known.name().equals(node))
-              .map(known -> String.valueOf(known.membershipStatus()))
-              .anyMatch(since -> ValueParser.isTrue(since) || ValueParser.parseLong(since, 0) > 0);
-      if (isReported && !partition.contains(node)) {
-        partition.updateState(status -> status.node(node).markLost());
-        partition.requestDecision();
+      if (isMember(node) && !partition.contains(node)) {
+        partition.leader().controller().nodeLost(node, now());
       }
     }
   }

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Runs recurring monitors on the simulated nodes. */
 public final class SimulatedMonitors {
@@ -42,27 +43,27 @@ public final class SimulatedMonitors {
   }
 
   /**
-   * Advances the clock to the next monitor with an unexpected result, and reports the result.
+   * Advances the clock to the next monitor with an unexpected result.
    *
    * @param until the latest time to consider
-   * @return false if no monitor has an unexpected result until then; the clock is unchanged
+   * @return the task that reports the result; null if there is none, and the clock is unchanged
    */
-  public boolean runNextFailing(Instant until) {
+  @Nullable Runnable advanceToNextFailing(Instant until) {
     Optional<DueMonitor> next =
         findActiveMonitors().stream()
             .filter(
                 dueMonitor ->
                     !agents
-                        .runMonitor(serviceOf(dueMonitor.operation), dueMonitor.node)
+                        .runMonitor(dueMonitor.operation.resource(), dueMonitor.node)
                         .isAsExpected("monitor", dueMonitor.operation.exitCode()))
             .filter(dueMonitor -> !dueMonitor.time.isAfter(until))
             .min(Comparator.comparing(DueMonitor::time));
-    next.ifPresent(
-        dueMonitor -> {
-          machines.setClock(dueMonitor.time);
-          report(dueMonitor, agents.runMonitor(serviceOf(dueMonitor.operation), dueMonitor.node));
-        });
-    return next.isPresent();
+    if (next.isEmpty()) {
+      return null;
+    }
+    DueMonitor due = next.get();
+    machines.setClock(due.time);
+    return () -> report(due, agents.runMonitor(due.operation.resource(), due.node));
   }
 
   /**
@@ -71,7 +72,7 @@ public final class SimulatedMonitors {
    */
   public void failMonitorsOf(Set<String> services) {
     for (DueMonitor dueMonitor : findActiveMonitors()) {
-      String service = serviceOf(dueMonitor.operation);
+      String service = dueMonitor.operation.resource();
       if (services.contains(service)) {
         faults
             .useFault(service, "monitor", dueMonitor.node)
@@ -88,7 +89,7 @@ public final class SimulatedMonitors {
    */
   public void reportLostConnection(String node) {
     for (DueMonitor dueMonitor : findActiveMonitors()) {
-      if (serviceOf(dueMonitor.operation).equals(node)) {
+      if (dueMonitor.operation.resource().equals(node)) {
         OperationResult result = agents.runMonitor(node, dueMonitor.node);
         if (!result.isAsExpected("monitor", dueMonitor.operation.exitCode())) {
           report(dueMonitor, result);
@@ -108,7 +109,7 @@ public final class SimulatedMonitors {
 
   private void report(DueMonitor dueMonitor, OperationResult result) {
     OperationRecord monitor = dueMonitor.operation;
-    String service = serviceOf(monitor);
+    String service = monitor.resource();
     OperationHistoryWriter.HistoryEntry entry =
         OperationHistoryWriter.HistoryEntry.simple(
             service,
@@ -131,7 +132,6 @@ public final class SimulatedMonitors {
               machines.clock());
           OperationHistoryWriter.recordResult(node, entry, result, machines.clock());
         });
-    dueMonitor.partition.requestDecision();
   }
 
   /** Returns all recurring monitors that run, except those that reported a failure already. */
@@ -179,11 +179,5 @@ public final class SimulatedMonitors {
     long runs =
         Math.max(0, Duration.between(last, machines.clock()).toMillis() / interval.toMillis());
     return last.plus(interval.multipliedBy(runs + 1));
-  }
-
-  private static String serviceOf(OperationRecord monitor) {
-    return monitor
-        .key()
-        .substring(0, monitor.key().length() - ("_monitor_" + monitor.intervalMs()).length());
   }
 }

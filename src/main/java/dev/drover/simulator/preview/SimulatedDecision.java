@@ -4,7 +4,6 @@ import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.status.ClusterState;
-import dev.drover.simulator.DecisionFunction;
 import dev.drover.simulator.preview.StatusInjections.InjectedResult;
 import dev.drover.simulator.preview.StatusInjections.UnknownNameException;
 import java.time.Instant;

@@ -5,6 +5,7 @@ import dev.drover.format.yaml.MapReader;
 import dev.drover.format.yaml.OperationReader;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
+import dev.drover.model.plan.Notification;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import java.util.ArrayList;
@@ -24,6 +25,17 @@ final class AgentEventReader {
   private static final List<String> OPERATIONS =
       Stream.concat(Stream.of("probe"), OperationReader.NAMES.stream()).toList();
 
+  /** The operations and notifications during which an agent can set attributes. */
+  private static final List<String> AGENT_CALLS =
+      Stream.concat(
+              OPERATIONS.stream().filter(name -> !name.equals("notify")),
+              Notification.TASKS.stream()
+                  .flatMap(
+                      task ->
+                          Stream.of(new Notification(false, task), new Notification(true, task)))
+                  .map(Notification::label))
+          .toList();
+
   private final ProblemCollector problemCollector;
   private final KnownNames names;
 
@@ -39,6 +51,7 @@ final class AgentEventReader {
       case "mended" -> List.of(readRepair(event.requiredNode(eventName)));
       case "dies" -> List.of(readServiceDeath(event.requiredNode(eventName)));
       case "started-by-hand" -> List.of(readManualStart(event.requiredNode(eventName)));
+      case "agent-sets" -> List.of(readAttributeWrite(event.requiredNode(eventName)));
       case "fence-device-breaks" ->
           readDeviceEvents(event, eventName, AgentEvent.FencingDeviceFails::new);
       case "fence-device-hangs" ->
@@ -107,6 +120,28 @@ final class AgentEventReader {
     mapReader.requiredText("on");
     return new AgentEvent.ServiceStartedManually(
         resource, Objects.requireNonNullElse(readNode(mapReader), ""));
+  }
+
+  private ScenarioEvent readAttributeWrite(YamlNode node) {
+    MapReader mapReader =
+        MapReader.open(
+            node,
+            "an attribute that an agent sets",
+            List.of("resource", "operation", "on", "node", "name", "value", "private"),
+            problemCollector);
+    mapReader.requiredText("operation");
+    String target = mapReader.text("node");
+    if (target != null) {
+      names.checkNode(target, mapReader.valuePosition("node"));
+    }
+    return new AgentEvent.AgentSetsAttribute(
+        readResource(mapReader),
+        Objects.requireNonNullElse(mapReader.oneOf("operation", AGENT_CALLS), "start"),
+        readNode(mapReader),
+        target,
+        mapReader.requiredText("name"),
+        Objects.requireNonNullElse(mapReader.text("value"), ""),
+        mapReader.booleanValue("private", false));
   }
 
   /** Opens a map. A plain name is a short form for a map with only the key {@code resource}. */

@@ -9,6 +9,7 @@ import dev.drover.format.yaml.SettingReader;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.model.config.Configuration;
 import dev.drover.simulator.scenario.ConfigurationChange;
+import dev.drover.simulator.scenario.Expectation.ActionPattern;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
 import java.time.Duration;
@@ -42,6 +43,7 @@ final class ScenarioEventReader {
           "mended",
           "dies",
           "started-by-hand",
+          "agent-sets",
           "fence-device-breaks",
           "fence-device-hangs",
           "fence-device-mended",
@@ -50,6 +52,8 @@ final class ScenarioEventReader {
           "ticket",
           "cleaned-up",
           "time-passes",
+          "during",
+          "leader",
           "cluster-options",
           "resource-options",
           "add-constraint",
@@ -66,6 +70,7 @@ final class ScenarioEventReader {
           "mended",
           "dies",
           "started-by-hand",
+          "agent-sets",
           "cleaned-up",
           "resource-options",
           "remove-constraint",
@@ -128,6 +133,12 @@ final class ScenarioEventReader {
           List.of(
               new ScenarioEvent.TimePasses(
                   Objects.requireNonNullElse(mapReader.duration(eventName), Duration.ZERO)));
+      case "during" -> readDuring(mapReader.requiredNode(eventName));
+      case "leader" ->
+          List.of(
+              "rechecks".equals(mapReader.oneOf(eventName, List.of("changes", "rechecks")))
+                  ? new ScenarioEvent.ClusterRechecks()
+                  : new ScenarioEvent.LeaderChanges());
       case "cluster-options" ->
           List.of(
               new ConfigurationChange.ClusterOptions(
@@ -205,6 +216,29 @@ final class ScenarioEventReader {
       }
     }
     return events;
+  }
+
+  private List<ScenarioEvent> readDuring(YamlNode node) {
+    MapReader mapReader =
+        MapReader.open(
+            node, "events during an action", List.of("action", "event"), problemCollector);
+    ActionPattern action =
+        new ActionPatternReader(problemCollector, names)
+            .read(
+                new YamlNode.Scalar(
+                    mapReader.requiredText("action"), false, mapReader.valuePosition("action")));
+    YamlNode written = mapReader.requiredNode("event");
+    List<ScenarioEvent> events = new ArrayList<>();
+    for (YamlNode item :
+        written instanceof YamlNode.Sequence list ? list.items() : List.of(written)) {
+      List<ScenarioEvent> read = read(item);
+      if (read.stream().anyMatch(ScenarioEvent.TimePasses.class::isInstance)) {
+        problemCollector.add(
+            item.position(), "time-passes", "an event that takes no time during an action", null);
+      }
+      events.addAll(read);
+    }
+    return action == null ? List.of() : List.of(new ScenarioEvent.During(action, events));
   }
 
   private ScenarioEvent readReportedAttribute(YamlNode node) {

@@ -227,11 +227,20 @@ public sealed interface Expectation {
       PROBE,
       /** A live migration; the node is the target of the migration. */
       MIGRATE,
-      FENCE;
+      FENCE,
+      /** A notification, as are all that follow. */
+      PRE_START,
+      POST_START,
+      PRE_STOP,
+      POST_STOP,
+      PRE_PROMOTE,
+      POST_PROMOTE,
+      PRE_DEMOTE,
+      POST_DEMOTE;
 
       /** Returns the word for the type in scenario files. */
       public String label() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
       }
 
       /** Finds a type by its word in scenario files. */

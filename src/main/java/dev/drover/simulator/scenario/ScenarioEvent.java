@@ -3,6 +3,7 @@ package dev.drover.simulator.scenario;
 import dev.drover.simulator.scenario.Scenario.QuorumRule;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,9 @@ public sealed interface ScenarioEvent
         ScenarioEvent.AgentEvent,
         ConfigurationChange,
         ScenarioEvent.TimePasses,
+        ScenarioEvent.During,
+        ScenarioEvent.LeaderChanges,
+        ScenarioEvent.ClusterRechecks,
         ScenarioEvent.QuorumChanged,
         ScenarioEvent.NetworkSplits,
         ScenarioEvent.NetworkHeals,
@@ -26,6 +30,33 @@ public sealed interface ScenarioEvent
     @Override
     public String description() {
       return time.toSeconds() + " s pass";
+    }
+  }
+
+  /** Events happen while the next matching action of the step is running. */
+  record During(Expectation.ActionPattern action, List<ScenarioEvent> events)
+      implements ScenarioEvent {
+    @Override
+    public String description() {
+      return events.stream()
+          .map(ScenarioEvent::description)
+          .collect(Collectors.joining(" and ", "", " during " + action.description()));
+    }
+  }
+
+  /** Another member becomes the leader of each partition. No node fails. */
+  record LeaderChanges() implements ScenarioEvent {
+    @Override
+    public String description() {
+      return "the leader changes";
+    }
+  }
+
+  /** The leader of each partition makes its periodic decision. */
+  record ClusterRechecks() implements ScenarioEvent {
+    @Override
+    public String description() {
+      return "the leader rechecks the cluster";
     }
   }
 
@@ -253,6 +284,46 @@ public sealed interface ScenarioEvent
       @Override
       public String description() {
         return resource + " is started by hand" + describeNode(node);
+      }
+    }
+
+    /**
+     * An agent sets an attribute during an operation from now on.
+     *
+     * @param operation an operation, or a notification such as {@code pre-promote}
+     * @param node the node on which the agent does so; null for all nodes
+     * @param target the node that gets the attribute; null for the node of the agent
+     * @param value empty to remove the attribute
+     * @param isPrivate whether only agents read the attribute, and no decision
+     */
+    record AgentSetsAttribute(
+        String resource,
+        String operation,
+        @Nullable String node,
+        @Nullable String target,
+        String name,
+        String value,
+        boolean isPrivate)
+        implements AgentEvent {
+      /** Whether an earlier event sets the same attribute in the same operations. */
+      public boolean replaces(AgentSetsAttribute earlier) {
+        return resource.equals(earlier.resource)
+            && operation.equals(earlier.operation)
+            && (node == null || node.equals(earlier.node))
+            && Objects.equals(target, earlier.target)
+            && name.equals(earlier.name)
+            && isPrivate == earlier.isPrivate;
+      }
+
+      @Override
+      public String description() {
+        return "%s of %s%s %s%s"
+            .formatted(
+                operation,
+                resource,
+                describeNode(node),
+                value.isEmpty() ? "removes " + name : "sets " + name + "=" + value,
+                target == null ? "" : " for " + target);
       }
     }
 

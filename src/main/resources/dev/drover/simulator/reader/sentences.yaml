@@ -132,6 +132,18 @@
 - event: {started-by-hand: {resource: $1, on: $2}}
   sentence: somebody starts {names} by hand on {names}
   example: somebody starts "web" by hand on "node2"
+- event: {agent-sets: {resource: $2, operation: $1, name: $3, value: $4}}
+  sentence: the {word} of {names} sets {string} to {string}
+  example: the start of "web" sets "master-web" to "5"
+- event: {agent-sets: {resource: $2, operation: $1, on: $3, name: $4, value: $5}}
+  sentence: the {word} of {names} on {names} sets {string} to {string}
+  example: the start of "web" on "node1" sets "master-web" to "10"
+- event: {agent-sets: {resource: $2, operation: $1, node: $4, name: $3, value: $5}}
+  sentence: the {word} of {names} sets {string} of node {string} to {string}
+  example: the promote of "web" sets "master-web" of node "node2" to "1"
+- event: {agent-sets: {resource: $2, operation: $1, name: $3, value: $4, private: true}}
+  sentence: the {word} of {names} privately sets {string} to {string}
+  example: the pre-promote of "web" privately sets "position" to "42"
 - event: {cleaned-up: everything}
   sentence: all failures are cleaned up
   example: all failures are cleaned up
@@ -173,6 +185,15 @@
 - event: {ticket: {name: $1, is: $2}}
   sentence: ticket {string} is {ticket}
   example: ticket "siteA" is granted
+- event: {during: {action: $1, event: $2}}
+  sentence: "during {string}, {event}"
+  example: during "start web on node1", node "node1" loses power
+- event: {leader: changes}
+  sentence: the leader changes
+  example: the leader changes
+- event: {leader: rechecks}
+  sentence: the leader rechecks the cluster
+  example: the leader rechecks the cluster
 - event: {time-passes: $1}
   sentence: "{duration} pass(es)"
   example: 60 seconds pass
@@ -249,6 +270,9 @@
 - expectation: {happens: fence $1}
   sentence: node {string} was fenced
   example: node "node1" was fenced
+- expectation: {happens: $2 $1 on $3}
+  sentence: "{string} got the notification {word} on {string}"
+  example: '"web" got the notification post-start on "node2"'
 - expectation: {happens: nothing}
   sentence: nothing was done
   example: nothing was done

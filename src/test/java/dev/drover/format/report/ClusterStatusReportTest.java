@@ -94,9 +94,11 @@ class ClusterStatusReportTest {
     List<RecordedDecision> recorded = new ArrayList<>();
     ScenarioSimulator.run(
         (state, now) -> {
-          Decision decision = scheduler.decide(state, now);
+          Decision.ExecutableDecision executable =
+              scheduler.decideWithAgentCalls(state, now, Scheduler.Detail.SCORES);
+          Decision decision = executable.decision();
           recorded.add(new RecordedDecision(state, now, decision));
-          return decision;
+          return executable;
         },
         ScenarioReader.read(Path.of("scenarios", scenario)));
     return recorded.stream().filter(condition).findFirst().orElseThrow();

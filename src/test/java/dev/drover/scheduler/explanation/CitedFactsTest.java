@@ -16,6 +16,7 @@ import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.PartitionView;
+import dev.drover.simulator.TestPlanners;
 import dev.drover.simulator.reader.ScenarioReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +63,8 @@ class CitedFactsTest {
 
   private List<Ending> play(Path file) {
     try {
-      List<StepReport> steps = ScenarioSimulator.run(scheduler::decide, ScenarioReader.read(file));
+      List<StepReport> steps =
+          ScenarioSimulator.run(TestPlanners.withScores(scheduler), ScenarioReader.read(file));
       StepReport last = steps.get(steps.size() - 1);
       return last.views().stream().map(view -> new Ending(file, last.endTime(), view)).toList();
     } catch (InputException invalid) {

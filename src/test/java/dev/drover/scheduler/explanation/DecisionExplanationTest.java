@@ -17,6 +17,7 @@ import dev.drover.model.plan.SubjectExplanation.ScorePart;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
+import dev.drover.simulator.TestPlanners;
 import dev.drover.simulator.reader.ScenarioReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -117,7 +118,8 @@ class DecisionExplanationTest {
       try {
         List<StepReport> steps =
             ScenarioSimulator.run(
-                scheduler::decide, ScenarioReader.read(text, "story.yaml", Path.of(".")));
+                TestPlanners.withScores(scheduler),
+                ScenarioReader.read(text, "story.yaml", Path.of(".")));
         return steps.get(steps.size() - 1).views().get(0).decision();
       } catch (InputException invalid) {
         throw new IllegalArgumentException(text, invalid);

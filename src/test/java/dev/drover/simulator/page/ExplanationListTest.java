@@ -9,6 +9,7 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
+import dev.drover.simulator.TestPlanners;
 import dev.drover.simulator.page.ExplanationList.ListedExplanation;
 import dev.drover.simulator.reader.ScenarioReader;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ class ExplanationListTest {
   void explanationsBeyondTheLimitAreBrief() throws InputException {
     List<StepReport> steps =
         ScenarioSimulator.run(
-            SchedulerLoader.create(Path.of("rules"))::decide,
+            TestPlanners.withScores(SchedulerLoader.create(Path.of("rules"))),
             ScenarioReader.read(Path.of("scenarios/validator-pair/active-node-loses-power.yaml")));
     Decision decision = steps.get(1).views().get(0).decision();
     ExplanationList list = new ExplanationList(1);

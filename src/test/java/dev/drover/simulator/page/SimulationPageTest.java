@@ -10,6 +10,7 @@ import dev.drover.cli.Drover;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.InputException;
 import dev.drover.format.StatePositionFinder;
+import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
@@ -183,8 +184,12 @@ class SimulationPageTest {
         Scenario scenario = ScenarioReader.read(file);
         List<StepReport> steps =
             ScenarioSimulator.run(
-                (state, now) ->
-                    scheduler.decide(state, now).withExplanation(DecisionExplanation.NONE),
+                (state, now) -> {
+                  ExecutableDecision plan =
+                      scheduler.decideWithAgentCalls(state, now, Scheduler.Detail.SCORES);
+                  return plan.withDecision(
+                      plan.decision().withExplanation(DecisionExplanation.NONE));
+                },
                 scenario);
         String name = file.toString().replaceAll("\\W", "-") + ".html";
         Files.writeString(

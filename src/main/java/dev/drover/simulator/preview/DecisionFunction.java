@@ -1,4 +1,4 @@
-package dev.drover.simulator;
+package dev.drover.simulator.preview;
 
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;

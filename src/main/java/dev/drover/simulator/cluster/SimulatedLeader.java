@@ -1,0 +1,193 @@
+package dev.drover.simulator.cluster;
+
+import dev.drover.controller.ActionDispatcher;
+import dev.drover.controller.ClusterController;
+import dev.drover.controller.EventLine;
+import dev.drover.controller.TransitionListener;
+import dev.drover.controller.protocol.FencingAssignment;
+import dev.drover.controller.protocol.LeaderToken;
+import dev.drover.controller.protocol.OperationAssignment;
+import dev.drover.controller.transition.RecordedResourceNames;
+import dev.drover.model.plan.Action;
+import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.Decision.ExecutableDecision;
+import dev.drover.model.status.ClusterState;
+import dev.drover.simulator.cluster.SimulationLog.LoggedDecision;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the cluster controller of a partition as the daemon's leader does, but sends its actions to
+ * simulated nodes and fencing devices. Every change counts as committed at once.
+ */
+public final class SimulatedLeader implements ActionDispatcher, TransitionListener {
+  private final SimulatedWorld world;
+  private final Partition partition;
+  private final ClusterController controller;
+  private final FencingSimulator fencing;
+  private @Nullable LoggedDecision latest;
+  private @Nullable ClusterState latestState;
+  private @Nullable RecordedResourceNames names;
+  private SimulatedTimer.@Nullable Task recheck;
+  private boolean isRechecking;
+  private boolean isStarted;
+
+  SimulatedLeader(SimulatedWorld world, Partition partition, ClusterState state) {
+    this.world = world;
+    this.partition = partition;
+    controller =
+        new ClusterController(
+            world.planner(), this, this, new LeaderToken(1, world.nextTerm(), 0), state);
+    fencing = new FencingSimulator(world, partition, controller);
+  }
+
+  public ClusterController controller() {
+    return controller;
+  }
+
+  /** Lets the controller make its first decision. */
+  void startIfNew() {
+    if (!isStarted) {
+      isStarted = true;
+      controller.start(now());
+      scheduleRecheck();
+    }
+  }
+
+  /** Schedules the next periodic decision, instead of one that is scheduled. */
+  void scheduleRecheck() {
+    cancelRecheck();
+    recheck =
+        world
+            .timer()
+            .scheduleInBackground(
+                world.stretch(controller.recheckInterval()),
+                () -> {
+                  isRechecking = true;
+                  controller.replan(now());
+                  scheduleRecheck();
+                });
+  }
+
+  /** Makes the cluster wait for the next attempt of fencing that has failed too often. */
+  public void awaitFencingRetries() {
+    fencing.awaitRetries();
+  }
+
+  /** Stops deciding, because another member leads or none is left. */
+  void close() {
+    controller.pausePlanning();
+    fencing.close();
+    cancelRecheck();
+  }
+
+  private void cancelRecheck() {
+    if (recheck != null) {
+      world.timer().cancel(recheck);
+    }
+  }
+
+  /** Returns what the rules decide about the current state. */
+  public Decision currentDecision() {
+    return latest != null && controller.state().equals(latestState)
+        ? latest.decision().decision()
+        : world.planner().plan(controller.state(), now()).decision();
+  }
+
+  @Override
+  public void transitionPlanned(ExecutableDecision decision, ClusterState state) {
+    latest = new LoggedDecision(partition.members(), now(), decision, new ArrayList<>());
+    latestState = state;
+    names = new RecordedResourceNames(decision.decision().assessment());
+    boolean isIdle =
+        decision.decision().transition().executedActions().stream()
+            .allMatch(action -> action.kind() == ExecutorKind.PSEUDO);
+    if (!isRechecking || !isIdle) {
+      world.log().add(latest);
+    }
+    isRechecking = false;
+  }
+
+  @Override
+  public void operationAssigned(Action action, OperationAssignment assignment) {
+    world.nodes().start(started(action, assignment.call().meta()), assignment, partition);
+  }
+
+  @Override
+  public void fencingAssigned(Action action, FencingAssignment assignment) {
+    fencing.start(started(action, Map.of()), assignment);
+  }
+
+  @Override
+  public void actionPerformed(Action action) {
+    started(action, Map.of()).finish(false, 0, now());
+  }
+
+  private StartedAction started(Action action, Map<String, String> meta) {
+    LoggedDecision decision = Objects.requireNonNull(latest);
+    if (action.kind() != ExecutorKind.PSEUDO && !world.log().contains(decision)) {
+      // The transition has waited since an earlier step, as for another attempt at fencing.
+      decision =
+          new LoggedDecision(partition.members(), now(), decision.decision(), new ArrayList<>());
+      latest = decision;
+      world.log().add(decision);
+    }
+    String resource = action.resource();
+    String service = resource == null ? null : Objects.requireNonNull(names).agentName(resource);
+    return new StartedAction(decision, action, service, meta, now());
+  }
+
+  @Override
+  public void planningFailed(Failure failure) {
+    String plan = "the plan of " + String.join(" and ", partition.members());
+    world
+        .log()
+        .addError(plan + (failure == Failure.DEADLOCK ? " waits for itself" : " never ends"));
+  }
+
+  @Override
+  public void startOperation(OperationAssignment assignment) {
+    // operationAssigned has started it, together with its action
+  }
+
+  @Override
+  public void reassignOperation(OperationAssignment assignment) {
+    world.nodes().reassign(assignment);
+  }
+
+  @Override
+  public void startFencing(FencingAssignment assignment) {
+    // fencingAssigned has started it, together with its action
+  }
+
+  @Override
+  public void cancelFencing(FencingAssignment assignment) {
+    fencing.cancel(assignment);
+  }
+
+  @Override
+  public void notifyFencedNode(String node) {
+    // simulated fencing always cuts the power, so no fenced node reports
+  }
+
+  @Override
+  public void confirmShutdown(String node) {
+    world.machines().stopAnswering(node, node + " leaves the cluster");
+    world.timer().schedule(Duration.ZERO, () -> world.membership().update());
+  }
+
+  @Override
+  public void replicate(ClusterState state, List<EventLine> events) {
+    // a later leader reads the state from this controller
+  }
+
+  private Instant now() {
+    return world.machines().clock();
+  }
+}

@@ -1,0 +1,203 @@
+package dev.drover.simulator.cluster;
+
+import dev.drover.controller.protocol.NodeReport;
+import dev.drover.controller.protocol.OperationAssignment;
+import dev.drover.controller.protocol.OperationReport;
+import dev.drover.controller.transition.PlannedOperation;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.status.OperationResult;
+import dev.drover.simulator.cluster.SimulatedAgents.SimulatedOperation;
+import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent.AgentSetsAttribute;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Runs assigned operations on the simulated machines, and reports them to the nodes' leaders. */
+public final class SimulatedNodes {
+  private static final OperationResult CANCELLED =
+      new OperationResult(OperationResult.CANCELLED, 1, "cancelled");
+
+  private static final class RunningOperation {
+    final StartedAction started;
+    final Partition assignedBy;
+    final String daemonStartId;
+    final List<SimulatedTimer.Task> tasks = new ArrayList<>();
+    OperationAssignment assignment;
+
+    RunningOperation(
+        StartedAction started,
+        OperationAssignment assignment,
+        Partition assignedBy,
+        String daemonStartId) {
+      this.started = started;
+      this.assignment = assignment;
+      this.assignedBy = assignedBy;
+      this.daemonStartId = daemonStartId;
+    }
+
+    PlannedOperation operation() {
+      return assignment.operation();
+    }
+  }
+
+  private final SimulatedWorld world;
+  private final SimulatedMachines machines;
+  private final SimulatedAgents agents;
+  private final List<RunningOperation> running = new ArrayList<>();
+
+  SimulatedNodes(SimulatedWorld world) {
+    this.world = world;
+    machines = world.machines();
+    agents = new SimulatedAgents(machines, world.faults());
+  }
+
+  /** Starts an operation. As on a live node, a stop cancels the others of its resource. */
+  void start(StartedAction started, OperationAssignment assignment, Partition assignedBy) {
+    PlannedOperation planned = assignment.operation();
+    if (planned.entry().task().equals("stop")) {
+      running.stream()
+          .filter(
+              other -> other.operation().instance().equals(planned.instance()) && isAlive(other))
+          .forEach(this::cancel);
+    }
+    RunningOperation operation =
+        new RunningOperation(
+            started, assignment, assignedBy, machines.machine(planned.node()).daemonStartId());
+    running.add(operation);
+    SimulatedOperation simulated = agents.simulateOperation(started, assignment);
+    for (AgentSetsAttribute write : world.faults().attributeWrites(started)) {
+      operation.tasks.add(
+          world.timer().schedule(simulated.duration().dividedBy(2), () -> write(operation, write)));
+    }
+    operation.tasks.add(
+        world.timer().schedule(simulated.duration(), () -> complete(operation, simulated)));
+    world.log().actionStarted(started, simulated.duration());
+  }
+
+  private void cancel(RunningOperation operation) {
+    operation.tasks.forEach(world.timer()::cancel);
+    world
+        .timer()
+        .schedule(
+            Duration.ZERO,
+            () -> complete(operation, new SimulatedOperation(Duration.ZERO, () -> CANCELLED)));
+  }
+
+  /** Notes that a later leader waits for a running operation. */
+  void reassign(OperationAssignment assignment) {
+    running.stream()
+        .filter(operation -> isAlive(operation) && operation.assignment.isSameOperation(assignment))
+        .forEach(operation -> operation.assignment = assignment);
+  }
+
+  /**
+   * Creates the report of a member for a new leader. The first member of a partition also reports
+   * for the remote and guest nodes, as the hosts of their connections would.
+   */
+  NodeReport report(Partition partition, String node) {
+    Predicate<RunningOperation> isReported =
+        operation ->
+            operation.operation().remoteNode()
+                ? operation.assignedBy.equals(partition) && partition.members().indexOf(node) == 0
+                : operation.operation().node().equals(node);
+    return new NodeReport(
+        node,
+        machines.machine(node).daemonStartId(),
+        running.stream()
+            .filter(isReported.and(this::isAlive))
+            .map(operation -> operation.assignment)
+            .toList(),
+        List.of());
+  }
+
+  /** Whether the machine and daemon that got an operation have run ever since. */
+  private boolean isAlive(RunningOperation operation) {
+    SimulatedMachines.Machine machine = machines.machine(operation.operation().node());
+    return machine.daemonStartId().equals(operation.daemonStartId)
+        && (machine.isMember() ? machine.isAnswering() : machine.hasPower());
+  }
+
+  /** Returns the partition that hears from the node of an operation. */
+  private Optional<Partition> partitionOf(RunningOperation operation) {
+    String node = operation.operation().node();
+    return world.membership().isMember(node)
+        ? world.membership().partitionOf(node)
+        : Optional.of(operation.assignedBy).filter(world.membership().partitions()::contains);
+  }
+
+  private void write(RunningOperation operation, AgentSetsAttribute write) {
+    if (isAlive(operation)) {
+      String node = Objects.requireNonNullElse(write.target(), operation.operation().node());
+      partitionOf(operation)
+          .ifPresent(
+              partition ->
+                  world
+                      .membership()
+                      .setAttribute(
+                          partition, node, write.name(), write.value(), write.isPrivate()));
+    }
+  }
+
+  private void complete(RunningOperation operation, SimulatedOperation simulated) {
+    if (!running.remove(operation)) {
+      return;
+    }
+    PlannedOperation planned = operation.operation();
+    Optional<Partition> partition = partitionOf(operation);
+    if (!isAlive(operation) || partition.isEmpty()) {
+      operation.started.lose(machines.clock());
+      if (!world.membership().isMember(planned.node())) {
+        // Members notice the loss of a member by its heartbeats, but not that of a remote node.
+        world.monitors().reportLostConnection(planned.node());
+        partition.ifPresent(receiver -> send(receiver, operation, CANCELLED));
+      }
+      return;
+    }
+    OperationResult result = simulated.result().get();
+    if (result.status() == OperationResult.CANCELLED) {
+      operation.started.lose(machines.clock());
+    } else {
+      operation.started.finish(
+          !planned.isExpectedResult(result), result.exitCode(), machines.clock());
+    }
+    if (planned.isExpectedResult(result) && planned.entry().task().equals("stop")) {
+      stopGuestNodes(operation.started, planned.node());
+    }
+    send(partition.get(), operation, result);
+  }
+
+  private void send(Partition partition, RunningOperation operation, OperationResult result) {
+    partition
+        .leader()
+        .controller()
+        .resultReceived(
+            new OperationReport(OperationReport.NO_SERIAL, false, operation.assignment, result),
+            machines.clock());
+  }
+
+  /**
+   * Stops the guest node inside a container that stopped. After a live migration the container
+   * still runs, and so does its guest node.
+   */
+  private void stopGuestNodes(StartedAction stop, String host) {
+    String container = stop.action().resource();
+    if (container == null
+        || !SimulatedMachines.rolesByMachine(machines.runningServices(), container).isEmpty()) {
+      return;
+    }
+    Decision decision = stop.decision().decision().decision();
+    for (NodeAssessment node : decision.assessment().nodes()) {
+      if (container.equals(node.container())) {
+        machines
+            .findMachine(node.name())
+            .ifPresent(
+                guest ->
+                    machines.stopAllServices(guest.name(), stop.action().key() + " on " + host));
+      }
+    }
+  }
+}

@@ -1,0 +1,163 @@
+package dev.drover.simulator.cluster;
+
+import dev.drover.controller.TransitionPlanner;
+import dev.drover.model.status.ClusterState;
+import dev.drover.simulator.scenario.Scenario.QuorumRule;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Connects the cluster controllers of a simulation with simulated machines, agents and fencing
+ * devices, and runs them in virtual time.
+ */
+public final class SimulatedWorld {
+  /** After this number of decisions the cluster is considered to repeat itself for ever. */
+  private static final int MAX_DECISIONS = 200;
+
+  /** Each result may cause a decision while actions are held, so large clusters need more. */
+  private static final int MAX_DECISIONS_FOR_EACH_SERVICE = 10;
+
+  /** The number of periodic decisions of each partition while time passes once: about a week's. */
+  private static final int MAX_RECHECKS = 10_080;
+
+  private final TransitionPlanner planner;
+  private final SimulatedMachines machines;
+  private final SimulatedTimer timer;
+  private final InjectedFaults faults = new InjectedFaults();
+  private final SimulationLog log = new SimulationLog();
+  private final SimulatedNodes nodes;
+  private final QuorumCalculator quorum;
+  private final SimulatedMembership membership;
+  private final SimulatedMonitors monitors;
+  private Duration minimumRecheckInterval = Duration.ZERO;
+  private long lastTerm;
+
+  /**
+   * Creates a cluster that has not decided yet.
+   *
+   * @param machines in the state that the cluster state reports
+   */
+  public SimulatedWorld(
+      TransitionPlanner planner,
+      SimulatedMachines machines,
+      ClusterState state,
+      QuorumRule quorumRule) {
+    this.planner = planner;
+    this.machines = machines;
+    timer = new SimulatedTimer(machines);
+    nodes = new SimulatedNodes(this);
+    int members = (int) machines.machines().stream().filter(each -> each.isMember()).count();
+    quorum = new QuorumCalculator(quorumRule, members, state.status().quorate());
+    membership = new SimulatedMembership(this, state);
+    monitors = new SimulatedMonitors(machines, membership, faults);
+  }
+
+  /** Runs events before any controller decides about them. */
+  public void runTogether(Runnable events) {
+    Runnable batch = events;
+    for (Partition partition : membership.partitions()) {
+      Runnable inner = batch;
+      batch = () -> partition.leader().controller().batch(List.of(inner), machines.clock());
+    }
+    batch.run();
+    membership.partitions().forEach(partition -> partition.leader().startIfNew());
+  }
+
+  /**
+   * Continues until all partitions are idle.
+   *
+   * @return false if they never are
+   */
+  public boolean runUntilIdle() {
+    runTogether(() -> {});
+    int first = log.decisionCount();
+    while (!timer.isIdle()) {
+      if (log.decisionCount() - first > maxDecisions()) {
+        log.addError("the cluster is still not idle after " + maxDecisions() + " decisions");
+        return false;
+      }
+      runTogether(timer.advance());
+    }
+    return true;
+  }
+
+  private int maxDecisions() {
+    return Math.max(MAX_DECISIONS, MAX_DECISIONS_FOR_EACH_SERVICE * machines.serviceCount());
+  }
+
+  /** Lets time pass, in which monitors run and the controllers decide periodically. */
+  public void pass(Duration time) {
+    boolean isStable = runUntilIdle();
+    Instant until = machines.clock().plus(time);
+    minimumRecheckInterval = time.dividedBy(MAX_RECHECKS);
+    boolean isStretched =
+        membership.partitions().stream()
+            .map(partition -> partition.leader().controller().recheckInterval())
+            .anyMatch(interval -> interval.compareTo(minimumRecheckInterval) < 0);
+    if (isStretched) {
+      log.addNote(
+          "the cluster decided only every %d s, to limit the simulation; pass less time at once to see every decision"
+              .formatted(minimumRecheckInterval.toSeconds()));
+    }
+    while (isStable && machines.clock().isBefore(until)) {
+      Instant next = timer.nextTime().filter(due -> due.isBefore(until)).orElse(until);
+      Runnable failure = monitors.advanceToNextFailing(next);
+      if (failure == null && next.equals(until)) {
+        machines.setClock(until);
+      } else {
+        runTogether(failure == null ? timer.advance() : failure);
+        isStable = runUntilIdle();
+      }
+    }
+    minimumRecheckInterval = Duration.ZERO;
+    if (isStretched) {
+      membership.partitions().forEach(partition -> partition.leader().scheduleRecheck());
+    }
+  }
+
+  /** Returns the delay of a periodic task, which is longer if very much time passes. */
+  Duration stretch(Duration interval) {
+    return interval.compareTo(minimumRecheckInterval) < 0 ? minimumRecheckInterval : interval;
+  }
+
+  long nextTerm() {
+    return ++lastTerm;
+  }
+
+  TransitionPlanner planner() {
+    return planner;
+  }
+
+  public SimulatedMachines machines() {
+    return machines;
+  }
+
+  public SimulatedTimer timer() {
+    return timer;
+  }
+
+  public InjectedFaults faults() {
+    return faults;
+  }
+
+  public SimulationLog log() {
+    return log;
+  }
+
+  public SimulatedNodes nodes() {
+    return nodes;
+  }
+
+  public QuorumCalculator quorum() {
+    return quorum;
+  }
+
+  public SimulatedMembership membership() {
+    return membership;
+  }
+
+  public SimulatedMonitors monitors() {
+    return monitors;
+  }
+}

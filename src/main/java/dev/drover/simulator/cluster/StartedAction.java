@@ -1,0 +1,39 @@
+package dev.drover.simulator.cluster;
+
+import dev.drover.model.plan.Action;
+import dev.drover.model.plan.Action.ExecutedAction;
+import dev.drover.simulator.cluster.SimulationLog.LoggedDecision;
+import java.time.Instant;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An action that a controller has started.
+ *
+ * @param service the name under which nodes know the resource; null if the action has none
+ * @param meta the meta variables that the agent gets; empty without an agent
+ */
+public record StartedAction(
+    LoggedDecision decision,
+    Action action,
+    @Nullable String service,
+    Map<String, String> meta,
+    Instant startTime) {
+  /** Adds the action with its result to the actions of its decision. */
+  void finish(boolean failed, int exitCode, Instant now) {
+    record(new ExecutedAction(action, failed, exitCode), now, false);
+  }
+
+  /** Adds the action to those of its decision, as one whose result nobody has received. */
+  void lose(Instant now) {
+    record(new ExecutedAction(action, true, 1), now, true);
+  }
+
+  private void record(ExecutedAction executed, Instant now, boolean isResultLost) {
+    decision
+        .performedActions()
+        .add(
+            new PerformedAction(
+                decision.members(), executed, service, meta, startTime, now, isResultLost));
+  }
+}

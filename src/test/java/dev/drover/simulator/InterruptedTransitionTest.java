@@ -1,0 +1,80 @@
+package dev.drover.simulator;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.drover.cli.common.SchedulerLoader;
+import dev.drover.format.InputException;
+import dev.drover.format.cib.CibReader;
+import dev.drover.scheduler.Scheduler;
+import dev.drover.simulator.reader.ScenarioReader;
+import dev.drover.simulator.scenario.Scenario;
+import dev.drover.simulator.scenario.Scenario.QuorumRule;
+import dev.drover.simulator.scenario.Scenario.Step;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/**
+ * Tests that transitions keep their guarantees whatever happens while an action is running.
+ *
+ * <p>By default this interrupts the shipped scenarios. {@code -Ddrover.inputs=PATH,…} takes other
+ * scenarios or CIBs, such as Pacemaker's scheduler tests. {@code -Ddrover.seed=N} draws other
+ * events, and {@code -Ddrover.interruptions=N} more of them.
+ */
+class InterruptedTransitionTest {
+  private static final long SEED = Long.getLong("drover.seed", 1);
+
+  /** How many actions of a scenario get a run of their own, with any relevant event. */
+  private static final int MAX_RELEVANT_EVENTS = Integer.getInteger("drover.interruptions", 4);
+
+  private final Scheduler scheduler = SchedulerLoader.create(Path.of("rules"));
+
+  @TestFactory
+  Stream<DynamicTest> transitionsKeepTheirGuarantees() throws IOException {
+    List<Path> files = new ArrayList<>();
+    for (String input : System.getProperty("drover.inputs", "scenarios").split(",", -1)) {
+      try (Stream<Path> found = Files.walk(Path.of(input))) {
+        found
+            .filter(file -> file.toString().matches(".*\\.(yaml|xml)"))
+            .filter(file -> !file.endsWith("cluster.yaml"))
+            .sorted()
+            .forEach(files::add);
+      }
+    }
+    // CIBs beside scenarios are their clusters.
+    if (files.stream().anyMatch(file -> file.toString().endsWith(".yaml"))) {
+      files.removeIf(file -> file.toString().endsWith(".xml"));
+    }
+    return files.stream().map(file -> DynamicTest.dynamicTest(file.toString(), () -> check(file)));
+  }
+
+  private void check(Path file) throws IOException, InputException {
+    ScenarioInterrupter interrupter =
+        new ScenarioInterrupter(
+            scheduler::decideWithAgentCalls,
+            read(file),
+            SEED + file.getFileName().toString().hashCode());
+    assertEquals(List.of(), interrupter.tryIrrelevantEvents(), file + ", seed " + SEED);
+    assertEquals(
+        List.of(), interrupter.tryRelevantEvents(MAX_RELEVANT_EVENTS), file + ", seed " + SEED);
+  }
+
+  private static Scenario read(Path file) throws IOException, InputException {
+    return file.toString().endsWith(".yaml")
+        ? ScenarioReader.read(file)
+        : new Scenario(
+            file.toString(),
+            "",
+            CibReader.read(file),
+            QuorumRule.AS_REPORTED,
+            Instant.parse("2026-01-01T00:00:00Z"),
+            List.of(),
+            List.of(new Step(null, List.of(), List.of())));
+  }
+}
