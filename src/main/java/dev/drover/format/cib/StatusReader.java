@@ -10,6 +10,7 @@ import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import dev.drover.model.status.ResourceHistory;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,7 @@ final class StatusReader {
     List<NodeState> nodes = new ArrayList<>();
     List<TicketState> tickets = new ArrayList<>();
     for (XmlElement child : cib.grandchildren("status").toList()) {
-      if (child.is("node_state")) {
+      if (child.is("node_state") && hasId(child)) {
         nodes.add(readNode(child));
       } else if (child.is("tickets")) {
         readTickets(child, tickets);
@@ -58,11 +59,13 @@ final class StatusReader {
   private NodeState readNode(XmlElement element) throws InputException {
     String id = document.requiredAttribute(element, "id");
     Optional<XmlElement> transientAttributes = element.child("transient_attributes");
-    List<ResourceHistory> history = new ArrayList<>();
+    Map<String, ResourceHistory> history = new LinkedHashMap<>();
     for (XmlElement list :
         element.grandchildren("lrm").filter(e -> e.is("lrm_resources")).toList()) {
       for (XmlElement resource : list.children("lrm_resource").toList()) {
-        history.add(readHistory(resource));
+        if (hasId(resource)) {
+          history.merge(resource.id(), readHistory(resource), StatusReader::combine);
+        }
       }
     }
     return new NodeState(
@@ -76,7 +79,47 @@ final class StatusReader {
         attributesExcept(element, NODE_ATTRIBUTES),
         readValues(transientAttributes, "instance_attributes"),
         readValues(transientAttributes, "utilization"),
-        history);
+        List.copyOf(history.values()));
+  }
+
+  /** Returns whether an element has an id. If not, warns that it is ignored, as in Pacemaker. */
+  private boolean hasId(XmlElement element) {
+    if (element.get("id") == null) {
+      document.addWarning(
+          element, element.toString(), "an attribute `id`: the element is ignored", null);
+      return false;
+    }
+    return true;
+  }
+
+  /**
+   * Combines two entries for the same resource on one node. A probe with the same call id as
+   * another operation came before it, and is left out.
+   */
+  private static ResourceHistory combine(ResourceHistory first, ResourceHistory second) {
+    Map<String, OperationRecord> records = new LinkedHashMap<>();
+    Set<Integer> otherCalls = new HashSet<>();
+    for (ResourceHistory history : List.of(first, second)) {
+      for (OperationRecord operation : history.operations()) {
+        records.merge(operation.id(), operation, (one, other) -> isNewer(other, one) ? other : one);
+        if (!isProbe(operation)) {
+          otherCalls.add(operation.callId());
+        }
+      }
+    }
+    records
+        .values()
+        .removeIf(operation -> isProbe(operation) && otherCalls.contains(operation.callId()));
+    return new ResourceHistory(
+        first.resource(), first.agent(), first.attributes(), List.copyOf(records.values()));
+  }
+
+  private static boolean isNewer(OperationRecord one, OperationRecord other) {
+    return one.callId() == other.callId() ? isProbe(other) : one.callId() > other.callId();
+  }
+
+  private static boolean isProbe(OperationRecord operation) {
+    return operation.operation().equals("monitor") && operation.intervalMs() == 0;
   }
 
   private Map<String, String> readValues(Optional<XmlElement> parent, String childName)
@@ -94,7 +137,7 @@ final class StatusReader {
   private ResourceHistory readHistory(XmlElement element) throws InputException {
     List<OperationRecord> operations = new ArrayList<>(element.children().size());
     for (XmlElement child : element.children()) {
-      if (child.name().equals("lrm_rsc_op")) {
+      if (child.name().equals("lrm_rsc_op") && hasId(child)) {
         OperationRecordReader.read(document, child).ifPresent(operations::add);
       }
     }
@@ -115,7 +158,7 @@ final class StatusReader {
   }
 
   private void readTickets(XmlElement list, List<TicketState> tickets) throws InputException {
-    for (XmlElement element : list.children("ticket_state").toList()) {
+    for (XmlElement element : list.children("ticket_state").filter(this::hasId).toList()) {
       tickets.add(
           new TicketState(
               document.requiredAttribute(element, "id"),

@@ -323,13 +323,22 @@ public final class EvaluatedHistories {
 
   /** Returns the results since the last start of each resource, on the nodes where it is active. */
   public List<Object> resultsSinceStart(ValuesByResource<PrimitiveState> primitiveStates) {
+    // An anonymous instance may have several histories on a node, under different instance numbers.
+    NodesByResource withActiveHistory = new NodesByResource();
+    for (EvaluatedHistory entry : entries) {
+      if (entry.state().role().isActive()) {
+        withActiveHistory.add(entry.resource(), entry.history().node());
+      }
+    }
     List<Object> facts = new ArrayList<>();
     for (EvaluatedHistory entry : entries) {
       SortedHistory history = entry.history();
       PrimitiveState state = primitiveStates.get(entry.resource(), PrimitiveState.STOPPED);
       if (entry.resource().isRemoved()
           || !state.isActiveOn(history.node())
-          || history.lastStart() < history.lastStop()) {
+          || history.lastStart() < history.lastStop()
+          || (!entry.state().role().isActive()
+              && withActiveHistory.contains(entry.resource(), history.node()))) {
         continue;
       }
       for (int i = Math.max(0, history.lastStart()); i < history.facts().size(); i++) {

@@ -73,6 +73,34 @@ final class CollectiveFlags {
   }
 
   /**
+   * Returns whether any instance stops for a restart, but cannot start again. Unlike a start that
+   * is merely impossible, this happens in one transition only.
+   *
+   * @param node the node whose actions are included, or null for all nodes
+   */
+  boolean anyStopsWithoutRestart(
+      ActionDraft actionDraft, ScheduledResource collective, @Nullable String node) {
+    if (!CollectiveTaskNames.instanceTask(actionDraft, collective).equals("start")) {
+      return false;
+    }
+    for (ScheduledResource instance : actingInstances(actionDraft, collective)) {
+      for (ScheduledResource primitive : instance.primitives().toList()) {
+        ActionDraft start = actions.find(primitive, "start", node);
+        ActionDraft stop = actions.find(primitive, "stop", node);
+        if (start != null
+            && start.required
+            && !start.runnable
+            && stop != null
+            && stop.required
+            && stop.runnable) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /**
    * Returns whether any instance has an optional and runnable action for a task of its clone or
    * bundle.
    */

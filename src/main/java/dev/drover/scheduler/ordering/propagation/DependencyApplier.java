@@ -153,10 +153,10 @@ final class DependencyApplier {
   /**
    * Returns whether the first action makes the later action required.
    *
-   * <p>Instances that should act but cannot are ignored: they would be required in every later
-   * transition as well, and their dependents would restart each time. If no runnable instance stays
-   * unchanged, the later action is required in any case. It then waits for an instance that can
-   * act, or its resource cannot keep running.
+   * <p>Instances that should act but cannot are ignored, unless they stop now: they would be
+   * required in every later transition as well, and their dependents would restart each time. If no
+   * runnable instance stays unchanged, the later action is required in any case. It then waits for
+   * an instance that can act, or its resource cannot keep running.
    */
   private boolean requiresThen(ActionDraft first, ActionDraft then, int firstFlags) {
     boolean required = !ActionFlags.has(firstFlags, ActionFlags.OPTIONAL);
@@ -173,9 +173,10 @@ final class DependencyApplier {
       undecidedActions.add(then);
       return false;
     }
+    String node = scheduledResource.isClone() ? then.node : null;
     return !runnableIsFinal
-        || collectiveFlags.anyRequiredAndRunnable(
-            first, scheduledResource, scheduledResource.isClone() ? then.node : null);
+        || collectiveFlags.anyRequiredAndRunnable(first, scheduledResource, node)
+        || collectiveFlags.anyStopsWithoutRestart(first, scheduledResource, node);
   }
 
   private int applyRunnable(
