@@ -4,10 +4,12 @@ import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.LocalAgents;
 import dev.drover.cli.configuration.ConfigurationChange.Mode;
 import dev.drover.cli.configuration.ConfigurationChange.Result;
+import dev.drover.cli.configuration.edit.AgentAdvice;
 import dev.drover.cli.configuration.edit.ConfigurationEdit;
 import dev.drover.cli.configuration.edit.InvalidWordsException;
 import dev.drover.daemon.command.check.LocationRequest;
 import dev.drover.format.InputException;
+import dev.drover.model.AgentId;
 import dev.drover.model.Role;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -97,6 +99,11 @@ public final class ChangeOptions {
               timeout,
               outcome -> change.isAchieved(before, outcome.roles()));
     }
+  }
+
+  /** Returns what an agent advises for a new resource in the selected file or cluster. */
+  AgentAdvice readAdvice(AgentId agent) throws IOException, InputException {
+    return new AgentAdviceReader(source).read(agent);
   }
 
   private Mode mode(boolean showsEffect) {

@@ -61,6 +61,8 @@ public final class ClusterVerifyCommand implements Callable<Integer> {
         return preview.exitCode();
       }
       warnings.addAll(warnings(preview.text()));
+      warnings.addAll(
+          PromotedMonitorCheck.findWarnings(FileStore.readState(configuration).configuration()));
       warnings.forEach(out::println);
       out.println(
           warnings.isEmpty()

@@ -2,11 +2,13 @@ package dev.drover.cli.configuration;
 
 import dev.drover.cli.common.ResourceName;
 import dev.drover.cli.common.ResourceNames;
+import dev.drover.cli.configuration.edit.AgentAdvice;
 import dev.drover.cli.configuration.edit.InvalidWordsException;
 import dev.drover.cli.configuration.edit.ResourceChanges;
 import dev.drover.cli.configuration.edit.WordSections;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
+import dev.drover.model.AgentId;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +38,10 @@ public abstract class ResourceConfigurationCommands {
   /** Adds a primitive. */
   @Command(
       name = "create",
-      description = "Add a resource, alone or in a group, clone or bundle.",
+      description = {
+        "Add a resource, alone or in a group, clone or bundle.",
+        "It gets the timeouts and monitors that the agent advises. An operation after `op` replaces the advice for that name."
+      },
       footerHeading = "%nExamples:%n",
       footer = {
         "  drover resource create ip2 ocf:heartbeat:IPaddr2 ip=192.0.2.2 op monitor interval=10s --group site",
@@ -51,7 +56,7 @@ public abstract class ResourceConfigurationCommands {
           boolean isDisabled,
       @Option(
               names = "--no-default-ops",
-              description = "Do not add a monitor that runs each minute if none is given.")
+              description = "Of the operations that the agent advises, add only the monitors.")
           boolean hasNoDefaultOperations,
       @Mixin ResourceName name,
       @Parameters(
@@ -67,12 +72,17 @@ public abstract class ResourceConfigurationCommands {
           @Nullable List<String> words)
       throws IOException, InputException {
     WordSections sections = new WordSections(words, SECTIONS);
+    AgentAdvice advice = change.readAdvice(AgentId.parse(agent));
     return change.apply(
         document -> {
           ResourceChanges changes = new ResourceChanges(document);
           YamlNode.Mapping primitive =
               changes.createPrimitive(
-                  name.get(), agent, sections, !hasNoDefaultOperations, isDisabled);
+                  name.get(),
+                  agent,
+                  sections,
+                  hasNoDefaultOperations ? advice.onlyMonitors() : advice,
+                  isDisabled);
           GroupPlace place = GroupPlace.of(group, placeOptions, sections);
           if (place != null) {
             changes.addToGroup(

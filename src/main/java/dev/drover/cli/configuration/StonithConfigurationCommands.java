@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.cli.configuration.edit.AgentAdvice;
 import dev.drover.cli.configuration.edit.ClusterDocument;
 import dev.drover.cli.configuration.edit.ResourceChanges;
 import dev.drover.cli.configuration.edit.ResourceTree;
@@ -7,6 +8,7 @@ import dev.drover.cli.configuration.edit.WordSections;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
+import dev.drover.model.AgentId;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -72,17 +74,15 @@ public abstract class StonithConfigurationCommands {
                   "Parameters as NAME=VALUE, then `op` NAME with settings, and `meta` with options.")
           @Nullable List<String> words)
       throws IOException, InputException {
+    String fullName = agent.startsWith(PREFIX) ? agent : PREFIX + agent;
+    AgentAdvice advice = change.readAdvice(AgentId.parse(fullName));
     return change.apply(
         document -> {
           document.append(
               "resources",
               new ResourceChanges(document)
                   .createPrimitive(
-                      name,
-                      agent.startsWith(PREFIX) ? agent : PREFIX + agent,
-                      new WordSections(words, "op", "meta"),
-                      true,
-                      isDisabled));
+                      name, fullName, new WordSections(words, "op", "meta"), advice, isDisabled));
           document.addSubject(name);
         });
   }

@@ -1,6 +1,7 @@
 package dev.drover.cli.configuration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.cli.Drover;
@@ -9,6 +10,7 @@ import dev.drover.format.cib.CibReader;
 import dev.drover.model.status.ClusterState;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -53,14 +55,17 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
   }
 
   @Test
-  void createAddsResourceWithMonitor() throws IOException {
+  void createGivesAUnitMoreTimeThanSystemdDoes() throws IOException {
     assertChange(
         "    agent: systemd:nginx\n",
         """
             agent: systemd:nginx
           - primitive: db
             agent: systemd:postgresql
-            operations: {monitor: 1min}
+            operations:
+              start: {timeout: 100s}
+              stop: {timeout: 100s}
+              monitor: {interval: 1min, timeout: 100s}
         """,
         "resource create db systemd:postgresql");
   }
@@ -72,7 +77,7 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
         """
             agent: systemd:nginx
           - primitive: db
-            agent: ocf:heartbeat:pgsql
+            agent: ocf:example:pgsql
             options: {target-role: Stopped, priority: 5}
             parameters: {pgdata: /data}
             operations:
@@ -81,7 +86,43 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
               - {operation: start, timeout: 2min}
         """
             .replace("{target-role: Stopped, priority: 5}", "{priority: 5, target-role: Stopped}"),
-        "resource create db ocf:heartbeat:pgsql pgdata=/data op monitor interval=10s timeout=30s monitor interval=11s role=Master start timeout=2min meta priority=5 --disabled");
+        "resource create db ocf:example:pgsql pgdata=/data op monitor interval=10s timeout=30s monitor interval=11s role=Master start timeout=2min meta priority=5 --disabled");
+  }
+
+  @Test
+  void monitorsAreChangedAndRemovedByRole() throws IOException {
+    assertChange(
+        "    operations: {monitor: 10s}\n",
+        """
+            operations:
+              - {operation: monitor, interval: 4s, role: Promoted}
+              - {operation: monitor, interval: 60s, role: Stopped, timeout: 5s}
+        """,
+        "resource update ip op monitor interval=10s role=Promoted",
+        "resource op add ip monitor interval=11s role=Unpromoted",
+        "resource op add ip monitor interval=1min role=Stopped",
+        "resource update ip op monitor interval=4s role=Master",
+        "resource update ip op monitor interval=60s timeout=5s",
+        "resource op remove ip monitor role=Unpromoted");
+  }
+
+  @Test
+  void verifyWarnsUntilThePromotedRoleIsMonitored() {
+    assertEquals(0, run("resource promotable ip"), out::toString);
+    String command = "resource op add ip monitor interval=11s role=Promoted";
+    assertTrue(verify().contains("hint: drover " + command), this::verify);
+    assertEquals(0, run(command + " enabled=false"), out::toString);
+    assertTrue(verify().contains("ip: no monitor covers the promoted role"), this::verify);
+    assertEquals(0, run("resource update ip op monitor role=Promoted enabled=true"), out::toString);
+    assertFalse(verify().contains("promoted role"), this::verify);
+  }
+
+  private String verify() {
+    StringWriter text = new StringWriter();
+    PrintWriter writer = new PrintWriter(text, true);
+    assertEquals(
+        0, Drover.run(writer, writer, "cluster", "verify", file.toString()), text::toString);
+    return text.toString();
   }
 
   @Test

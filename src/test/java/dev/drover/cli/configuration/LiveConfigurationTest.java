@@ -145,6 +145,29 @@ class LiveConfigurationTest {
 
   @Test
   @Order(3)
+  void createUsesTheAdviceOfTheAgentOnTheNodes() throws Exception {
+    TestScripts.write(
+        siteFile.getParent(),
+        "ocf/resource.d/test/slow",
+        """
+        #!/bin/sh
+        [ "$1" = meta-data ] || exit 7
+        echo '<resource-agent name="slow"><version>1.0</version><parameters/><actions>
+          <action name="stop" timeout="7min"/><action name="methods" timeout="5s"/>
+          <action name="monitor" interval="30" role="Master" depth="0"/>
+          <action name="monitor" interval="30s" timeout="soon" depth="10"/>
+          </actions></resource-agent>'
+        """);
+    assertOutput(0, "applied", "resource create slow ocf:test:slow --disabled --force");
+    assertOutput(0, "{operation: stop, timeout: 7min}", "config show");
+    assertOutput(0, "{operation: monitor, interval: 30, role: Promoted}", "config show");
+    assertOutput(0, "interval: 31s", "config show");
+    assertOutput(0, "{OCF_CHECK_LEVEL: 10}", "config show");
+    assertOutput(0, "applied", "resource delete slow");
+  }
+
+  @Test
+  @Order(3)
   void ticketIsGrantedToTheRunningCluster() {
     assertOutput(0, "", "property set fencing-enabled=false");
     assertOutput(0, "applied", "resource create needy ocf:test:service --no-default-ops");

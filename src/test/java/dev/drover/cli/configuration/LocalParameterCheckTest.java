@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.drover.cli.common.LocalAgents;
 import dev.drover.cli.configuration.ConfigurationChange.Mode;
 import dev.drover.cli.configuration.ConfigurationChange.Result;
+import dev.drover.cli.configuration.edit.AgentAdvice;
 import dev.drover.cli.configuration.edit.ResourceChanges;
 import dev.drover.cli.configuration.edit.WordSections;
 import dev.drover.daemon.TestScripts;
@@ -49,7 +50,11 @@ class LocalParameterCheckTest {
                     "resources",
                     new ResourceChanges(document)
                         .createPrimitive(
-                            "vip", agent, new WordSections(List.of(parameters)), false, false)));
+                            "vip",
+                            agent,
+                            new WordSections(List.of(parameters)),
+                            AgentAdvice.NONE,
+                            false)));
   }
 
   @Test

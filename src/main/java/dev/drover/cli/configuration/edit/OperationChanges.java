@@ -4,11 +4,15 @@ import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
+import dev.drover.model.DurationParser;
+import dev.drover.model.Role;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Changes the operations of a resource by words such as {@code monitor interval=10s}. */
@@ -18,6 +22,7 @@ final class OperationChanges {
 
   private static final String MONITOR = "monitor";
   private static final String INTERVAL = "interval";
+  private static final String ROLE = "role";
   private static final String NAME = "operation";
 
   private OperationChanges() {}
@@ -60,7 +65,7 @@ final class OperationChanges {
 
   /**
    * Changes operations. One with the same name gets the new settings; if there are several, the one
-   * with the same interval.
+   * with the same interval, or else the first with the same role.
    *
    * @param old a map by name, or a list; null if there are no operations
    */
@@ -90,7 +95,7 @@ final class OperationChanges {
   }
 
   /**
-   * Removes operations by name, and by interval if one is given.
+   * Removes operations by name, and by interval and role if they are given.
    *
    * @return the same object if there is none of them
    */
@@ -121,7 +126,8 @@ final class OperationChanges {
 
   private static boolean isMeant(YamlNode.Mapping item, NamedOperation operation) {
     return operation.name().equals(YamlNodes.getText(item, NAME))
-        && (!operation.settings().containsKey(INTERVAL) || isSameInterval(item, operation));
+        && (!operation.settings().containsKey(INTERVAL) || isSameInterval(item, operation))
+        && (!operation.settings().containsKey(ROLE) || isSameRole(item, operation));
   }
 
   private static YamlNode apply(@Nullable YamlNode old, NamedOperation change) {
@@ -133,7 +139,8 @@ final class OperationChanges {
     boolean isForAnotherRole =
         existing != null
             && change.settings().containsKey(INTERVAL)
-            && change.settings().containsKey("role")
+            && change.settings().containsKey(ROLE)
+            && !isSameRole(settings(existing), change)
             && !isSameInterval(settings(existing), change);
     return isForAnotherRole
         ? applyToList(toList(byName), change)
@@ -150,12 +157,18 @@ final class OperationChanges {
         sameName.add(i);
       }
     }
-    for (int i : sameName) {
-      YamlNode.Mapping item = (YamlNode.Mapping) items.get(i);
-      if (isSameInterval(item, change)
-          || (sameName.size() == 1 && !change.settings().containsKey("role"))) {
-        items.set(i, changed(item, change));
-        return YamlNodes.list(items);
+    List<Predicate<YamlNode.Mapping>> criteria =
+        List.of(
+            item -> isSameInterval(item, change),
+            item -> isSameRole(item, change),
+            item -> sameName.size() == 1 && !change.settings().containsKey(ROLE));
+    for (Predicate<YamlNode.Mapping> isMatch : criteria) {
+      for (int i : sameName) {
+        YamlNode.Mapping item = (YamlNode.Mapping) items.get(i);
+        if (isMatch.test(item)) {
+          items.set(i, changed(item, change));
+          return YamlNodes.list(items);
+        }
       }
     }
     items.add(item(change));
@@ -179,7 +192,15 @@ final class OperationChanges {
 
   private static boolean isSameInterval(YamlNode.Mapping operation, NamedOperation change) {
     String interval = YamlNodes.getText(operation, INTERVAL);
-    return interval != null && interval.equals(change.settings().get(INTERVAL));
+    String other = change.settings().get(INTERVAL);
+    return other != null
+        && DurationParser.parse(other)
+            .equals(DurationParser.parse(interval == null ? "0" : interval));
+  }
+
+  private static boolean isSameRole(YamlNode.Mapping operation, NamedOperation change) {
+    return Role.parse(Objects.requireNonNullElse(YamlNodes.getText(operation, ROLE), ""))
+        .equals(Role.parse(change.settings().getOrDefault(ROLE, "")));
   }
 
   /** Returns the settings of an operation, for which the file may have only an interval. */

@@ -6,6 +6,7 @@ import dev.drover.format.InputException;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
+import dev.drover.model.AgentId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -50,9 +51,10 @@ public final class ResourceChanges {
    * Creates a primitive.
    *
    * @param words parameters, then {@code op} with operations and {@code meta} with options
+   * @param advice applies where the words say nothing
    */
   public YamlNode.Mapping createPrimitive(
-      String name, String agent, WordSections words, boolean addsMonitor, boolean isDisabled)
+      String name, String agent, WordSections words, AgentAdvice advice, boolean isDisabled)
       throws InputException {
     if (document.resourceNames().contains(name)) {
       throw document.problem(name, "a name that no other resource has", null);
@@ -62,10 +64,15 @@ public final class ResourceChanges {
     if (isDisabled) {
       options.put(TARGET_ROLE, "Stopped");
     }
-    List<NamedOperation> operations = OperationChanges.parse(words.after("op"));
-    if (addsMonitor && operations.stream().noneMatch(each -> each.name().equals("monitor"))) {
-      operations.add(new NamedOperation("monitor", new LinkedHashMap<>()));
+    if (advice.isMissing() && !AgentId.parse(agent).isFenceDevice()) {
+      document.addNote(
+          "Warning: the metadata of `%s` are unavailable, so its advised timeouts and monitors are not set"
+              .formatted(agent));
     }
+    if (advice.providesUnfencing()) {
+      options.putIfAbsent("provides", "unfencing");
+    }
+    List<NamedOperation> operations = advice.complete(OperationChanges.parse(words.after("op")));
     YamlNode.Mapping primitive = YamlNodes.texts(Map.of("primitive", name));
     primitive = YamlNodes.with(primitive, "agent", YamlNodes.text(agent));
     primitive = with(primitive, OPTIONS, SettingChanges.apply(null, options));
