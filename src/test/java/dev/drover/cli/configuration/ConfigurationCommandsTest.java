@@ -62,10 +62,7 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
             agent: systemd:nginx
           - primitive: db
             agent: systemd:postgresql
-            operations:
-              start: {timeout: 100s}
-              stop: {timeout: 100s}
-              monitor: {interval: 1min, timeout: 100s}
+            operations: {start: {timeout: 100s}, stop: {timeout: 100s}, monitor: {interval: 1min, timeout: 100s}}
         """,
         "resource create db systemd:postgresql");
   }
@@ -356,7 +353,11 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
   void guideForPcsWritesAClusterFile() throws IOException {
     Files.writeString(file, "cluster: cluster\nnodes: [pcmk1-hb, pcmk2-hb]\n");
     for (String[] step : PacemakerGuide.STEPS) {
-      String command = step[0].replace(" --wait=1min", "");
+      // The advised operations depend on which agents this machine has.
+      String command =
+          step[0]
+              .replace(" --wait=1min", "")
+              .replace("resource create", "resource create --no-default-ops");
       if (!command.equals("status")) {
         assertEquals(0, run(command), () -> command + "\n" + out);
       }
@@ -424,7 +425,8 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
   void fileIsRejectedWhereTheCommandNeedsACluster() {
     PrintWriter writer = new PrintWriter(out);
     assertEquals(64, Drover.run(writer, writer, "-f", file.toString(), "node", "standby", "n1"));
-    assertEquals(64, Drover.run(writer, writer, "resource", "-f", file.toString(), "clear", "web"));
+    assertEquals(
+        64, Drover.run(writer, writer, "resource", "-f", file.toString(), "cleanup", "web"));
   }
 
   @Test

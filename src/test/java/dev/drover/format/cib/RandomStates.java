@@ -335,6 +335,10 @@ final class RandomStates {
                     valueOrNull(() -> new AgentId("stonith", null, "fence_dummy")),
                     values(),
                     upToTwo(this::operation)));
+    // A node has one history for each resource; the reader combines repeated ones.
+    if (history.size() == 2 && history.get(0).resource().equals(history.get(1).resource())) {
+      history = history.subList(0, 1);
+    }
     return new NodeState(
         id(),
         id(),
