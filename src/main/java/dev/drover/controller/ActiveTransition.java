@@ -43,6 +43,7 @@ final class ActiveTransition {
   static final OperationResult UNKNOWN_RESOURCE_RESULT =
       new OperationResult(OperationResult.ERROR, 1, "the resource does not exist any more");
 
+  final LeaderToken token;
   final ActionRecorder recorder;
   final PlannedNotifications notifications;
   final PlanBasis basis;
@@ -72,6 +73,7 @@ final class ActiveTransition {
       List<UnfinishedOperation> unfinished,
       List<Instance> probes) {
     this.decision = decision;
+    this.token = token;
     basis = new PlanBasis(state, decision);
     recorder = new ActionRecorder(decision.decision());
     notifications =

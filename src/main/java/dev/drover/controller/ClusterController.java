@@ -7,10 +7,8 @@ import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.protocol.OperationReport;
 import dev.drover.controller.state.StatusDraft;
-import dev.drover.controller.transition.ClusterActionEffects;
 import dev.drover.controller.transition.NotificationRecorder;
 import dev.drover.controller.transition.OperationEffects;
-import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.controller.transition.PlannedNotifications;
 import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.controller.transition.RecordedResourceNames;
@@ -22,16 +20,13 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.ExecutionPolicy;
-import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
-import dev.drover.model.status.NotificationRound;
 import dev.drover.model.status.OperationResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -62,11 +57,10 @@ public final class ClusterController {
   private final TransitionListener listener;
   private final OperationTracker operationTracker = new OperationTracker();
   private final RecordedOperations recordedOperations = new RecordedOperations();
-  private final List<EventLine> events = new ArrayList<>();
+  private final WorkingState current;
+  private final ActionStarter actionStarter;
   private TransitionPlanner transitionPlanner;
   private LeaderToken token;
-  private ClusterState state;
-  private ClusterState replicatedState;
   private @Nullable ActiveTransition activeTransition;
   private @Nullable ActiveTransition latestTransition;
   private boolean needsPlan;
@@ -79,9 +73,6 @@ public final class ClusterController {
 
   private boolean isPlanning;
   private boolean isBatching;
-
-  /** Whether actions were dispatched since the state was last replicated. */
-  private boolean hasUnreplicatedActions;
 
   /**
    * Creates a controller that accepts node reports, but plans nothing before {@link #start}.
@@ -108,13 +99,13 @@ public final class ClusterController {
     this.dispatcher = dispatcher;
     this.listener = listener;
     this.token = token;
-    this.state = state;
-    this.replicatedState = state;
+    this.current = new WorkingState(state);
+    this.actionStarter = new ActionStarter(current, operationTracker, dispatcher, listener);
   }
 
   /** Returns the current state, including changes that are not replicated yet. */
   public ClusterState state() {
-    return state;
+    return current.state();
   }
 
   /** Returns the token of the latest transition. */
@@ -132,7 +123,7 @@ public final class ClusterController {
    * fenced.
    */
   public boolean mayRenewLease(String node) {
-    NodeState recorded = NodeStateUpdates.findNode(state, node);
+    NodeState recorded = NodeStateUpdates.findNode(state(), node);
     return recorded != null
         && NodeStateUpdates.isInCluster(recorded)
         && (latestTransition == null || !latestTransition.uncleanNodes().contains(node))
@@ -177,9 +168,8 @@ public final class ClusterController {
 
   /** Replaces the configuration. */
   public void configurationChanged(Configuration configuration, Instant now) {
-    ClusterState before = state;
-    state = new ClusterState(configuration, state.status());
-    replicatedState = new ClusterState(configuration, replicatedState.status());
+    ClusterState before = state();
+    current.setConfiguration(configuration);
     operationTracker.endRetryPauses();
     stateChangedSince(before);
     planAndDispatch(now);
@@ -206,9 +196,9 @@ public final class ClusterController {
    * @param reason the event that describes the change
    */
   public void changeStatus(Consumer<StatusDraft> edit, EventLine reason, Instant now) {
-    ClusterState before = state;
-    editStatus(edit);
-    events.add(reason);
+    ClusterState before = state();
+    current.edit(edit);
+    current.addEvent(reason);
     stateChangedSince(before);
     planAndDispatch(now);
   }
@@ -217,9 +207,9 @@ public final class ClusterController {
   private void stateChangedSince(ClusterState before) {
     if (activeTransition == null) {
       needsPlan = true;
-    } else if (!state.equals(before)) {
+    } else if (!state().equals(before)) {
       needsCheck = true;
-      needsPlan |= !activeTransition.basis.apply(before, state);
+      needsPlan |= !activeTransition.basis.apply(before, state());
     }
   }
 
@@ -243,19 +233,19 @@ public final class ClusterController {
     if (latestTransition != null && latestTransition.uncleanNodes().contains(node)) {
       planned = latestTransition.notifications;
     } else {
-      StatusDraft lost = new StatusDraft(state);
+      StatusDraft lost = new StatusDraft(state());
       lost.node(node).markLost();
       Decision decision = transitionPlanner.plan(lost.toState(), now).decision();
       planned =
           new PlannedNotifications(
               decision, new RecordedResourceNames(decision.assessment()), token.logText() + node);
     }
-    editStatus(status -> NotificationRecorder.recordFencing(status, planned, node));
+    current.edit(status -> NotificationRecorder.recordFencing(status, planned, node));
   }
 
   /** Changes and replicates a part of the status that no decision reads. */
   public void changeStatusWithoutPlanning(Consumer<StatusDraft> edit, Instant now) {
-    editStatus(edit);
+    current.edit(edit);
     planAndDispatch(now);
   }
 
@@ -272,12 +262,12 @@ public final class ClusterController {
 
   /** Handles the report of a node, which joins the cluster if it was not part of it. */
   public void nodeReported(NodeReport report, Instant now) {
-    NodeState recorded = NodeStateUpdates.findNode(state, report.node());
+    NodeState recorded = NodeStateUpdates.findNode(state(), report.node());
     Optional<String> rejection = NodeStateUpdates.rejectionReason(recorded, report);
     if (rejection.isPresent()) {
-      events.add(EventLine.problem(rejection.get()));
+      current.addEvent(EventLine.problem(rejection.get()));
       dispatcher.notifyFencedNode(report.node());
-      hasUnreplicatedActions = true;
+      current.messageQueued();
       planAndDispatch(now);
       return;
     }
@@ -291,7 +281,7 @@ public final class ClusterController {
     Set<String> interruptedResources =
         isNewStart ? operationTracker.removeOperationsOf(report.node()) : Set.of();
     if (isNewStart || !wasOnline) {
-      events.add(
+      current.addEvent(
           EventLine.info(
               report.node()
                   + (isNewStart
@@ -300,8 +290,8 @@ public final class ClusterController {
       // the node may reach a fencing device that the other members cannot reach
       operationTracker.endRetryPauses();
     }
-    ClusterState before = state;
-    editStatus(
+    ClusterState before = state();
+    current.edit(
         status ->
             NodeStateUpdates.markOnline(
                 status, recorded, report, isNewStart, interruptedResources));
@@ -311,12 +301,12 @@ public final class ClusterController {
     }
     List<UnfinishedOperation> expected = unfinishedOperations();
     for (OperationAssignment assignment : operationTracker.reconcile(report, token)) {
-      hasUnreplicatedActions = true;
+      current.messageQueued();
       dispatcher.reassignOperation(assignment);
     }
-    state =
+    current.set(
         recordedOperations.reconcile(
-            state, report.node(), isNewStart, operationTracker.unfinishedOperations(), now);
+            state(), report.node(), isNewStart, operationTracker.unfinishedOperations(), now));
     needsPlan |=
         isNewStart
             || operationTracker.isFencing(report.node())
@@ -326,13 +316,13 @@ public final class ClusterController {
 
   /** Handles the loss of a node that no longer answers. */
   public void nodeLost(String node, Instant now) {
-    NodeState recorded = NodeStateUpdates.findNode(state, node);
+    NodeState recorded = NodeStateUpdates.findNode(state(), node);
     if (recorded == null || !NodeStateUpdates.isInCluster(recorded)) {
       return;
     }
     operationTracker.removeOperationsOf(node);
-    events.add(EventLine.problem(node + ": lost (does not answer)"));
-    editStatus(status -> status.node(node).markLost());
+    current.addEvent(EventLine.problem(node + ": lost (does not answer)"));
+    current.edit(status -> status.node(node).markLost());
     needsPlan = true;
     planAndDispatch(now);
   }
@@ -363,21 +353,21 @@ public final class ClusterController {
 
   /** Whether earlier results of the same node are missing, so that the node must report again. */
   public boolean hasMissingResults(OperationReport operationReport) {
-    return NodeStateUpdates.hasMissingResults(state, operationReport);
+    return NodeStateUpdates.hasMissingResults(state(), operationReport);
   }
 
   /** Whether a result is not recorded yet, and its node was not fenced since then. */
   public boolean isNewResult(OperationReport operationReport) {
-    return NodeStateUpdates.recordSerial(state, operationReport) != null;
+    return NodeStateUpdates.recordSerial(state(), operationReport) != null;
   }
 
   private void recordResult(OperationReport operationReport, Instant now) {
     OperationAssignment assignment = operationReport.assignment();
-    ClusterState updated = NodeStateUpdates.recordSerial(state, operationReport);
+    ClusterState updated = NodeStateUpdates.recordSerial(state(), operationReport);
     if (updated == null) {
       return;
     }
-    state = updated;
+    current.set(updated);
     PendingOperation pending =
         operationReport.isMonitorChange() || !assignment.token().isSameTerm(token)
             ? null
@@ -397,7 +387,7 @@ public final class ClusterController {
     if (pending == null) {
       return;
     }
-    events.add(
+    current.addEvent(
         new EventLine(
             EventLine.fencingFinished(fencing, succeeded, reason), !succeeded, fencing.token()));
     if (succeeded && !fencing.action().equals("on")) {
@@ -406,9 +396,9 @@ public final class ClusterController {
       needsPlan |= operationTracker.hasOperationsOn(fencing.target());
     }
     if (latestTransition != null) {
-      state =
+      current.set(
           FencingResultRecorder.record(
-              state, pending, fencing, succeeded, latestTransition, events, now);
+              state(), pending, fencing, succeeded, latestTransition, current::addEvent, now));
       operationTracker.countFencingResult(pending, fencing, succeeded);
     }
     needsPlan |= !succeeded || pending.action == null;
@@ -442,8 +432,8 @@ public final class ClusterController {
       PlannedOperation operation,
       OperationResult result,
       Instant now) {
-    events.add(EventLine.operationFinished(operation, result, assignment.token()));
-    editStatus(
+    current.addEvent(EventLine.operationFinished(operation, result, assignment.token()));
+    current.edit(
         status -> {
           // A superseded operation has no result of its own; the one that supersedes it has one.
           if (result.status() != OperationResult.CANCELLED) {
@@ -458,7 +448,7 @@ public final class ClusterController {
       // The next plan may come before the pseudo action that records this.
       latest
           .guestsFencedByStopOf(operation.entry().resource())
-          .forEach(guest -> recordGuestFencing(latest, guest));
+          .forEach(guest -> actionStarter.recordGuestFencing(latest, guest));
     }
     Action action = pending == null ? null : pending.action;
     if (action == null || activeTransition == null) {
@@ -492,9 +482,10 @@ public final class ClusterController {
       if (transition == null) {
         break;
       }
-      dispatchActions(transition, now);
-      hasUnreplicatedActions |=
-          operationTracker.cancelUnwantedFencing(transition::includesFencing, dispatcher);
+      actionStarter.startReadyActions(transition, now);
+      if (operationTracker.cancelUnwantedFencing(transition::includesFencing, dispatcher)) {
+        current.messageQueued();
+      }
       Transition.State transitionState = transition.state();
       if (transitionState == Transition.State.ACTIVE) {
         // What this transition has done may need a sequel, which must not wait for older ones.
@@ -520,12 +511,7 @@ public final class ClusterController {
         break;
       }
     }
-    if (state != replicatedState || !events.isEmpty() || hasUnreplicatedActions) {
-      replicatedState = state;
-      hasUnreplicatedActions = false;
-      dispatcher.replicate(state, List.copyOf(events));
-      events.clear();
-    }
+    current.replicate(dispatcher);
   }
 
   private boolean mayContinueTransition(Instant now) {
@@ -536,7 +522,7 @@ public final class ClusterController {
   }
 
   private void giveUp(TransitionListener.Failure failure, String eventText) {
-    events.add(EventLine.problem(eventText));
+    current.addEvent(EventLine.problem(eventText));
     listener.planningFailed(failure);
   }
 
@@ -544,29 +530,30 @@ public final class ClusterController {
   private void plan(Instant now) {
     token = token.next();
     operationTracker.detachActions();
-    ExecutableDecision decision = transitionPlanner.plan(state, now);
+    ExecutableDecision decision = transitionPlanner.plan(state(), now);
     ClusterState withNotes =
-        UnmanagedResourceRecorder.update(state, decision.decision().executionPolicy().unmanaged());
-    if (withNotes != state) {
+        UnmanagedResourceRecorder.update(
+            state(), decision.decision().executionPolicy().unmanaged());
+    if (withNotes != state()) {
       // Resources that were unmanaged until now are probed first.
-      state = withNotes;
+      current.set(withNotes);
       token = token.next();
-      decision = transitionPlanner.plan(state, now);
+      decision = transitionPlanner.plan(state(), now);
     }
-    listener.transitionPlanned(decision, state);
-    StatusDraft status = new StatusDraft(state);
+    listener.transitionPlanned(decision, state());
+    StatusDraft status = new StatusDraft(state());
     ActiveTransition transition =
         new ActiveTransition(
             decision,
             token,
-            state,
+            state(),
             status,
             unfinishedOperations(),
             operationTracker.runningProbes());
-    if (!state.status().notificationRounds().isEmpty()) {
-      state = status.toState();
+    if (!state().status().notificationRounds().isEmpty()) {
+      current.set(status.toState());
     }
-    state = operationTracker.forgetFailures(state, transition::includesFencing);
+    current.set(operationTracker.forgetFailures(state(), transition::includesFencing));
     activeTransition = transition;
     latestTransition = transition;
     needsPlan = false;
@@ -575,103 +562,7 @@ public final class ClusterController {
 
   private List<UnfinishedOperation> unfinishedOperations() {
     List<UnfinishedOperation> all = new ArrayList<>(operationTracker.unfinishedOperations());
-    all.addAll(recordedOperations.ofUnreportedNodes(state));
+    all.addAll(recordedOperations.ofUnreportedNodes(state()));
     return all;
-  }
-
-  private void dispatchActions(ActiveTransition transition, Instant now) {
-    for (Optional<Action> next = transition.startNextAction(operationTracker);
-        next.isPresent();
-        next = transition.startNextAction(operationTracker)) {
-      Action action = next.get();
-      switch (action.kind()) {
-        case PSEUDO -> performPseudoAction(transition, action);
-        case CLUSTER -> {
-          editStatus(
-              status -> ClusterActionEffects.record(status, transition.recorder.names(), action));
-          events.add(new EventLine(EventLine.clusterActionFinished(action), false, token));
-          if (action.task().equals("do_shutdown") && action.node() != null) {
-            hasUnreplicatedActions = true;
-            dispatcher.confirmShutdown(action.node());
-          }
-          listener.actionPerformed(action);
-          transition.finish(action, true);
-        }
-        case FENCE -> {
-          Optional<FencingAssignment> assignment =
-              operationTracker.assignFencing(action, token, transition.executionPolicy(), state);
-          assignment.ifPresent(fencing -> startFencing(fencing, action));
-        }
-        case RESOURCE -> startOperation(transition, action, now);
-      }
-    }
-  }
-
-  private void performPseudoAction(ActiveTransition transition, Action action) {
-    String node = action.node();
-    if (action.task().equals("stonith") && node != null) {
-      recordGuestFencing(transition, node);
-    } else if (action.task().equals(Action.UPDATE_MAINTENANCE)) {
-      editStatus(status -> ClusterActionEffects.recordMaintenance(status, action));
-    }
-    listener.actionPerformed(action);
-    transition.finish(action, true);
-  }
-
-  /** Records that a guest node was fenced by stopping its container. */
-  private void recordGuestFencing(ActiveTransition transition, String guest) {
-    editStatus(
-        status -> {
-          status.node(guest, true).clear();
-          NotificationRecorder.recordFencing(status, transition.notifications, guest);
-        });
-  }
-
-  private void startOperation(ActiveTransition transition, Action action, Instant now) {
-    StatusDraft status = new StatusDraft(state);
-    PlannedOperation operation = transition.recorder.operationFor(status, action);
-    NotificationRound round = transition.roundOf(action);
-    if (round != null
-        && NotificationRecorder.isAnswered(status, round, operation.instance(), action)) {
-      transition.finish(action, true);
-      return;
-    }
-    PlannedAgentCall call = transition.agentCall(action, operation);
-    if (call == null) {
-      events.add(
-          EventLine.operationFinished(operation, ActiveTransition.UNKNOWN_RESOURCE_RESULT, token));
-      transition.finish(action, false);
-      return;
-    }
-    PlannedOperation withDigest = operation.withDigests(Map.of("op-digest", call.digest()));
-    Optional<OperationAssignment> assignment =
-        operationTracker.assignOperation(action, withDigest, call, token);
-    if (assignment.isPresent()) {
-      events.add(
-          new EventLine(EventLine.operationRequested(operation, action.reason()), false, token));
-      OperationHistoryWriter.recordStart(
-          status.node(operation.node(), operation.remoteNode()), operation.entry(), now);
-      if (round != null) {
-        NotificationRecorder.recordSent(status, round, operation.instance(), action);
-      }
-      state = status.toState();
-      hasUnreplicatedActions = true;
-      listener.operationAssigned(action, assignment.get());
-      dispatcher.startOperation(assignment.get());
-    }
-  }
-
-  private void startFencing(FencingAssignment fencing, Action action) {
-    events.add(
-        new EventLine(EventLine.fencingRequested(fencing, action.reason()), true, fencing.token()));
-    hasUnreplicatedActions = true;
-    listener.fencingAssigned(action, fencing);
-    dispatcher.startFencing(fencing);
-  }
-
-  private void editStatus(Consumer<StatusDraft> edit) {
-    StatusDraft draft = new StatusDraft(state);
-    edit.accept(draft);
-    state = draft.toState();
   }
 }

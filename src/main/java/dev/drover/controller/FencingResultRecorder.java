@@ -11,8 +11,8 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.status.ClusterState;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Records the result of fencing in the cluster state. */
 final class FencingResultRecorder {
@@ -29,13 +29,13 @@ final class FencingResultRecorder {
       FencingAssignment assignment,
       boolean succeeded,
       ActiveTransition latestTransition,
-      List<EventLine> events,
+      Consumer<EventLine> events,
       Instant now) {
     if (!succeeded && !pending.cancelled) {
       FencingRetry fencingRetry = retry(assignment, latestTransition.executionPolicy());
       fencingRetry
           .givenUpEvent()
-          .ifPresent(text -> events.add(new EventLine(text, true, assignment.token())));
+          .ifPresent(text -> events.accept(new EventLine(text, true, assignment.token())));
       return fencingRetry.recordFailures(state);
     }
     Action action = pending.originalAction;

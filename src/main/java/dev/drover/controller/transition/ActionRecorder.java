@@ -14,7 +14,6 @@ import dev.drover.model.status.ResourceHistory;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -49,11 +48,6 @@ public final class ActionRecorder {
 
   public RecordedResourceNames names() {
     return names;
-  }
-
-  /** Returns the node to which the plan migrates a resource live; empty if it does not. */
-  public Optional<String> migrationTarget(String resource) {
-    return Optional.ofNullable(migrationTargets.get(resource));
   }
 
   /**

@@ -29,7 +29,7 @@ public final class Transition {
     ACTIVE,
     /** Every action finished as the plan expected. */
     COMPLETE,
-    /** An action failed, or the transition was aborted; no more actions start. */
+    /** An action failed; no more actions start. */
     STOPPED,
     /** No action failed, but none can start: the remaining actions depend on each other. */
     DEADLOCKED
@@ -175,14 +175,6 @@ public final class Transition {
         }
       }
     }
-  }
-
-  /**
-   * Starts no more actions, because the plan no longer fits the cluster; running actions may
-   * finish.
-   */
-  public void abort() {
-    isStopping = true;
   }
 
   /** Returns the running actions. */

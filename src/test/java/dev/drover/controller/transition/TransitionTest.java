@@ -1,5 +1,6 @@
 package dev.drover.controller.transition;
 
+import java.util.Set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -177,18 +178,18 @@ class TransitionTest {
   }
 
   @Test
-  void abortedTransitionStartsNothing() {
+  void heldActionDoesNotStartAndIsNoDeadlock() {
     Transition transition =
         transition(
             new DecisionBuilder()
                 .neededAction("till", "start", "quay", null)
                 .neededAction("shop", "start", "quay", null)
                 .dependency(1, 2, true));
+    transition.hold(Set.of(2));
     startAll(transition);
-    transition.abort();
     finish(transition, "till_start_0", true);
     assertEquals(List.of(), startAll(transition));
-    assertEquals(State.STOPPED, transition.state());
+    assertEquals(State.ACTIVE, transition.state());
   }
 
   @Test

@@ -1,0 +1,131 @@
+package dev.drover.controller;
+
+import dev.drover.controller.protocol.FencingAssignment;
+import dev.drover.controller.protocol.OperationAssignment;
+import dev.drover.controller.state.StatusDraft;
+import dev.drover.controller.transition.ClusterActionEffects;
+import dev.drover.controller.transition.NotificationRecorder;
+import dev.drover.controller.transition.OperationHistoryWriter;
+import dev.drover.controller.transition.PlannedOperation;
+import dev.drover.model.plan.Action;
+import dev.drover.model.plan.PlannedAgentCall;
+import dev.drover.model.status.NotificationRound;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Sends the actions of transitions to the nodes, or performs them if they only change the state.
+ */
+final class ActionStarter {
+  private final WorkingState current;
+  private final OperationTracker operationTracker;
+  private final ActionDispatcher dispatcher;
+  private final TransitionListener listener;
+
+  ActionStarter(
+      WorkingState current,
+      OperationTracker operationTracker,
+      ActionDispatcher dispatcher,
+      TransitionListener listener) {
+    this.current = current;
+    this.operationTracker = operationTracker;
+    this.dispatcher = dispatcher;
+    this.listener = listener;
+  }
+
+  /** Starts all actions of a transition that may start now. */
+  void startReadyActions(ActiveTransition transition, Instant now) {
+    for (Optional<Action> next = transition.startNextAction(operationTracker);
+        next.isPresent();
+        next = transition.startNextAction(operationTracker)) {
+      Action action = next.get();
+      switch (action.kind()) {
+        case PSEUDO -> performPseudoAction(transition, action);
+        case CLUSTER -> {
+          current.edit(
+              status -> ClusterActionEffects.record(status, transition.recorder.names(), action));
+          current.addEvent(
+              new EventLine(EventLine.clusterActionFinished(action), false, transition.token));
+          if (action.task().equals("do_shutdown") && action.node() != null) {
+            current.messageQueued();
+            dispatcher.confirmShutdown(action.node());
+          }
+          listener.actionPerformed(action);
+          transition.finish(action, true);
+        }
+        case FENCE -> {
+          Optional<FencingAssignment> assignment =
+              operationTracker.assignFencing(
+                  action, transition.token, transition.executionPolicy(), current.state());
+          assignment.ifPresent(fencing -> startFencing(fencing, action));
+        }
+        case RESOURCE -> startOperation(transition, action, now);
+      }
+    }
+  }
+
+  private void performPseudoAction(ActiveTransition transition, Action action) {
+    String node = action.node();
+    if (action.task().equals("stonith") && node != null) {
+      recordGuestFencing(transition, node);
+    } else if (action.task().equals(Action.UPDATE_MAINTENANCE)) {
+      current.edit(status -> ClusterActionEffects.recordMaintenance(status, action));
+    }
+    listener.actionPerformed(action);
+    transition.finish(action, true);
+  }
+
+  /** Records that a guest node was fenced by stopping its container. */
+  void recordGuestFencing(ActiveTransition transition, String guest) {
+    current.edit(
+        status -> {
+          status.node(guest, true).clear();
+          NotificationRecorder.recordFencing(status, transition.notifications, guest);
+        });
+  }
+
+  private void startOperation(ActiveTransition transition, Action action, Instant now) {
+    StatusDraft status = new StatusDraft(current.state());
+    PlannedOperation operation = transition.recorder.operationFor(status, action);
+    NotificationRound round = transition.roundOf(action);
+    if (round != null
+        && NotificationRecorder.isAnswered(status, round, operation.instance(), action)) {
+      transition.finish(action, true);
+      return;
+    }
+    PlannedAgentCall call = transition.agentCall(action, operation);
+    if (call == null) {
+      current.addEvent(
+          EventLine.operationFinished(
+              operation, ActiveTransition.UNKNOWN_RESOURCE_RESULT, transition.token));
+      transition.finish(action, false);
+      return;
+    }
+    PlannedOperation withDigest = operation.withDigests(Map.of("op-digest", call.digest()));
+    Optional<OperationAssignment> assignment =
+        operationTracker.assignOperation(action, withDigest, call, transition.token);
+    if (assignment.isPresent()) {
+      current.addEvent(
+          new EventLine(
+              EventLine.operationRequested(operation, action.reason()), false, transition.token));
+      OperationHistoryWriter.recordStart(
+          status.node(operation.node(), operation.remoteNode()), operation.entry(), now);
+      if (round != null) {
+        NotificationRecorder.recordSent(status, round, operation.instance(), action);
+      }
+      current.set(status.toState());
+      current.messageQueued();
+      listener.operationAssigned(action, assignment.get());
+      dispatcher.startOperation(assignment.get());
+    }
+  }
+
+  private void startFencing(FencingAssignment fencing, Action action) {
+    current.addEvent(
+        new EventLine(EventLine.fencingRequested(fencing, action.reason()), true, fencing.token()));
+    current.messageQueued();
+    listener.fencingAssigned(action, fencing);
+    dispatcher.startFencing(fencing);
+  }
+}

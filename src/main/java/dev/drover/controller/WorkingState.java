@@ -1,0 +1,60 @@
+package dev.drover.controller;
+
+import dev.drover.controller.state.StatusDraft;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.status.ClusterState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** A controller's cluster state, with the changes and events that are not replicated yet. */
+final class WorkingState {
+  private final List<EventLine> events = new ArrayList<>();
+  private ClusterState state;
+  private ClusterState replicatedState;
+  private boolean hasQueuedMessages;
+
+  WorkingState(ClusterState replicatedState) {
+    this.state = replicatedState;
+    this.replicatedState = replicatedState;
+  }
+
+  ClusterState state() {
+    return state;
+  }
+
+  void set(ClusterState newState) {
+    state = newState;
+  }
+
+  /** Replaces the configuration by one that is replicated already. */
+  void setConfiguration(Configuration configuration) {
+    state = new ClusterState(configuration, state.status());
+    replicatedState = new ClusterState(configuration, replicatedState.status());
+  }
+
+  void edit(Consumer<StatusDraft> edit) {
+    StatusDraft draft = new StatusDraft(state);
+    edit.accept(draft);
+    state = draft.toState();
+  }
+
+  void addEvent(EventLine event) {
+    events.add(event);
+  }
+
+  /** Notes that the dispatcher holds a message until the next state is committed. */
+  void messageQueued() {
+    hasQueuedMessages = true;
+  }
+
+  /** Replicates the state, unless nothing has happened since the last time. */
+  void replicate(ActionDispatcher dispatcher) {
+    if (state != replicatedState || !events.isEmpty() || hasQueuedMessages) {
+      replicatedState = state;
+      hasQueuedMessages = false;
+      dispatcher.replicate(state, List.copyOf(events));
+      events.clear();
+    }
+  }
+}
