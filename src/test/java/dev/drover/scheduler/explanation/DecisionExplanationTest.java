@@ -285,7 +285,7 @@ class DecisionExplanationTest {
         .resource("{primitive: power, agent: \"stonith:fence_xvm\"}")
         .then("fence-device-breaks: power", "loses-power: n1")
         .assertWhy(
-            "web", "web does not run yet: n1 has to be fenced first, which has failed once.");
+            "web", "web does not run yet: n1 has to be fenced first, which has failed 2 times.");
   }
 
   @Test
@@ -440,6 +440,6 @@ class DecisionExplanationTest {
         .then("fence-device-breaks: power", "loses-power: n1")
         .assertWhy(
             "n1",
-            "n1 has to be fenced, because peer is no longer part of the cluster; that has failed once.");
+            "n1 has to be fenced, because peer is no longer part of the cluster; that has failed 2 times.");
   }
 }
