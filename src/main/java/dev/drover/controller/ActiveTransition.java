@@ -103,9 +103,9 @@ final class ActiveTransition {
     Set<Integer> held =
         HeldActionFinder.find(decision, recorder.names(), notifications, unfinished, begunRounds);
     transition.hold(held);
-    runningProbes = new RunningProbes(decision, recorder.names(), probes);
+    runningProbes = new RunningProbes(decision, recorder.names(), probes, unfinished);
     transition.hold(runningProbes.heldActions());
-    if (!held.isEmpty()) {
+    if (!held.isEmpty() || !runningProbes.heldActions().isEmpty()) {
       unfinished.forEach(operation -> awaitedResources.add(operation.instance().resource()));
     }
     begunRounds.forEach(

@@ -304,11 +304,13 @@ public final class ClusterController {
       current.messageQueued();
       dispatcher.reassignOperation(assignment);
     }
+    ClusterState beforeReverts = state();
     current.set(
         recordedOperations.reconcile(
             state(), report.node(), isNewStart, operationTracker.unfinishedOperations(), now));
     needsPlan |=
         isNewStart
+            || !state().equals(beforeReverts)
             || operationTracker.isFencing(report.node())
             || !Set.copyOf(expected).equals(Set.copyOf(unfinishedOperations()));
     planAndDispatch(now);

@@ -9,6 +9,7 @@ import dev.drover.model.status.NodeState;
 import dev.drover.model.status.NotificationRound;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OperationRecord;
+import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,7 +20,8 @@ import java.util.stream.Collectors;
 
 /**
  * Handles the operations that the replicated state records as running. An earlier leader may have
- * committed one and failed before it was sent, and only the report of its node tells.
+ * committed one and failed before it was sent, or it was lost with its node's connection. Only the
+ * report of its node tells.
  */
 final class RecordedOperations {
   private final Set<String> reportedNodes = new HashSet<>();
@@ -54,6 +56,10 @@ final class RecordedOperations {
     return record.awaitsResult() && !record.operation().equals("monitor");
   }
 
+  private static boolean isStopWithoutAgent(OperationRecord record) {
+    return record.operation().equals("stop") && record.status() == OperationResult.NOT_INSTALLED;
+  }
+
   /**
    * Takes back the recorded operations that a node has never received.
    *
@@ -67,13 +73,17 @@ final class RecordedOperations {
       List<UnfinishedOperation> running,
       Instant now) {
     NodeState node = NodeStateUpdates.findNode(state, nodeName);
-    if (!reportedNodes.add(nodeName) || isNewStart || node == null) {
+    reportedNodes.add(nodeName);
+    if (isNewStart || node == null) {
       return state;
     }
     Set<Instance> busy =
         running.stream().map(UnfinishedOperation::instance).collect(Collectors.toSet());
     StatusDraft status = new StatusDraft(state);
     for (ResourceHistory history : node.history()) {
+      if (history.operations().stream().anyMatch(RecordedOperations::isStopWithoutAgent)) {
+        continue; // the stop has cancelled the operation, and the service may be active
+      }
       history.operations().stream()
           .filter(RecordedOperations::isRunning)
           .filter(record -> !busy.contains(new Instance(record.resource(), nodeName)))

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.plan.NodeAssessment;
-import dev.drover.model.status.OperationRecord;
 import dev.drover.policy.ScenarioRun.RecordedDecision;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.StepReport;
@@ -83,9 +82,6 @@ class GeneratedScenariosTest {
         findIdleViolations(step).forEach(line -> violations.add(where + line));
       }
       for (RecordedDecision recorded : run.decisions()) {
-        if (isMigrating(recorded)) {
-          continue;
-        }
         RepeatedTransitions.Result end = RepeatedTransitions.runUntilIdle(SCHEDULER, recorded);
         counted.merge(end.transitions(), 1, Integer::sum);
         if (!end.remainingActions().isEmpty()) {
@@ -102,15 +98,6 @@ class GeneratedScenariosTest {
       violations.add("scenario " + seed + ": " + failure + " at " + failure.getStackTrace()[0]);
     }
     return violations;
-  }
-
-  /** Whether a live migration is running. Only its result ends it, which no preview delivers. */
-  private static boolean isMigrating(RecordedDecision recorded) {
-    return recorded.state().status().nodes().stream()
-        .flatMap(node -> node.history().stream())
-        .flatMap(history -> history.operations().stream())
-        .anyMatch(
-            record -> record.awaitsResult() && OperationRecord.isMigration(record.operation()));
   }
 
   /**

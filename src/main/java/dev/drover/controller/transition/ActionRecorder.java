@@ -12,7 +12,6 @@ import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -28,22 +27,11 @@ public final class ActionRecorder {
   private final RecordedResourceNames names;
   private final Map<String, ResourcePlacement> resourcePlacements;
   private final Set<String> fatalTasks;
-  private final Map<String, String> migrationSources = new HashMap<>();
-  private final Map<String, String> migrationTargets = new HashMap<>();
 
   public ActionRecorder(Decision decision) {
     names = new RecordedResourceNames(decision.assessment());
     resourcePlacements = decision.placements();
     fatalTasks = decision.executionPolicy().fatalTasks();
-    for (Action action : decision.transition().actions()) {
-      if (action.resource() != null && action.node() != null) {
-        switch (action.task()) {
-          case "migrate_to" -> migrationSources.put(action.resource(), action.node());
-          case "migrate_from" -> migrationTargets.put(action.resource(), action.node());
-          default -> {}
-        }
-      }
-    }
   }
 
   public RecordedResourceNames names() {
@@ -99,7 +87,6 @@ public final class ActionRecorder {
     }
     boolean remote = names.isRemote(node);
     ResourceAssessment assessment = names.assessment(resource);
-    boolean migration = action.task().equals("migrate_to") || action.task().equals("migrate_from");
     NodeDraft nodeDraft = status.node(node, remote);
     String historyName = names.historyName(nodeDraft, resource);
     OperationHistoryWriter.HistoryEntry entry =
@@ -111,8 +98,8 @@ public final class ActionRecorder {
             action.intervalMs(),
             expectedRc(action),
             notification(action, resource),
-            migration ? migrationSources.get(resource) : null,
-            migration ? migrationTargets.get(resource) : null);
+            action.parameters().get("migrate_source"),
+            action.parameters().get("migrate_target"));
     return new PlannedOperation(
         node,
         remote,

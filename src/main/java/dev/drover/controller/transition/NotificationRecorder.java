@@ -8,7 +8,6 @@ import dev.drover.model.status.NotificationRound;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OperationResult;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 
 /** Records the progress of notification rounds in the cluster status. */
@@ -49,7 +48,6 @@ public final class NotificationRecorder {
       OperationResult result) {
     Instance instance = operation.instance();
     Notification notification = Notification.of(call.meta());
-    Map<String, String> variables = Notification.variables(call.meta());
     for (NotificationRound round : rounds(status)) {
       if (notification == null) {
         if (round.task().equals(operation.entry().task()) && round.running().contains(instance)) {
@@ -57,7 +55,7 @@ public final class NotificationRecorder {
         }
       } else if (result.status() != OperationResult.CANCELLED
           && round.task().equals(notification.task())
-          && round.variables().equals(variables)) {
+          && call.meta().entrySet().containsAll(round.variables().entrySet())) {
         put(
             status,
             notification.isPost()

@@ -6,10 +6,8 @@ import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.Notification;
 import dev.drover.model.plan.PlannedAgentCall;
-import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.NotificationRound;
 import dev.drover.model.status.NotificationRound.Instance;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +21,7 @@ public final class OwedNotifications {
   private final Set<String> usableNodes;
 
   /** The ids that the decision has given to the active instances. */
-  private final Map<Instance, String> activeInstances = new HashMap<>();
+  private final Map<Instance, String> activeInstances;
 
   /** Instances whose state is unknown until their probes end. */
   private final Set<Instance> probedInstances = new HashSet<>();
@@ -35,17 +33,7 @@ public final class OwedNotifications {
             .filter(node -> node.online() && node.uncleanReason() == null)
             .map(NodeAssessment::name)
             .collect(Collectors.toUnmodifiableSet());
-    decision.decision().assessment().resources().stream()
-        .flatMap(ResourceAssessment::primitives)
-        .forEach(
-            primitive ->
-                primitive
-                    .activeOn()
-                    .forEach(
-                        node ->
-                            activeInstances.put(
-                                new Instance(names.agentName(primitive.id()), node),
-                                primitive.id())));
+    activeInstances = names.activeInstances();
     decision.decision().transition().executedActions().stream()
         .filter(Action::isProbe)
         .forEach(probe -> probedInstances.add(names.instanceOf(probe)));

@@ -2,6 +2,7 @@ package dev.drover.controller.transition;
 
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.model.NodeKind;
+import dev.drover.model.ResourceKind;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.NodeAssessment;
@@ -70,6 +71,20 @@ public final class RecordedResourceNames {
       return Objects.requireNonNullElse(assessment.historyName(), resource);
     }
     return uniqueInstances.contains(resource) ? resource : assessment.baseName();
+  }
+
+  /** Returns the id that the decision has given to each active primitive on each node. */
+  Map<Instance, String> activeInstances() {
+    Map<Instance, String> active = new HashMap<>();
+    for (ResourceAssessment resource : assessments.values()) {
+      if (resource.kind() == ResourceKind.PRIMITIVE) {
+        resource
+            .activeOn()
+            .forEach(
+                node -> active.put(new Instance(agentName(resource.id()), node), resource.id()));
+      }
+    }
+    return active;
   }
 
   /** Returns the resource and node of an action; null if it lacks one of them. */

@@ -5,6 +5,7 @@ import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.NotificationRound.Instance;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,7 +14,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds actions while probes of an earlier transition are running.
+ * Holds actions while the state of a resource is about to become known: while a probe of an earlier
+ * transition is running, or an operation whose history a cleanup has erased.
  *
  * <p>A decision takes a resource for stopped until its probe has ended. After the first of several
  * probes, it could stop a service because it does not know yet that another one runs. So all
@@ -31,8 +33,18 @@ public final class RunningProbes {
   private final Set<Integer> heldActions = new HashSet<>();
 
   public RunningProbes(
-      ExecutableDecision decision, RecordedResourceNames names, List<Instance> probes) {
+      ExecutableDecision decision,
+      RecordedResourceNames names,
+      List<Instance> runningProbes,
+      List<UnfinishedOperation> unfinished) {
     this.names = names;
+    List<Instance> probes = new ArrayList<>(runningProbes);
+    if (!unfinished.isEmpty()) {
+      Set<Instance> active = names.activeInstances().keySet();
+      unfinished.stream()
+          .filter(operation -> operation.changesRole() && !active.contains(operation.instance()))
+          .forEach(operation -> probes.add(operation.instance()));
+    }
     if (probes.isEmpty()) {
       return;
     }

@@ -22,8 +22,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests what a leader does with a promotion that its predecessor has begun. */
-class LaterLeaderTest {
+/** Tests what becomes of a promotion that has begun when its leader or its node is lost. */
+class InterruptedPromotionTest {
   private static final ReportedClusterStatus EMPTY =
       new ReportedClusterStatus(true, null, null, List.of(), List.of());
 
@@ -124,6 +124,30 @@ class LaterLeaderTest {
     assertEquals(List.of(), finish());
     report("a", promotion);
     assertPromotionIsCompleted();
+  }
+
+  @Test
+  void promotionLostWithConnectionIsSentAgainWhenNodeReturns() {
+    predecessor.pendingOperations.clear();
+    predecessor.controller.nodeLost("a", ControllerFixture.NOW);
+    predecessor.controller.fencingFinished(
+        predecessor.pendingFencings.values().iterator().next(),
+        false,
+        "broken",
+        ControllerFixture.NOW);
+    predecessor.finishOperations();
+    predecessor.events.clear();
+    predecessor.controller.nodeReported(
+        new NodeReport("a", "a-1", List.of(), List.of()), ControllerFixture.NOW);
+    predecessor.finishOperations();
+    assertEquals(
+        List.of("db on a: promote succeeded", "address on a: start succeeded"),
+        predecessor.events.stream()
+            .filter(
+                line ->
+                    line.endsWith("promote succeeded")
+                        || line.equals("address on a: start succeeded"))
+            .toList());
   }
 
   @Test
