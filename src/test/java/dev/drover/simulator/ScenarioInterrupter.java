@@ -242,6 +242,7 @@ final class ScenarioInterrupter {
   private static String describeActions(StepReport report) {
     return report.performedActions().stream()
         .filter(performed -> performed.executed().action().kind() != ExecutorKind.PSEUDO)
+        .filter(performed -> !performed.executed().action().task().equals("monitor"))
         .limit(60)
         .map(
             performed ->

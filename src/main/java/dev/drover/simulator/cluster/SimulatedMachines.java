@@ -225,11 +225,6 @@ public final class SimulatedMachines {
     return running;
   }
 
-  /** Returns the number of running services on all machines. */
-  int serviceCount() {
-    return machines.values().stream().mapToInt(machine -> machine.services.size()).sum();
-  }
-
   /** Returns and removes all changes of the running services since the last call. */
   public List<StateChange> takeStateChanges() {
     List<StateChange> taken = List.copyOf(stateChanges);

@@ -15,8 +15,8 @@ public final class SimulatedWorld {
   /** After this number of decisions the cluster is considered to repeat itself for ever. */
   private static final int MAX_DECISIONS = 200;
 
-  /** Each result may cause a decision while actions are held, so large clusters need more. */
-  private static final int MAX_DECISIONS_FOR_EACH_SERVICE = 10;
+  /** Each result may cause a decision while actions are held, so large transitions need more. */
+  private static final int MAX_DECISIONS_FOR_EACH_ACTION = 3;
 
   /** The number of periodic decisions of each partition while time passes once: about a week's. */
   private static final int MAX_RECHECKS = 10_080;
@@ -83,7 +83,7 @@ public final class SimulatedWorld {
   }
 
   private int maxDecisions() {
-    return Math.max(MAX_DECISIONS, MAX_DECISIONS_FOR_EACH_SERVICE * machines.serviceCount());
+    return Math.max(MAX_DECISIONS, MAX_DECISIONS_FOR_EACH_ACTION * log.largestTransition());
   }
 
   /** Lets time pass, in which monitors run and the controllers decide periodically. */

@@ -25,6 +25,7 @@ public final class SimulationLog {
   private final List<String> errors = new ArrayList<>();
   private BiConsumer<StartedAction, Duration> startListener = (action, duration) -> {};
   private int decisionCount;
+  private int largestTransition;
 
   /** Sets what is told of each operation and fencing that starts, and how long it will take. */
   public void onActionStart(BiConsumer<StartedAction, Duration> listener) {
@@ -38,6 +39,12 @@ public final class SimulationLog {
   void add(LoggedDecision decision) {
     decisions.add(decision);
     decisionCount++;
+    largestTransition = Math.max(largestTransition, decision.decision().agentCalls().size());
+  }
+
+  /** Returns the highest number of agent calls that a decision has planned. */
+  int largestTransition() {
+    return largestTransition;
   }
 
   /** Whether a decision was added and has not been taken. */
