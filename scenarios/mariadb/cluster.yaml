@@ -29,6 +29,7 @@ resources:
         replication_passwd: secret
       operations:
         - {operation: monitor, interval: 5s, role: Promoted}
+        # The replicas elect a new primary in this monitor, so its interval adds to the time of a failover.
         - {operation: monitor, interval: 6s, role: Unpromoted}
 
   - primitive: address

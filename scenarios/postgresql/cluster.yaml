@@ -26,7 +26,7 @@ resources:
         datadir: /var/lib/postgresql/15/main
       operations:
         - {operation: monitor, interval: 5s, role: Promoted}
-        - {operation: monitor, interval: 6s, role: Unpromoted}
+        - {operation: monitor, interval: 16s, role: Unpromoted}
 
   - primitive: address
     agent: ocf:heartbeat:IPaddr2

@@ -22,7 +22,7 @@ resources:
       agent: ocf:heartbeat:redis
       operations:
         - {operation: monitor, interval: 5s, role: Promoted}
-        - {operation: monitor, interval: 6s, role: Unpromoted}
+        - {operation: monitor, interval: 16s, role: Unpromoted}
 
   - primitive: address
     agent: ocf:heartbeat:IPaddr2
