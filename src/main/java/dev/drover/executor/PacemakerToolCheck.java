@@ -21,9 +21,9 @@ public final class PacemakerToolCheck {
   /** Ten times the size of the largest common agents. */
   private static final int MAX_AGENT_BYTES = 1024 * 1024;
 
-  /** The calls that change Pacemaker's configuration. */
+  /** The arguments of {@code cibadmin} that change Pacemaker's configuration. */
   private static final String CONFIGURATION_CHANGE =
-      "cibadmin\\b[^\\n|;&)]*?[\\s'\"](?:-[CDEMPR]\\b|--(?:create|delete|erase|modify|patch|replace))";
+      "\\b[^\\n|;&)]*?[\\s'\"](?:-[CDEMPR]\\b|--(?:create|delete|erase|modify|patch|replace))";
 
   private final Path toolFolder;
 
@@ -53,8 +53,8 @@ public final class PacemakerToolCheck {
     List<String> calls =
         Stream.concat(
                 AgentTools.UNSUPPORTED_PROGRAMS.stream()
-                    .filter(tool -> containsCall(text, tool + "(?:\\s+-|['\"]\\s*,)")),
-                Stream.of("cibadmin").filter(tool -> containsCall(text, CONFIGURATION_CHANGE)))
+                    .filter(tool -> containsCall(text, tool, "(?:\\s+-|['\"]\\s*,)")),
+                Stream.of("cibadmin").filter(tool -> containsCall(text, tool, CONFIGURATION_CHANGE)))
             .toList();
     return calls.isEmpty()
         ? Optional.empty()
@@ -65,7 +65,11 @@ public final class PacemakerToolCheck {
   }
 
   /** Finds a call outside of comments: a command, or an element of an argument list. */
-  private static boolean containsCall(String text, String call) {
-    return Pattern.compile("(?m)^(?!\\s*#).*?(?:^|[\\s;&|(`/}'\"])" + call).matcher(text).find();
+  private static boolean containsCall(String text, String tool, String arguments) {
+    // The pattern is slow on a whole agent, and would delay each start.
+    return text.contains(tool)
+        && Pattern.compile("(?m)^(?!\\s*#).*?(?:^|[\\s;&|(`/}'\"])" + tool + arguments)
+            .matcher(text)
+            .find();
   }
 }
