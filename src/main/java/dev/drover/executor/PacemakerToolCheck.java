@@ -54,7 +54,8 @@ public final class PacemakerToolCheck {
         Stream.concat(
                 AgentTools.UNSUPPORTED_PROGRAMS.stream()
                     .filter(tool -> containsCall(text, tool, "(?:\\s+-|['\"]\\s*,)")),
-                Stream.of("cibadmin").filter(tool -> containsCall(text, tool, CONFIGURATION_CHANGE)))
+                Stream.of("cibadmin")
+                    .filter(tool -> containsCall(text, tool, CONFIGURATION_CHANGE)))
             .toList();
     return calls.isEmpty()
         ? Optional.empty()
