@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,14 @@ public record Notification(boolean isPost, String task) {
     Map<String, String> variables = new LinkedHashMap<>(parameters);
     variables.keySet().removeIf(name -> !name.startsWith(PREFIX) || NO_VARIABLES.contains(name));
     return variables;
+  }
+
+  /** Returns the {@link #label} of every notification. */
+  public static List<String> labels() {
+    return TASKS.stream()
+        .flatMap(task -> Stream.of(new Notification(false, task), new Notification(true, task)))
+        .map(Notification::label)
+        .toList();
   }
 
   /** Returns the parameters that {@link #of} reads. */

@@ -37,7 +37,7 @@ public final class InjectedFaults {
 
     boolean matches(String service, String operation, String node) {
       return services.contains(service)
-          && this.operation.equals(operation)
+          && covers(this.operation, operation)
           && (this.node == null || this.node.equals(node));
     }
   }
@@ -82,18 +82,20 @@ public final class InjectedFaults {
   }
 
   /** Returns the attributes that an operation or notification sets. */
-  List<AgentEvent.AgentSetsAttribute> attributeWrites(StartedAction started) {
-    Notification notification = Notification.of(started.meta());
-    String operation =
-        notification == null
-            ? SimulatedAgents.operationName(started.action())
-            : notification.label();
+  List<AgentEvent.AgentSetsAttribute> attributeWrites(
+      String service, String operation, String node) {
     return attributeWrites.stream()
-        .filter(write -> started.service() != null && write.services.contains(started.service()))
+        .filter(write -> write.services.contains(service))
         .map(AttributeWrite::event)
-        .filter(event -> event.operation().equals(operation))
-        .filter(event -> event.node() == null || event.node().equals(started.action().node()))
+        .filter(event -> covers(event.operation(), operation))
+        .filter(event -> event.node() == null || event.node().equals(node))
         .toList();
+  }
+
+  /** Whether the operation of an event stands for a call; {@code notify} is every notification. */
+  private static boolean covers(String named, String operation) {
+    return named.equals(operation)
+        || (named.equals("notify") && Notification.labels().contains(operation));
   }
 
   public void repair(AgentEvent.AgentRepaired event, Set<String> services) {

@@ -5,6 +5,7 @@ import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
 import dev.drover.model.Role;
 import dev.drover.model.plan.Action;
+import dev.drover.model.plan.Notification;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
@@ -72,7 +73,8 @@ public final class SimulatedAgents {
 
   /** Returns the name of an operation in scenario files. */
   static String operationName(Action action) {
-    return action.isProbe() ? "probe" : action.task();
+    Notification notification = Notification.of(action.parameters());
+    return notification != null ? notification.label() : action.isProbe() ? "probe" : action.task();
   }
 
   /** Returns whether the service is the connection to a remote node without power. */

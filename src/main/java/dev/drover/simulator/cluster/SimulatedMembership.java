@@ -9,12 +9,14 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ReportedClusterStatus;
+import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent.AgentSetsAttribute;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -197,6 +199,20 @@ public final class SimulatedMembership {
     } else {
       partition.updateState(edit);
     }
+  }
+
+  /** Sets an attribute as the agent on a node does. */
+  void write(Partition partition, String node, AgentSetsAttribute write) {
+    String target = Objects.requireNonNullElse(write.target(), node);
+    setAttribute(partition, target, write.name(), write.value(), write.isPrivate());
+  }
+
+  /** Whether the agent on a node would change an attribute. */
+  boolean wouldChange(Partition partition, String node, AgentSetsAttribute write) {
+    String target = Objects.requireNonNullElse(write.target(), node);
+    NodeDraft draft = new StatusDraft(partition.state()).node(target);
+    Map<String, String> values = write.isPrivate() ? draft.privateAttributes() : draft.attributes();
+    return !values.getOrDefault(write.name(), "").equals(write.value());
   }
 
   /** Reports a node as lost that was still joining. */

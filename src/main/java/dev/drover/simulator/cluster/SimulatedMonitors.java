@@ -10,6 +10,7 @@ import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent.AgentSetsAttribute;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,27 +44,43 @@ public final class SimulatedMonitors {
   }
 
   /**
-   * Advances the clock to the next monitor with an unexpected result.
+   * Advances the clock to the next monitor that has an unexpected result or changes an attribute.
    *
    * @param until the latest time to consider
-   * @return the task that reports the result; null if there is none, and the clock is unchanged
+   * @return the task that runs all monitors of that time; null if there is none, and the clock is
+   *     unchanged
    */
-  @Nullable Runnable advanceToNextFailing(Instant until) {
-    Optional<DueMonitor> next =
+  @Nullable Runnable advanceToNextChange(Instant until) {
+    List<DueMonitor> changing =
         findActiveMonitors().stream()
-            .filter(
-                dueMonitor ->
-                    !agents
-                        .runMonitor(dueMonitor.operation.resource(), dueMonitor.node)
-                        .isAsExpected("monitor", dueMonitor.operation.exitCode()))
-            .filter(dueMonitor -> !dueMonitor.time.isAfter(until))
-            .min(Comparator.comparing(DueMonitor::time));
+            .filter(due -> !due.time.isAfter(until))
+            .filter(due -> hasFailed(due) || !changingWrites(due).isEmpty())
+            .toList();
+    Optional<Instant> next = changing.stream().map(DueMonitor::time).min(Comparator.naturalOrder());
     if (next.isEmpty()) {
       return null;
     }
-    DueMonitor due = next.get();
-    machines.setClock(due.time);
-    return () -> report(due, agents.runMonitor(due.operation.resource(), due.node));
+    machines.setClock(next.get());
+    return () -> changing.stream().filter(due -> due.time.equals(next.get())).forEach(this::run);
+  }
+
+  private boolean hasFailed(DueMonitor due) {
+    return !agents
+        .runMonitor(due.operation.resource(), due.node)
+        .isAsExpected("monitor", due.operation.exitCode());
+  }
+
+  private List<AgentSetsAttribute> changingWrites(DueMonitor due) {
+    return faults.attributeWrites(due.operation.resource(), "monitor", due.node).stream()
+        .filter(write -> membership.wouldChange(due.partition, due.node, write))
+        .toList();
+  }
+
+  private void run(DueMonitor due) {
+    changingWrites(due).forEach(write -> membership.write(due.partition, due.node, write));
+    if (hasFailed(due)) {
+      report(due, agents.runMonitor(due.operation.resource(), due.node));
+    }
   }
 
   /**

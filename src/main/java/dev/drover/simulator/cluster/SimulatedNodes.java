@@ -12,7 +12,6 @@ import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent.AgentSetsAttribute
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -69,7 +68,13 @@ public final class SimulatedNodes {
             started, assignment, assignedBy, machines.machine(planned.node()).daemonStartId());
     running.add(operation);
     SimulatedOperation simulated = agents.simulateOperation(started, assignment);
-    for (AgentSetsAttribute write : world.faults().attributeWrites(started)) {
+    for (AgentSetsAttribute write :
+        world
+            .faults()
+            .attributeWrites(
+                planned.entry().resource(),
+                SimulatedAgents.operationName(started.action()),
+                planned.node())) {
       operation.tasks.add(
           world.timer().schedule(simulated.duration().dividedBy(2), () -> write(operation, write)));
     }
@@ -131,14 +136,10 @@ public final class SimulatedNodes {
 
   private void write(RunningOperation operation, AgentSetsAttribute write) {
     if (isAlive(operation)) {
-      String node = Objects.requireNonNullElse(write.target(), operation.operation().node());
       partitionOf(operation)
           .ifPresent(
               partition ->
-                  world
-                      .membership()
-                      .setAttribute(
-                          partition, node, write.name(), write.value(), write.isPrivate()));
+                  world.membership().write(partition, operation.operation().node(), write));
     }
   }
 

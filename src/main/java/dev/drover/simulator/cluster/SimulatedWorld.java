@@ -21,6 +21,9 @@ public final class SimulatedWorld {
   /** The number of periodic decisions of each partition while time passes once: about a week's. */
   private static final int MAX_RECHECKS = 10_080;
 
+  /** The limit for rechecks, retries and monitors with an effect while time passes once. */
+  private static final int MAX_TIMED_EVENTS = 10 * MAX_RECHECKS;
+
   private final TransitionPlanner planner;
   private final SimulatedMachines machines;
   private final SimulatedTimer timer;
@@ -100,13 +103,17 @@ public final class SimulatedWorld {
           "the cluster decided only every %d s, to limit the simulation; pass less time at once to see every decision"
               .formatted(minimumRecheckInterval.toSeconds()));
     }
-    while (isStable && machines.clock().isBefore(until)) {
+    for (int events = 0; isStable && machines.clock().isBefore(until); events++) {
+      if (events == MAX_TIMED_EVENTS) {
+        log.addError("the cluster still changes after " + events + " timed events; pass less time");
+        break;
+      }
       Instant next = timer.nextTime().filter(due -> due.isBefore(until)).orElse(until);
-      Runnable failure = monitors.advanceToNextFailing(next);
-      if (failure == null && next.equals(until)) {
+      Runnable monitor = monitors.advanceToNextChange(next);
+      if (monitor == null && next.equals(until)) {
         machines.setClock(until);
       } else {
-        runTogether(failure == null ? timer.advance() : failure);
+        runTogether(monitor == null ? timer.advance() : monitor);
         isStable = runUntilIdle();
       }
     }

@@ -9,6 +9,7 @@ import dev.drover.model.plan.Notification;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,19 +22,10 @@ final class AgentEventReader {
   /** The exit code for a failure without a more specific one. */
   private static final int GENERIC_ERROR = 1;
 
-  /** The operations that can fail. A probe is a monitor that does not recur. */
+  /** The calls of an agent. A probe is a monitor that does not recur. */
   private static final List<String> OPERATIONS =
-      Stream.concat(Stream.of("probe"), OperationReader.NAMES.stream()).toList();
-
-  /** The operations and notifications during which an agent can set attributes. */
-  private static final List<String> AGENT_CALLS =
-      Stream.concat(
-              OPERATIONS.stream().filter(name -> !name.equals("notify")),
-              Notification.TASKS.stream()
-                  .flatMap(
-                      task ->
-                          Stream.of(new Notification(false, task), new Notification(true, task)))
-                  .map(Notification::label))
+      Stream.of(List.of("probe"), OperationReader.NAMES, Notification.labels())
+          .flatMap(Collection::stream)
           .toList();
 
   private final ProblemCollector problemCollector;
@@ -129,14 +121,13 @@ final class AgentEventReader {
             "an attribute that an agent sets",
             List.of("resource", "operation", "on", "node", "name", "value", "private"),
             problemCollector);
-    mapReader.requiredText("operation");
     String target = mapReader.text("node");
     if (target != null) {
       names.checkNode(target, mapReader.valuePosition("node"));
     }
     return new AgentEvent.AgentSetsAttribute(
         readResource(mapReader),
-        Objects.requireNonNullElse(mapReader.oneOf("operation", AGENT_CALLS), "start"),
+        Objects.requireNonNullElse(readOperation(mapReader, true), "start"),
         readNode(mapReader),
         target,
         mapReader.requiredText("name"),
