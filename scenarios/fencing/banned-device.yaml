@@ -24,6 +24,8 @@ steps:
       - {runs: web, on: node2}
   - when:
       - comes-up: node1
+    then:
+      - {node: node1, is: online}
   - when:
       - loses-power: node3
     then:

@@ -16,6 +16,8 @@ cluster:
     - {locate: web, on: a, score: 10}
 steps:
   - when: [{standby: a}]
+    then:
+      - {runs: web, on: b}
   - when: [{unstandby: a}, {time-passes: 3min}]
     then:
       - {runs: web, on: b}
