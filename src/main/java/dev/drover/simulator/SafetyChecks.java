@@ -44,7 +44,7 @@ final class SafetyChecks {
       servicesBefore = stateChange.runningServices();
     }
     for (DecisionRound round : step.rounds()) {
-      findStartsOnUncleanNodes(round, violations);
+      findStartsOnUncleanNodes(step, round, violations);
     }
     violations.addAll(OrderCheck.findViolations(step));
     violations.addAll(NotificationCheck.findViolations(step));
@@ -127,7 +127,8 @@ final class SafetyChecks {
             });
   }
 
-  private static void findStartsOnUncleanNodes(DecisionRound round, List<String> violations) {
+  private static void findStartsOnUncleanNodes(
+      StepReport step, DecisionRound round, List<String> violations) {
     Set<String> unclean =
         round.decision().assessment().nodes().stream()
             .filter(node -> node.uncleanReason() != null)
@@ -138,16 +139,19 @@ final class SafetyChecks {
       if (action.kind() == ExecutorKind.RESOURCE
           && STARTING_TASKS.contains(action.task())
           && unclean.contains(action.node())
-          && !wasConnectedBefore(round, performed)) {
+          && !wasConnectedBefore(step, round, performed)) {
         violations.add(
             PerformedActionLog.describe(performed) + " although " + action.node() + " is unclean");
       }
     }
   }
 
-  private static boolean wasConnectedBefore(DecisionRound round, PerformedAction start) {
+  /** Whether the connection has started since the decision, possibly for an earlier one. */
+  private static boolean wasConnectedBefore(
+      StepReport step, DecisionRound round, PerformedAction start) {
     String node = start.executed().action().node();
-    return round.performedActions().stream()
+    return step.performedActions().stream()
+        .filter(performed -> !performed.endTime().isBefore(round.time()))
         .filter(
             performed -> performed.succeeded() && !performed.endTime().isAfter(start.startTime()))
         .map(performed -> performed.executed().action())
