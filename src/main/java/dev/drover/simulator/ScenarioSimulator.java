@@ -168,6 +168,10 @@ public final class ScenarioSimulator {
     boolean didAnything =
         logged.performedActions().stream()
             .anyMatch(performed -> performed.executed().action().kind() != ExecutorKind.PSEUDO);
+    // A partition that is fenced while it waits to fence the other has decided something, too.
+    didAnything |=
+        logged.decision().decision().transition().executedActions().stream()
+            .anyMatch(action -> action.kind() == ExecutorKind.FENCE);
     return new DecisionRound(
         logged.members(),
         logged.time(),

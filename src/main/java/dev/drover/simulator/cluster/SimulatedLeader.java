@@ -179,6 +179,8 @@ public final class SimulatedLeader implements ActionDispatcher, TransitionListen
   @Override
   public void confirmShutdown(String node) {
     world.machines().stopAnswering(node, node + " leaves the cluster");
+    partition.setMembers(
+        partition.members().stream().filter(member -> !member.equals(node)).toList());
     world.timer().schedule(Duration.ZERO, () -> world.membership().update());
   }
 

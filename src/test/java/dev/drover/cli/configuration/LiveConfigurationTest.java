@@ -159,8 +159,8 @@ class LiveConfigurationTest {
           </actions></resource-agent>'
         """);
     assertOutput(0, "applied", "resource create slow ocf:test:slow --disabled --force");
-    assertOutput(0, "{operation: stop, timeout: 7min}", "config show");
-    assertOutput(0, "{operation: monitor, interval: 30, role: Promoted}", "config show");
+    assertOutput(0, "- operation: stop\n        timeout: 7min", "config show");
+    assertOutput(0, "interval: 30\n        role: Promoted", "config show");
     assertOutput(0, "interval: 31s", "config show");
     assertOutput(0, "{OCF_CHECK_LEVEL: 10}", "config show");
     assertOutput(0, "applied", "resource delete slow");

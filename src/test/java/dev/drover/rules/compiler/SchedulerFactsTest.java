@@ -31,6 +31,7 @@ class SchedulerFactsTest {
           "HistoryReadOrder", StageNames.ASSESS,
           "ResourceStateBuilder", StageNames.FENCE,
           "NodeAssessor", StageNames.FENCE,
+          "FencingDeviceFacts", StageNames.FENCE,
           "AssessmentBuilder", StageNames.FENCE,
           "CapacityAmounts", StageNames.PLACE,
           "PlacementInputBuilder", StageNames.PLACE,
