@@ -89,8 +89,9 @@ create_archive() {
 quick='-XX:TieredStopAtLevel=1 -XX:CICompilerCount=1 -XX:+UseSerialGC'
 # Java fails if control groups of version 1 are mounted at an unusual place
 no_cgroups=-XX:-UseContainerSupport
-# By default Java starts programs through its `jspawnhelper`. After an update of Java, the new helper rejects the running process
-no_spawn_helper=-Djdk.lang.Process.launchMechanism=FORK
+# By default Java starts programs through its `jspawnhelper`. After an update of Java, the new helper rejects the running process.
+# FORK needs no helper either, but copies the page tables of the daemon for each agent call
+no_spawn_helper=-Djdk.lang.Process.launchMechanism=VFORK
 
 # options for --profile: a young generation so large that no object is copied during a decision. The heap takes half of
 # the memory that this process may use, at most 3.5 GB

@@ -282,6 +282,7 @@ public final class ClusterMember implements NodeConnections.NodeListener, AutoCl
             loop,
             context.monotonicClock(),
             () -> activeLeader() != null,
+            this::isBusy,
             this::decideAboutLostMember,
             DecisionWarmUp.Schedule.DEFAULT);
   }
@@ -473,6 +474,12 @@ public final class ClusterMember implements NodeConnections.NodeListener, AutoCl
     context.loop().repeat(CHECK_INTERVAL, failover::check);
     context.loop().repeat(CHECK_INTERVAL, () -> rules.prepare(context.loop()));
     warmUp.start();
+  }
+
+  private boolean isBusy() {
+    ActiveLeader activeLeader = activeLeader();
+    return nodeWorker.isChangingResources()
+        || (activeLeader != null && activeLeader.clusterController().isBusy());
   }
 
   private void decideAboutLostMember() {

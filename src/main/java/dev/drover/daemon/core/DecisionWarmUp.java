@@ -28,6 +28,7 @@ public final class DecisionWarmUp {
   private final NodeEventLoop loop;
   private final InstantSource clock;
   private final BooleanSupplier isLeader;
+  private final BooleanSupplier isBusy;
   private final Runnable decide;
   private final Schedule schedule;
   private int remaining;
@@ -38,16 +39,19 @@ public final class DecisionWarmUp {
    *
    * @param clock a clock that never jumps
    * @param isLeader whether this member makes real decisions anyway
+   * @param isBusy whether this member carries out a transition, which a warm-up would delay
    */
   public DecisionWarmUp(
       NodeEventLoop loop,
       InstantSource clock,
       BooleanSupplier isLeader,
+      BooleanSupplier isBusy,
       Runnable decide,
       Schedule schedule) {
     this.loop = loop;
     this.clock = clock;
     this.isLeader = isLeader;
+    this.isBusy = isBusy;
     this.decide = decide;
     this.schedule = schedule;
     this.remaining = schedule.count();
@@ -63,6 +67,10 @@ public final class DecisionWarmUp {
   }
 
   private void warmUp() {
+    if (isBusy.getAsBoolean()) {
+      loop.schedule(schedule.interval(), this::warmUp);
+      return;
+    }
     Instant startedAt = clock.instant();
     decide.run();
     remaining--;

@@ -22,6 +22,7 @@ class DecisionWarmUpTest {
   private final NodeEventLoop loop =
       new NodeEventLoop("rehearsal", new DaemonLogger(new PrintWriter(Writer.nullWriter())));
   private final AtomicInteger decisions = new AtomicInteger();
+  private volatile boolean isBusy;
   private volatile Instant now = Instant.EPOCH;
 
   @AfterEach
@@ -36,6 +37,17 @@ class DecisionWarmUpTest {
     await().until(() -> decisions.get() == 3);
     awaitIdleLoop();
     assertEquals(3, decisions.get());
+  }
+
+  @Test
+  void waitsForTheEndOfATransition() throws InterruptedException {
+    isBusy = true;
+    warmUp(true, Duration.ZERO).start();
+
+    awaitIdleLoop();
+    assertEquals(0, decisions.get());
+    isBusy = false;
+    await().until(() -> decisions.get() == 3);
   }
 
   @Test
@@ -74,6 +86,7 @@ class DecisionWarmUpTest {
         loop,
         () -> now,
         () -> leads,
+        () -> isBusy,
         () -> {
           decisions.incrementAndGet();
           now = now.plus(takes);
