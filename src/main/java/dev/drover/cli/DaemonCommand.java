@@ -4,9 +4,12 @@ import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SchedulerLoader.TransitionPlannerLoader;
 import dev.drover.cli.common.ShutdownTimeoutOption;
 import dev.drover.cli.common.SiteOption;
+import dev.drover.daemon.DaemonEnvironment;
 import dev.drover.daemon.MemberDaemon;
+import dev.drover.daemon.SystemEnvironment;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.DaemonLogger.LogOutput;
+import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.format.InputException;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -46,21 +49,21 @@ final class DaemonCommand implements Callable<Integer> {
               .formatted(configuration.role().text()));
     }
     DaemonLogger daemonLogger = new DaemonLogger();
+    DaemonEnvironment environment = new SystemEnvironment(configuration, daemonLogger);
     TransitionPlannerLoader ruleLoader =
         new TransitionPlannerLoader(configuration.timeouts().restart());
     MemberDaemon daemon =
-        new MemberDaemon(configuration, Drover.home().resolve("rules"), ruleLoader, daemonLogger);
+        new MemberDaemon(
+            configuration,
+            environment,
+            new PlannerLoader(Drover.home().resolve("rules"), ruleLoader, daemonLogger),
+            daemonLogger);
     // Exit without moving resources, so that a new process reads the log again as after a crash.
     var unused =
         daemon
             .replicationFailed()
             .thenAccept(reason -> Runtime.getRuntime().halt(ExitCode.INPUT_OUTPUT.number()));
     return shutdown.runUntilShutdown(
-        daemonLogger,
-        daemon::healthCheck,
-        daemon.stopRequested(),
-        configuration.role() == PeerRole.WITNESS ? null : daemon::shutDownGracefully,
-        daemon::prepareRestart,
-        daemon::close);
+        daemon, configuration.role() != PeerRole.WITNESS, daemonLogger);
   }
 }

@@ -2,6 +2,7 @@ package dev.drover.cli;
 
 import dev.drover.cli.common.ShutdownTimeoutOption;
 import dev.drover.cli.common.SiteOption;
+import dev.drover.daemon.SystemEnvironment;
 import dev.drover.daemon.WorkerDaemon;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.DaemonLogger.LogOutput;
@@ -59,14 +60,9 @@ final class WorkerDaemonCommand implements Callable<Integer> {
     WorkerDaemon daemon =
         new WorkerDaemon(
             configuration,
+            new SystemEnvironment(configuration, daemonLogger),
             rebootAfterSeconds == 0 ? null : Duration.ofSeconds(rebootAfterSeconds),
             daemonLogger);
-    return shutdown.runUntilShutdown(
-        daemonLogger,
-        daemon::healthCheck,
-        daemon.stopRequested(),
-        daemon::shutDownGracefully,
-        daemon::prepareRestart,
-        daemon::close);
+    return shutdown.runUntilShutdown(daemon, true, daemonLogger);
   }
 }

@@ -4,18 +4,20 @@ import dev.drover.controller.EventLine;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.protocol.OperationReport;
+import dev.drover.controller.state.ClusterStateMachine;
 import dev.drover.daemon.alerts.AlertSender;
 import dev.drover.daemon.command.ClusterObserver;
 import dev.drover.daemon.command.ClusterObserver.UndecidedObservation;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.CommandRouter;
+import dev.drover.daemon.core.ConfigurationTextReader;
+import dev.drover.daemon.core.ConfigurationTextReader.CachedConfigurationReader;
 import dev.drover.daemon.core.DecisionWarmUp;
 import dev.drover.daemon.core.LostNodeMarker;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.core.ReplicatedState.AppliedConfigurationNotifier;
-import dev.drover.daemon.execution.AgentQuestionHandler;
 import dev.drover.daemon.execution.FencingMessageHandler;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.execution.NodeWorker;
@@ -46,19 +48,19 @@ import dev.drover.daemon.noquorum.PowerOffConfirmation;
 import dev.drover.daemon.noquorum.TwoMemberFailover;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.daemon.rules.ClusterRules.RulesTrialMarker;
+import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.daemon.watchdog.LeaseClock;
-import dev.drover.daemon.watchdog.WatchdogFeeder;
 import dev.drover.daemon.watchdog.WatchdogLeaseRequester;
 import dev.drover.format.report.ClusterStatusData.Votes;
 import dev.drover.raft.EpochAndTerm;
 import dev.drover.raft.LeadershipListener;
-import dev.drover.raft.log.LogIdentity;
+import dev.drover.raft.log.LogFolder;
+import dev.drover.raft.replica.LogStore;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.Connection;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
-import dev.drover.transport.tls.TlsCredentials;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -77,7 +79,7 @@ public final class ClusterMember implements NodeConnections.NodeListener, AutoCl
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(60);
 
   private final NodeContext context;
-  private final MemberDependencies dependencies;
+  private final NodeRuntime runtime;
   private final ReplicatedState replicatedState;
   private final AlertSender alerts;
   private final ClusterRules rules;
@@ -106,29 +108,27 @@ public final class ClusterMember implements NodeConnections.NodeListener, AutoCl
   private final CompletableFuture<String> replicationFailure = new CompletableFuture<>();
   private boolean isClosed;
 
-  /**
-   * Creates a member that has not started.
-   *
-   * @param bootId another name after each boot of the machine; empty if unknown
-   */
-  ClusterMember(
-      NodeContext context,
-      TlsCredentials credentials,
-      MemberDependencies dependencies,
-      WatchdogFeeder watchdogFeeder,
-      LeaseClock leaseClock,
-      String bootId) {
+  /** Creates a member that has not started. */
+  ClusterMember(NodeRuntime runtime, PlannerLoader plannerLoader) {
+    NodeContext context = runtime.context;
+    DaemonEnvironment environment = runtime.environment;
+    LeaseClock leaseClock = runtime.leaseClock;
     SiteConfiguration site = context.site();
     NodeEventLoop loop = context.loop();
-    FencingService fencingService = dependencies.fencingService();
+    FencingService fencingService = runtime.fencingService;
     this.context = context;
-    this.dependencies = dependencies;
+    this.runtime = runtime;
+    ClusterStateMachine.ConfigurationReader configurationReader =
+        new CachedConfigurationReader(
+            (name, text) ->
+                ConfigurationTextReader.read(
+                    name, text, mistake -> context.logger().warn("configuration: " + mistake)));
 
     AppliedConfigurationNotifier configurationNotifier =
         new AppliedConfigurationNotifier(loop, this::configurationChanged);
     this.replicatedState =
         new ReplicatedState(
-            dependencies.configurationReader(),
+            configurationReader,
             (entry, before) -> {
               context.statistics().entryApplied(entry);
               loop.execute(() -> configurationNotifier.entryApplied(entry));
@@ -138,7 +138,7 @@ public final class ClusterMember implements NodeConnections.NodeListener, AutoCl
     this.rules =
         new ClusterRules(
             replicatedState,
-            dependencies.rules(),
+            plannerLoader,
             RulesTrialMarker.in(site.dataFolder(), context.logger()),
             this::rulesFailed);
 
@@ -151,24 +151,22 @@ public final class ClusterMember implements NodeConnections.NodeListener, AutoCl
     this.logSelection =
         new StartupLogSelection(
             site,
-            StartupLogSelection.replicaDependencies(
-                site, credentials, replicatedState, new ReplicationListener(), bootId),
+            new LogStore(
+                environment.raftEngine(),
+                StartupLogSelection.replicaDependencies(
+                    site, replicatedState, new ReplicationListener(), context.machine().bootId())),
             context.logger());
     this.reachableNodes = new ReachableNodes(site);
-    this.failureDetector = new FailureDetector(site, loop, context.logger(), this::nodeLost);
+    this.failureDetector =
+        new FailureDetector(site, loop, environment.hostProbe(), context.logger(), this::nodeLost);
     this.voters = new VoterReachability(site, logSelection::replica);
     this.lossConfirmation =
         new NodeLossConfirmation(
             site.node(), voters, site.timeouts().boot(), context.monotonicClock());
 
     this.nodeWorker =
-        new NodeWorker(
-            site,
-            bootId,
-            dependencies.resourceAgent(),
-            loop,
+        runtime.createWorker(
             messageSender,
-            context.logger(),
             (assignment, result) ->
                 loop.execute(
                     () ->
@@ -180,7 +178,7 @@ public final class ClusterMember implements NodeConnections.NodeListener, AutoCl
         new WatchdogLeaseRequester(
             site.node(),
             nodeWorker::executor,
-            watchdogFeeder,
+            runtime.watchdogFeeder,
             leaseClock,
             this::isLeaderInLog,
             messageSender::send);
@@ -195,6 +193,7 @@ public final class ClusterMember implements NodeConnections.NodeListener, AutoCl
             lossConfirmation,
             nodeWorker,
             fencingService,
+            environment.hostProbe(),
             leadership,
             peer -> reachabilityChanged(peer, false),
             () -> isClosed);
@@ -205,7 +204,7 @@ public final class ClusterMember implements NodeConnections.NodeListener, AutoCl
             rules,
             nodeWorker,
             failover,
-            dependencies::rebootOrPowerOff,
+            runtime::rebootOrPowerOff,
             () -> isClosed);
     this.leadershipManager =
         new LeadershipManager(
@@ -246,14 +245,9 @@ public final class ClusterMember implements NodeConnections.NodeListener, AutoCl
             context,
             replicatedState,
             rules,
-            dependencies.rules(),
-            dependencies.configurationReader(),
-            new AgentQuestionHandler(
-                site.node(),
-                loop,
-                dependencies.installedAgents(),
-                dependencies.resourceAgent(),
-                dependencies.autostartFinder()),
+            plannerLoader,
+            configurationReader,
+            runtime.agentQuestions,
             logSelection,
             reachableNodes,
             voters,
@@ -273,7 +267,7 @@ public final class ClusterMember implements NodeConnections.NodeListener, AutoCl
             messageSender,
             pendingRequests,
             stopRequests,
-            credentials);
+            environment::condition);
     this.clusterObserver = commandDependencies.createObserver();
     this.commandRouter = commandDependencies.createRouter(clusterObserver);
     registerMessageHandlers();
@@ -473,7 +467,9 @@ public final class ClusterMember implements NodeConnections.NodeListener, AutoCl
     context.loop().repeat(CHECK_INTERVAL, logStatusExchange::resendUntilFollowing);
     context.loop().repeat(CHECK_INTERVAL, failover::check);
     context.loop().repeat(CHECK_INTERVAL, () -> rules.prepare(context.loop()));
-    warmUp.start();
+    if (runtime.environment.needsWarmUp()) {
+      warmUp.start();
+    }
   }
 
   private boolean isBusy() {
@@ -568,7 +564,7 @@ public final class ClusterMember implements NodeConnections.NodeListener, AutoCl
   }
 
   private void configurationChanged(boolean hasNewRules) {
-    dependencies.fencingService().useConfiguration(replicatedState.current().state());
+    runtime.fencingService.useConfiguration(replicatedState.current().state());
     ActiveLeader activeLeader = activeLeader();
     if (activeLeader == null) {
       warmUp.scheduleOnce();
@@ -686,7 +682,7 @@ public final class ClusterMember implements NodeConnections.NodeListener, AutoCl
       replica.close();
     }
     if (nodeWorker.isRemovedFromMembers()) {
-      LogIdentity.delete(context.site().dataFolder().resolve("log"));
+      new LogFolder(context.site().dataFolder().resolve("log")).delete();
     }
   }
 }

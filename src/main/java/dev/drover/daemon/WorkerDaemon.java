@@ -5,20 +5,14 @@ import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.command.AgentToolForwarder;
 import dev.drover.daemon.command.AgentToolHandler;
-import dev.drover.daemon.core.CertificateReloader;
-import dev.drover.daemon.core.Closer;
 import dev.drover.daemon.core.DaemonLogger;
-import dev.drover.daemon.core.DataFolderPermissions;
-import dev.drover.daemon.core.MachineBootId;
+import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
-import dev.drover.daemon.core.NodeEventLoop.HealthCheck;
 import dev.drover.daemon.diagnosis.NodeCondition;
-import dev.drover.daemon.execution.AgentQuestionHandler;
-import dev.drover.daemon.execution.InstalledAgentInventory;
 import dev.drover.daemon.execution.LatestLeaderFile;
-import dev.drover.daemon.execution.MachineExecutor;
 import dev.drover.daemon.execution.NodeWorker;
+import dev.drover.daemon.execution.OperationLog;
 import dev.drover.daemon.execution.StopRequestHandler;
 import dev.drover.daemon.membership.LastContactFile;
 import dev.drover.daemon.messaging.LinkStates;
@@ -26,42 +20,22 @@ import dev.drover.daemon.messaging.MessageHandlers;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.messaging.NodeConnections;
 import dev.drover.daemon.messaging.NodeTransport;
-import dev.drover.daemon.messaging.NodeTransport.ConnectionThreads;
 import dev.drover.daemon.messaging.PendingRequests;
 import dev.drover.daemon.metrics.MonitoringServer;
 import dev.drover.daemon.metrics.NodeHealth;
-import dev.drover.daemon.watchdog.LeaseClock;
-import dev.drover.daemon.watchdog.WatchdogFeeder;
-import dev.drover.daemon.watchdog.WatchdogLease.LeaseRequirement;
 import dev.drover.daemon.watchdog.WatchdogLeaseRequester;
-import dev.drover.executor.InstalledAgents;
-import dev.drover.executor.ResourceAgent;
-import dev.drover.executor.local.AutostartFinder;
-import dev.drover.fencing.KernelWatchdog.WatchdogProperties;
-import dev.drover.format.DaemonThreads;
 import dev.drover.transport.Connection;
-import dev.drover.transport.ConnectionLimits;
-import dev.drover.transport.MonotonicClock;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
-import dev.drover.transport.tls.TlsCredentials;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,11 +48,10 @@ import org.jspecify.annotations.Nullable;
  * start anything elsewhere.
  *
  * <p>If the node has promised a leader to reset itself, its watchdog does so when it is cut off.
- * For a node that no device can fence, an operator sets {@link #WorkerDaemon(SiteConfiguration,
- * Duration, DaemonLogger) a time} after which it reboots its machine. After that time the operator
- * can confirm that the node is down.
+ * For a node that no device can fence, an operator sets a time after which it reboots its machine.
+ * After that time the operator can confirm that the node is down.
  */
-public final class WorkerDaemon implements AutoCloseable {
+public final class WorkerDaemon implements Daemon {
   /** Longer than among members, because many worker nodes connect at once after an outage. */
   private static final Duration MAX_RETRY_INTERVAL = Duration.ofSeconds(3);
 
@@ -90,83 +63,26 @@ public final class WorkerDaemon implements AutoCloseable {
 
   private static final Duration CONTACT_STORE_INTERVAL = Duration.ofSeconds(2);
 
-  /**
-   * What a worker node uses of its machine.
-   *
-   * @param installedAgents the agents on this machine; null if they are unknown
-   * @param autostartFinder finds services that this machine starts at boot; null if it starts none
-   */
-  record Dependencies(
-      ResourceAgent resourceAgent,
-      Runnable reboot,
-      NodeEventLoop loop,
-      ConnectionThreads threads,
-      Function<Path, WatchdogProperties> watchdogProperties,
-      @Nullable InstalledAgents installedAgents,
-      @Nullable AutostartFinder autostartFinder) {
-    Dependencies(
-        ResourceAgent resourceAgent,
-        Runnable reboot,
-        NodeEventLoop loop,
-        ConnectionThreads threads) {
-      this(resourceAgent, reboot, loop, threads, WatchdogFeeder::properties);
-    }
-
-    Dependencies(
-        ResourceAgent resourceAgent,
-        Runnable reboot,
-        NodeEventLoop loop,
-        ConnectionThreads threads,
-        Function<Path, WatchdogProperties> watchdogProperties) {
-      this(resourceAgent, reboot, loop, threads, watchdogProperties, null, null);
-    }
-  }
-
   private final @Nullable Duration rebootAfter;
-  private final Dependencies dependencies;
+  private final NodeRuntime runtime;
   private final DaemonLogger daemonLogger;
   private final NodeContext context;
   private final NodeWorker nodeWorker;
   private final LatestLeaderFile latestLeaderFile;
   private final LastContactFile lastContactFile;
-  private final WatchdogFeeder watchdogFeeder;
+
   private final WatchdogLeaseRequester leaseRequester;
   private final MessageSender messageSender;
   private final PendingRequests pendingRequests;
-  private final AgentQuestionHandler agentQuestions;
+
   private final StopRequestHandler stopRequests;
-  private final Path dataFolder;
-  private final TlsCredentials credentials;
+
   private final String node;
-  private final Closer parts;
+
   private final Set<PeerIdentity> reachableMembers = new HashSet<>();
 
   /** Counts the changes of reachability, so that a delayed reboot notices a reconnect. */
   private long changeCount;
-
-  /**
-   * Starts a worker node on this machine.
-   *
-   * @param rebootAfter how long after the last member became unreachable this machine reboots; null
-   *     if it does not
-   * @throws IOException if a certificate file cannot be read
-   */
-  public WorkerDaemon(
-      SiteConfiguration site, @Nullable Duration rebootAfter, DaemonLogger daemonLogger)
-      throws IOException {
-    this(site, rebootAfter, daemonLogger, new Closer(daemonLogger));
-  }
-
-  private WorkerDaemon(
-      SiteConfiguration site,
-      @Nullable Duration rebootAfter,
-      DaemonLogger daemonLogger,
-      Closer parts)
-      throws IOException {
-    this(site, rebootAfter, daemonLogger, parts, installedDependencies(site, daemonLogger, parts));
-    parts.register(
-        AgentToolForwarder.start(site, dependencies.loop, daemonLogger, this::sendToolRequest));
-  }
 
   private void sendToolRequest(Map<String, String> arguments, Consumer<CommandResponse> respond) {
     String leader = nodeWorker.leader();
@@ -180,137 +96,79 @@ public final class WorkerDaemon implements AutoCloseable {
     }
   }
 
-  private static Dependencies installedDependencies(
-      SiteConfiguration site, DaemonLogger daemonLogger, Closer parts) throws IOException {
-    DataFolderPermissions.ensurePrivate(site.dataFolder(), daemonLogger);
-    NodeEventLoop loop = parts.register(new NodeEventLoop("drover", daemonLogger));
-    MachineExecutor machine =
-        parts.register(new MachineExecutor(site, InstantSource.system(), daemonLogger));
-    return new Dependencies(
-        machine.resourceAgent(),
-        () -> machine.rebootOrPowerOff("reboot"),
-        loop,
-        parts.register(new ConnectionThreads()),
-        WatchdogFeeder::properties,
-        InstalledAgentInventory.installedAgents(site),
-        machine.autostartFinder());
-  }
-
   /**
-   * Starts a worker node with the given dependencies.
+   * Starts a worker node.
    *
-   * @param parts what is closed together with the node
+   * @param environment is closed together with the daemon
+   * @param rebootAfter how long after the last member became unreachable this machine reboots; null
+   *     if it does not
+   * @throws IOException if the watchdog cannot be armed
    */
-  WorkerDaemon(
+  public WorkerDaemon(
       SiteConfiguration site,
+      DaemonEnvironment environment,
       @Nullable Duration rebootAfter,
-      DaemonLogger daemonLogger,
-      Closer parts,
-      Dependencies dependencies)
+      DaemonLogger daemonLogger)
       throws IOException {
     this.rebootAfter = rebootAfter;
     this.daemonLogger = daemonLogger;
-    this.dependencies = dependencies;
-    this.parts = parts;
     this.node = site.node();
-    this.dataFolder = site.dataFolder();
-    NodeEventLoop loop = dependencies.loop;
-    context =
-        new NodeContext(site, loop, InstantSource.system(), new MonotonicClock(), daemonLogger);
+    this.runtime = new NodeRuntime(site, environment, daemonLogger, this::hasShutDown);
+    this.context = runtime.context;
+    NodeEventLoop loop = context.loop();
+    Machine machine = context.machine();
     MemberListener memberListener = new MemberListener();
     NodeConnections nodeConnections =
         new NodeConnections(
             loop,
             daemonLogger,
-            new LinkStates(site, InstantSource.system(), daemonLogger),
+            new LinkStates(site, context.clock(), daemonLogger),
             memberListener);
     messageSender = new MessageSender(site.identity(), loop, nodeConnections, memberListener);
     pendingRequests = new PendingRequests(loop, messageSender, RESPONSE_TIMEOUT);
-    stopRequests = new StopRequestHandler(site.node(), daemonLogger);
-    agentQuestions =
-        new AgentQuestionHandler(
-            site.node(),
-            loop,
-            dependencies.installedAgents,
-            dependencies.resourceAgent,
-            dependencies.autostartFinder);
-    nodeWorker =
-        parts.register(
-            new NodeWorker(
-                site,
-                MachineBootId.current(),
-                dependencies.resourceAgent,
-                loop,
-                messageSender,
-                daemonLogger));
+    stopRequests = new StopRequestHandler(node, daemonLogger);
+    nodeWorker = runtime.parts.register(runtime.createWorker(messageSender, OperationLog.NONE));
     latestLeaderFile = new LatestLeaderFile(site.dataFolder(), daemonLogger);
     lastContactFile =
         new LastContactFile(
             site.dataFolder(),
-            MachineBootId.current(),
-            LastContactFile::machineUptime,
-            createContactWriter(),
+            machine.bootId(),
+            machine::uptime,
+            machine.newThread("last-contact"),
             daemonLogger);
     nodeWorker.executor().acceptLeader(latestLeaderFile.token());
-    LeaseClock leaseClock = new LeaseClock(new MonotonicClock(), new SecureRandom());
-    watchdogFeeder =
-        parts.register(
-            new WatchdogFeeder(
-                this::healthCheck,
-                nodeWorker::isShutDown,
-                LeaseRequirement.in(site.dataFolder()),
-                leaseClock,
-                daemonLogger));
     leaseRequester =
         new WatchdogLeaseRequester(
             node,
             nodeWorker::executor,
-            watchdogFeeder,
-            leaseClock,
+            runtime.watchdogFeeder,
+            runtime.leaseClock,
             (leader, token) -> true,
             messageSender::send);
     try {
-      Path watchdog = site.watchdogDevice();
-      if (watchdog != null) {
-        DataFolderPermissions.ensurePrivate(site.dataFolder(), daemonLogger);
-        watchdogFeeder.arm(watchdog, dependencies.watchdogProperties.apply(watchdog));
-      }
-      credentials = CertificateReloader.readAndWatch(site.tls(), loop, daemonLogger);
-      NodeTransport nodeTransport =
-          parts.register(
-              new NodeTransport(
-                  site,
-                  credentials,
-                  ConnectionLimits.defaults(),
-                  dependencies.threads,
-                  loop,
-                  nodeConnections,
-                  this::reachabilityChanged));
-      site.members().stream()
-          .filter(member -> !member.isWitness())
-          .forEach(member -> nodeTransport.connectTo(member, MAX_RETRY_INTERVAL));
-      if (rebootAfter != null) {
-        watchContact(rebootAfter);
-      }
-      parts.register(MonitoringServer.start(context, credentials, this::health, null));
+      runtime.armWatchdog();
     } catch (IOException | RuntimeException e) {
       close();
       throw e;
     }
+    NodeTransport transport =
+        runtime.parts.register(
+            new NodeTransport(
+                context, environment.connector(), nodeConnections, this::reachabilityChanged));
+    site.members().stream()
+        .filter(member -> !member.isWitness())
+        .forEach(member -> transport.connectTo(member, MAX_RETRY_INTERVAL));
+    if (rebootAfter != null) {
+      watchContact(rebootAfter);
+    }
+    runtime.parts.register(
+        MonitoringServer.start(context, environment::condition, this::health, null));
+    runtime.parts.register(
+        environment.serveAgentTools(new AgentToolForwarder(context, this::sendToolRequest, null)));
   }
 
-  /** Creates a thread for the disk, because the event loop must not wait for it. */
-  private static Executor createContactWriter() {
-    ThreadPoolExecutor writer =
-        new ThreadPoolExecutor(
-            1,
-            1,
-            1,
-            TimeUnit.MINUTES,
-            new LinkedBlockingQueue<>(),
-            DaemonThreads.named("last-contact"));
-    writer.allowCoreThreadTimeOut(true);
-    return writer;
+  private boolean hasShutDown() {
+    return nodeWorker.isShutDown();
   }
 
   private NodeHealth health() {
@@ -348,7 +206,7 @@ public final class WorkerDaemon implements AutoCloseable {
 
     private void commandReceived(PeerIdentity from, ClusterMessage.CommandRequest command) {
       if (command.command().equals(NodeCondition.COMMAND)) {
-        String condition = NodeCondition.measure(credentials, dataFolder).toText();
+        String condition = runtime.environment.condition().toText();
         messageSender.send(
             from.name(), new CommandResponse(command.requestId(), CommandResponse.OK, condition));
         return;
@@ -358,7 +216,8 @@ public final class WorkerDaemon implements AutoCloseable {
               messageSender.send(
                   from.name(),
                   new CommandResponse(command.requestId(), response.exitCode(), response.text()));
-      if (!stopRequests.handle(command, respond) && !agentQuestions.handle(command, respond)) {
+      if (!stopRequests.handle(command, respond)
+          && !runtime.agentQuestions.handle(command, respond)) {
         logRejected(from, command);
       }
     }
@@ -400,14 +259,16 @@ public final class WorkerDaemon implements AutoCloseable {
         .timeSinceContact()
         .map(timeout::minus)
         .map(remaining -> remaining.compareTo(connectTime) < 0 ? connectTime : remaining)
-        .ifPresent(remaining -> dependencies.loop.schedule(remaining, () -> reboot(0)));
-    dependencies.loop.repeat(
-        CONTACT_STORE_INTERVAL,
-        () -> {
-          if (!reachableMembers.isEmpty() && !nodeWorker.isShutDown()) {
-            lastContactFile.store();
-          }
-        });
+        .ifPresent(remaining -> context.loop().schedule(remaining, () -> reboot(0)));
+    context
+        .loop()
+        .repeat(
+            CONTACT_STORE_INTERVAL,
+            () -> {
+              if (!reachableMembers.isEmpty() && !nodeWorker.isShutDown()) {
+                lastContactFile.store();
+              }
+            });
   }
 
   private void reachabilityChanged(PeerIdentity peer, boolean isReachable) {
@@ -427,22 +288,20 @@ public final class WorkerDaemon implements AutoCloseable {
     daemonLogger.warn("no member is reachable: resources on this node keep running");
     if (rebootAfter != null && !nodeWorker.isShutDown()) {
       lastContactFile.store();
-      dependencies.loop.schedule(rebootAfter, () -> reboot(count));
+      context.loop().schedule(rebootAfter, () -> reboot(count));
     }
   }
 
   private void reboot(long count) {
     if (count == changeCount) {
       daemonLogger.warn("no member was reachable for " + rebootAfter + ": this machine reboots");
-      dependencies.reboot.run();
-      // The watchdog resets the machine if it cannot reboot.
-      watchdogFeeder.letExpire();
+      runtime.rebootOrPowerOff("reboot");
     }
   }
 
-  /** Creates a check whether the event loop runs a task within a time limit. */
+  @Override
   public BooleanSupplier healthCheck(Duration timeout) {
-    return new HealthCheck(dependencies.loop, new MonotonicClock(), timeout);
+    return runtime.healthCheck(timeout);
   }
 
   /** Returns the latest token of a leader that this node has accepted. */
@@ -450,32 +309,23 @@ public final class WorkerDaemon implements AutoCloseable {
     return nodeWorker.latestLeaderToken();
   }
 
-  /**
-   * Asks the leader to move the resources of this node elsewhere.
-   *
-   * @return completes once no resource runs here any more
-   */
+  @Override
   public CompletableFuture<Void> shutDownGracefully() {
     return nodeWorker.requestShutdown().thenCompose(stopped -> lastContactFile.delete());
   }
 
-  /** Completes when an operator wants this node to leave the cluster. */
+  @Override
   public CompletableFuture<Void> stopRequested() {
     return stopRequests.stopRequested();
   }
 
-  /**
-   * Prepares the end of this process, after which a new one takes over the running resources.
-   *
-   * @return completes when no agent changes a resource
-   */
+  @Override
   public CompletableFuture<Void> prepareRestart() {
-    return dependencies.loop.waitUntil(() -> !nodeWorker.isChangingResources());
+    return context.loop().waitUntil(() -> !nodeWorker.isChangingResources());
   }
 
-  /** Stops this daemon at once; resources on this node keep running. */
   @Override
   public void close() {
-    parts.close();
+    runtime.close();
   }
 }

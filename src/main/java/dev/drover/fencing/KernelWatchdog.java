@@ -4,6 +4,7 @@ import dev.drover.executor.process.TaskTimer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.WritableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -64,13 +65,22 @@ public final class KernelWatchdog {
     }
   }
 
+  /** Port: opens a watchdog device, which arms it. */
+  @FunctionalInterface
+  public interface DeviceOpener {
+    /** Opens the kernel's device. */
+    DeviceOpener KERNEL = file -> FileChannel.open(file, StandardOpenOption.WRITE);
+
+    WritableByteChannel open(Path file) throws IOException;
+  }
+
   /** How many keepalives must fit into the timeout, so that a late one does no harm. */
   private static final int KEEPALIVES_PER_TIMEOUT = 2;
 
   private static final byte KEEPALIVE = 0;
   private static final byte MAGIC_CLOSE = 'V';
 
-  private final FileChannel device;
+  private final WritableByteChannel device;
   private final WatchdogProperties properties;
   private final Duration interval;
   private final BooleanSupplier isHealthy;
@@ -79,7 +89,7 @@ public final class KernelWatchdog {
   private boolean isStopped;
 
   private KernelWatchdog(
-      FileChannel device,
+      WritableByteChannel device,
       WatchdogProperties properties,
       Duration interval,
       BooleanSupplier isHealthy,
@@ -106,6 +116,7 @@ public final class KernelWatchdog {
    */
   public static KernelWatchdog arm(
       Path file,
+      DeviceOpener opener,
       WatchdogProperties properties,
       Duration interval,
       BooleanSupplier isHealthy,
@@ -127,13 +138,7 @@ public final class KernelWatchdog {
     }
     try {
       KernelWatchdog watchdog =
-          new KernelWatchdog(
-              FileChannel.open(file, StandardOpenOption.WRITE),
-              properties,
-              interval,
-              isHealthy,
-              timer,
-              logger);
+          new KernelWatchdog(opener.open(file), properties, interval, isHealthy, timer, logger);
       watchdog.sendKeepalive();
       return watchdog;
     } catch (IOException e) {

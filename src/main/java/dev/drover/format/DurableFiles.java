@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
+import java.nio.file.FileSystems;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -151,6 +152,9 @@ public final class DurableFiles {
 
   /** Syncs the names in a folder: which files were created, renamed or deleted. */
   public static void syncFolder(Path folder) throws IOException {
+    if (!folder.getFileSystem().equals(FileSystems.getDefault())) {
+      return; // Other file systems cannot open a folder.
+    }
     try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
       channel.force(true);
     }

@@ -1,7 +1,6 @@
 package dev.drover.raft;
 
 import dev.drover.transport.peer.PeerIdentity;
-import dev.drover.transport.tls.TlsCredentials;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -10,7 +9,6 @@ import java.util.function.Predicate;
  * Everything that a replica needs.
  *
  * @param self this member
- * @param credentials certificate with the role {@code member} or {@code witness}; can be reloaded
  * @param settings timeouts and limits
  * @param stateMachine applies the entries
  * @param leadershipListener receives leader changes
@@ -22,7 +20,6 @@ import java.util.function.Predicate;
  */
 public record ReplicaDependencies(
     RaftMember self,
-    TlsCredentials credentials,
     RaftSettings settings,
     ReplicatedStateMachine stateMachine,
     LeadershipListener leadershipListener,

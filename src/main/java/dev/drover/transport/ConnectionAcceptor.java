@@ -5,6 +5,7 @@ import dev.drover.transport.ConnectionFactory.TlsContexts;
 import dev.drover.transport.Disconnection.DisconnectReason;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
@@ -13,6 +14,8 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import org.jspecify.annotations.Nullable;
 
 /** Accepts connections at one address. A {@link ConnectionFactory} creates it. */
 public final class ConnectionAcceptor implements AutoCloseable {
@@ -31,6 +34,7 @@ public final class ConnectionAcceptor implements AutoCloseable {
       TlsContexts tls,
       ConnectionLimits limits,
       InetSocketAddress configuredAddress,
+      @Nullable ServerSocketChannel reserved,
       Admission admission,
       ConnectionListener connectionListener)
       throws IOException {
@@ -40,18 +44,22 @@ public final class ConnectionAcceptor implements AutoCloseable {
     this.connectionListener = connectionListener;
     this.configuredAddress = configuredAddress;
     this.connectionLimiter = new ConnectionLimiter(limits);
-    var bound =
+    ChannelFactory<NioServerSocketChannel> channels =
+        () ->
+            reserved == null ? new NioServerSocketChannel() : new NioServerSocketChannel(reserved);
+    ServerBootstrap bootstrap =
         new ServerBootstrap()
             .group(threads)
-            .channel(NioServerSocketChannel.class)
+            .channelFactory(channels)
             .childHandler(
                 new ChannelInitializer<Channel>() {
                   @Override
                   protected void initChannel(Channel channel) {
                     setUpChannel(channel);
                   }
-                })
-            .bind(configuredAddress)
+                });
+    var bound =
+        (reserved == null ? bootstrap.bind(configuredAddress) : bootstrap.register())
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
       throw new IOException("cannot listen at `" + configuredAddress + "`", bound.cause());

@@ -13,15 +13,17 @@ import io.netty.handler.ssl.SslProvider;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
 /** Creates acceptors and dialers that share a certificate, limits and threads. */
-public final class ConnectionFactory {
+public final class ConnectionFactory implements Connector {
   private final TlsContexts tls;
   private final ConnectionLimits limits;
   private final NetworkThreads networkThreads;
+  private final ReservedPorts reservedPorts;
 
   /**
    * Creates a factory without connections.
@@ -33,6 +35,17 @@ public final class ConnectionFactory {
   public ConnectionFactory(
       TlsCredentials credentials, ConnectionLimits limits, NetworkThreads networkThreads)
       throws IOException {
+    this(credentials, limits, networkThreads, new ReservedPorts(List.of()));
+  }
+
+  /** Creates a factory whose acceptors take over reserved ports. */
+  public ConnectionFactory(
+      TlsCredentials credentials,
+      ConnectionLimits limits,
+      NetworkThreads networkThreads,
+      ReservedPorts reservedPorts)
+      throws IOException {
+    this.reservedPorts = reservedPorts;
     this.tls = new TlsContexts(credentials);
     this.limits = limits;
     this.networkThreads = networkThreads;
@@ -44,19 +57,21 @@ public final class ConnectionFactory {
    * @param address port 0 chooses a free port
    * @throws IOException if the address is not available
    */
+  @Override
   public ConnectionAcceptor listen(
       InetSocketAddress address, Admission admission, ConnectionListener connectionListener)
       throws IOException {
     return new ConnectionAcceptor(
-        networkThreads.eventLoopGroup(), tls, limits, address, admission, connectionListener);
+        networkThreads.eventLoopGroup(),
+        tls,
+        limits,
+        address,
+        reservedPorts.take(address),
+        admission,
+        connectionListener);
   }
 
-  /**
-   * Keeps a connection to one peer, and reconnects whenever it ends. The remote certificate must
-   * name exactly the expected peer, and the host of the address.
-   *
-   * @param scheduler runs the next attempts; must not be shut down before the dialer is closed
-   */
+  @Override
   public Dialer connect(
       InetSocketAddress address,
       PeerIdentity expectedPeer,

@@ -8,9 +8,9 @@ import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.raft.EpochAndTerm;
 import dev.drover.raft.LeadershipListener;
-import dev.drover.raft.ReplicaDependencies;
 import dev.drover.raft.log.LogIdentity;
-import dev.drover.raft.replica.RaftReplica;
+import dev.drover.raft.ratis.RatisEngine;
+import dev.drover.raft.replica.LogStore;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.tls.TlsCredentials;
@@ -40,19 +40,16 @@ class ClusterCreationTest {
 
   @TempDir Path folder;
 
-  private static ReplicaDependencies replicaDependencies(TestCluster cluster, String name)
-      throws IOException {
+  private static LogStore store(TestCluster cluster, String name) throws IOException {
     SiteConfiguration site = cluster.site(name, PeerRole.MEMBER);
     ClusterStateMachine.ConfigurationReader reader =
         (file, text) -> {
           throw new IllegalArgumentException("nothing is configured");
         };
-    return StartupLogSelection.replicaDependencies(
-        site,
-        TlsCredentials.read(site.tls()),
-        new ReplicatedState(reader, (entry, before) -> {}),
-        NO_LISTENER,
-        "");
+    return new LogStore(
+        new RatisEngine(TlsCredentials.read(site.tls())),
+        StartupLogSelection.replicaDependencies(
+            site, new ReplicatedState(reader, (entry, before) -> {}), NO_LISTENER, ""));
   }
 
   /**
@@ -62,14 +59,14 @@ class ClusterCreationTest {
   void interruptedClusterCreationContinues() throws Exception {
     try (TestCluster cluster = new TestCluster(folder, "a", "b")) {
       LogIdentity first = LogIdentity.initial("ring");
-      RaftReplica.createCluster(
-              replicaDependencies(cluster, "a"),
+      store(cluster, "a")
+          .createCluster(
               first,
               List.of(
                   StartupLogSelection.raftMember(cluster.member("a")),
                   StartupLogSelection.raftMember(cluster.member("b"))))
           .close();
-      RaftReplica.join(replicaDependencies(cluster, "b"), first).close();
+      store(cluster, "b").join(first).close();
       cluster.start("a", "b");
       cluster.waitUntil("a member leads", () -> !cluster.leader().isEmpty());
       assertEquals(List.of(), cluster.unexpectedErrors());

@@ -13,7 +13,6 @@ import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,17 +27,14 @@ class ListenAddressTest {
   private final StringWriter log = new StringWriter();
 
   private MemberDaemon start(TestCluster cluster, List<Address> addresses) throws IOException {
-    SiteConfiguration site = cluster.site("a", PeerRole.MEMBER);
     SiteConfiguration.Member member = cluster.member("a");
     cluster.members.set(
         0,
         new SiteConfiguration.Member(
             member.name(), addresses, member.replicationAddress(), member.isWitness()));
     DaemonLogger daemonLogger = new DaemonLogger(new PrintWriter(log));
-    return new MemberDaemon(
-        cluster.site("a", PeerRole.MEMBER),
-        new TestDependencyFactory(site, null, null, Duration.ZERO, daemonLogger),
-        daemonLogger);
+    return new TestEnvironment(cluster.site("a", PeerRole.MEMBER), null, daemonLogger)
+        .startMember(daemonLogger);
   }
 
   @Test

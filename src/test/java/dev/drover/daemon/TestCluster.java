@@ -52,18 +52,15 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
   private @Nullable TestNetwork network;
   private SiteConfiguration.Heartbeat heartbeat = SiteConfiguration.Heartbeat.DEFAULT;
   private SiteConfiguration.Timeouts timeouts = SiteConfiguration.Timeouts.DEFAULT;
-  private final Map<String, AutoCloseable> daemons = new LinkedHashMap<>();
+  private final Map<String, Daemon> daemons = new LinkedHashMap<>();
   private @Nullable SimulatedAgents simulatedAgents;
 
   /** Zero, because most services are files without a process. */
   private Duration processCheckInterval = Duration.ZERO;
 
-  private @Nullable Duration watchdogTimeout;
-
   /** Where each daemon answers monitoring programs; empty if none does. */
   private final Map<String, Address> metricsAddresses = new LinkedHashMap<>();
 
-  private Duration startupDelay = Duration.ZERO;
   private final Credential authority;
   private final CertificateIssuer issuer =
       new CertificateIssuer(Clock.systemUTC(), new SecureRandom());
@@ -153,28 +150,6 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
     return this;
   }
 
-  /** Delays the start of each daemon, as on a busy machine. */
-  TestCluster withStartupDelay(Duration longer) {
-    startupDelay = longer;
-    return this;
-  }
-
-  /**
-   * Gives each machine a file instead of a watchdog device.
-   *
-   * @param timeout the time after which the watchdog would reset the machine
-   */
-  TestCluster withWatchdogs(Duration timeout) throws IOException {
-    watchdogTimeout = timeout;
-    for (SiteConfiguration.Member member : members) {
-      Files.createFile(watchdog(member.name()));
-    }
-    for (String agent : workerNames) {
-      Files.createFile(watchdog(agent));
-    }
-    return this;
-  }
-
   /** Lets the daemons that are started from now on answer monitoring programs. */
   TestCluster withMetrics() throws IOException {
     List<String> names =
@@ -190,11 +165,6 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
   /** Returns where a daemon answers monitoring programs; only after {@link #withMetrics}. */
   Address metricsAddress(String name) {
     return Objects.requireNonNull(metricsAddresses.get(name));
-  }
-
-  /** Returns the file that replaces the watchdog of a machine; it gets a byte for each feed. */
-  Path watchdog(String name) {
-    return folder.resolve("watchdog-" + name);
   }
 
   /** Replaces the resource agents by simulated ones. Must be called before any member starts. */
@@ -268,7 +238,7 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
             8,
             processCheckInterval),
         List.of(),
-        watchdogTimeout == null || role == PeerRole.OPERATOR ? null : watchdog(name),
+        null,
         workerNames,
         metricsAddresses.get(name));
   }
@@ -277,19 +247,13 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
   public TestCluster start(String... names) throws IOException {
     for (String name : names) {
       DaemonLogger daemonLogger = new DaemonLogger(new PrintWriter(logWriter, true));
+      SiteConfiguration site = site(name, role(name));
+      TestEnvironment environment = new TestEnvironment(site, simulatedAgents, daemonLogger);
       daemons.put(
           name,
           workerNames.contains(name)
-              ? new WorkerDaemon(site(name, PeerRole.WORKER), null, daemonLogger)
-              : new MemberDaemon(
-                  site(name, role(name)),
-                  new TestDependencyFactory(
-                      site(name, role(name)),
-                      simulatedAgents,
-                      watchdogTimeout,
-                      startupDelay,
-                      daemonLogger),
-                  daemonLogger));
+              ? new WorkerDaemon(site, environment, null, daemonLogger)
+              : environment.startMember(daemonLogger));
     }
     return this;
   }
@@ -304,7 +268,7 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
   /** Cuts a node's power. Its services keep running until the node is fenced. */
   public void powerOff(String name) throws Exception {
     stopDaemon(name);
-    TestDependencyFactory.changeMachineBoot(site(name, role(name)).dataFolder());
+    TestEnvironment.changeMachineBoot(site(name, role(name)).dataFolder());
   }
 
   /** Stops the daemon of a node; its machine and services keep running. */
@@ -314,11 +278,7 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
 
   /** Shuts down a node gracefully. */
   void shutDown(String name) throws Exception {
-    AutoCloseable node = daemons.get(name);
-    CompletableFuture<Void> shutdown =
-        node instanceof WorkerDaemon agent
-            ? agent.shutDownGracefully()
-            : ((MemberDaemon) node).shutDownGracefully();
+    CompletableFuture<Void> shutdown = daemons.get(name).shutDownGracefully();
     shutdown.get(timeout.toSeconds(), TimeUnit.SECONDS);
     powerOff(name);
   }
@@ -329,11 +289,7 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
     if (!problem.isEmpty()) {
       throw new AssertionError(problem);
     }
-    AutoCloseable node = daemons.get(name);
-    CompletableFuture<Void> stopRequested =
-        node instanceof WorkerDaemon agent
-            ? agent.stopRequested()
-            : ((MemberDaemon) node).stopRequested();
+    CompletableFuture<Void> stopRequested = daemons.get(name).stopRequested();
     stopRequested.get(timeout.toSeconds(), TimeUnit.SECONDS);
     shutDown(name);
   }

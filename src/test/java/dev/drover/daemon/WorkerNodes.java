@@ -1,27 +1,40 @@
 package dev.drover.daemon;
 
-import dev.drover.daemon.core.Closer;
 import dev.drover.daemon.core.DaemonLogger;
-import dev.drover.daemon.core.NodeEventLoop;
-import dev.drover.daemon.messaging.NodeTransport.ConnectionThreads;
+import dev.drover.daemon.core.LocalMachine;
+import dev.drover.daemon.core.Machine;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
+import dev.drover.executor.InstalledAgents;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.ResourceAgent.RunningCall;
+import dev.drover.executor.tools.ToolRequestFolder;
+import dev.drover.format.DaemonThreads;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
+import dev.drover.transport.ConnectionFactory;
+import dev.drover.transport.ConnectionFactory.NetworkThreads;
+import dev.drover.transport.ConnectionLimits;
+import dev.drover.transport.Connector;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
+import dev.drover.transport.tls.TlsCredentials;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Many worker nodes in this process that share their threads. Each has its own certificate and
@@ -30,8 +43,9 @@ import java.util.function.Consumer;
 final class WorkerNodes implements AutoCloseable {
   private final List<WorkerDaemon> nodes = new ArrayList<>();
   private final DaemonLogger daemonLogger = new DaemonLogger(new PrintWriter(Writer.nullWriter()));
-  private final NodeEventLoop loop = new NodeEventLoop("crowd", daemonLogger);
-  private final ConnectionThreads threads = new ConnectionThreads();
+
+  private final NetworkThreads threads = new NetworkThreads();
+  private final Map<String, SharedThread> sharedThreads = new HashMap<>();
 
   /** The number of calls of resource agents. */
   final AtomicLong callCount = new AtomicLong();
@@ -40,9 +54,59 @@ final class WorkerNodes implements AutoCloseable {
   WorkerNodes(TestCluster cluster, List<String> names) throws IOException {
     for (String name : names) {
       SiteConfiguration site = cluster.site(name, PeerRole.WORKER);
-      WorkerDaemon.Dependencies means =
-          new WorkerDaemon.Dependencies(new SimulatedServices(), () -> {}, loop, threads);
-      nodes.add(new WorkerDaemon(site, null, daemonLogger, new Closer(daemonLogger), means));
+      nodes.add(new WorkerDaemon(site, environment(site), null, daemonLogger));
+    }
+  }
+
+  private DaemonEnvironment environment(SiteConfiguration site) throws IOException {
+    Machine machine =
+        new LocalMachine() {
+          @Override
+          public ScheduledExecutorService newThread(String name) {
+            return sharedThreads.computeIfAbsent(name, first -> new SharedThread());
+          }
+        };
+    Connector connector =
+        new ConnectionFactory(
+            TlsCredentials.read(site.tls()), ConnectionLimits.defaults(), threads);
+    return new SystemEnvironment(site, machine, daemonLogger) {
+      @Override
+      public Connector connector() {
+        return connector;
+      }
+
+      @Override
+      public ResourceAgent resourceAgent() {
+        return new SimulatedServices();
+      }
+
+      @Override
+      public @Nullable InstalledAgents installedAgents() {
+        return null;
+      }
+
+      @Override
+      public AutoCloseable serveAgentTools(ToolRequestFolder.RequestHandler handler) {
+        return () -> {};
+      }
+    };
+  }
+
+  /** A thread that does not end with one of its nodes. */
+  private static final class SharedThread extends ScheduledThreadPoolExecutor {
+    SharedThread() {
+      super(1, DaemonThreads.named("shared"));
+      setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    }
+
+    @Override
+    public List<Runnable> shutdownNow() {
+      return List.of();
+    }
+
+    @Override
+    public boolean awaitTermination(long timeout, TimeUnit unit) {
+      return true;
     }
   }
 
@@ -78,6 +142,6 @@ final class WorkerNodes implements AutoCloseable {
   public void close() {
     nodes.forEach(WorkerDaemon::close);
     threads.close();
-    loop.close();
+    sharedThreads.values().forEach(SharedThread::shutdown);
   }
 }

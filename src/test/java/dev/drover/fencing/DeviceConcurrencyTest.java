@@ -39,7 +39,7 @@ class DeviceConcurrencyTest {
   @Test
   void limitsConcurrentActionsOfDevice() {
     ExecutorService threads = Executors.newFixedThreadPool(8);
-    try (SystemTimer timer = new SystemTimer()) {
+    try (SystemTimer timer = new SystemTimer("timer")) {
       FenceAgent agents = call -> CompletableFuture.supplyAsync(() -> runAgent(call), threads);
       FenceAgentMetadataCache metadataCache =
           new FenceAgentMetadataCache(

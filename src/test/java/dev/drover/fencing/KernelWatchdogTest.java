@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.fencing.KernelWatchdog.DeviceOpener;
 import dev.drover.fencing.KernelWatchdog.WatchdogProperties;
 import dev.drover.fencing.KernelWatchdog.WatchdogUnavailableException;
 import java.io.IOException;
@@ -162,7 +163,8 @@ class KernelWatchdogTest {
 
   private KernelWatchdog armWatchdog(Path file, WatchdogProperties properties)
       throws WatchdogUnavailableException {
-    return KernelWatchdog.arm(file, properties, INTERVAL, isHealthy::get, timer, warnings::add);
+    return KernelWatchdog.arm(
+        file, DeviceOpener.KERNEL, properties, INTERVAL, isHealthy::get, timer, warnings::add);
   }
 
   private String findArmProblem(Path file, WatchdogProperties properties) {

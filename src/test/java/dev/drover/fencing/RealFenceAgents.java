@@ -15,7 +15,7 @@ import java.util.Random;
 
 /** An executor that runs real programs in real time. */
 final class RealFenceAgents implements AutoCloseable {
-  private final SystemTimer timer = new SystemTimer();
+  private final SystemTimer timer = new SystemTimer("timer");
   final FencingHistory history = new FencingHistory(10, InstantSource.system());
   final DeviceRunner deviceRunner;
 

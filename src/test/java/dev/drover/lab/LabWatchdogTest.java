@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.executor.process.SystemTimer;
 import dev.drover.fencing.KernelWatchdog;
+import dev.drover.fencing.KernelWatchdog.DeviceOpener;
 import dev.drover.fencing.KernelWatchdog.WatchdogProperties;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ class LabWatchdogTest {
       new WatchdogProperties(Optional.of(Duration.ofSeconds(2)), false);
 
   @TempDir private Path folder;
-  private final SystemTimer timer = new SystemTimer();
+  private final SystemTimer timer = new SystemTimer("timer");
   private final AtomicBoolean isHealthy = new AtomicBoolean(true);
   private Process device;
 
@@ -72,6 +73,12 @@ class LabWatchdogTest {
 
   private KernelWatchdog arm() throws Exception {
     return KernelWatchdog.arm(
-        fifo(), PROPERTIES, Duration.ofMillis(100), isHealthy::get, timer, words -> {});
+        fifo(),
+        DeviceOpener.KERNEL,
+        PROPERTIES,
+        Duration.ofMillis(100),
+        isHealthy::get,
+        timer,
+        words -> {});
   }
 }

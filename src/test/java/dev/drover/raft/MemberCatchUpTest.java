@@ -115,7 +115,7 @@ class MemberCatchUpTest {
           damaged.getMessage().contains("an entry does not fit its checksum"),
           damaged.getMessage());
 
-      LogIdentity.delete(stopped.folder);
+      new LogFolder(stopped.folder).delete();
       stopped.join(leader.replica().logIdentity());
       addMember(leader, stopped.member);
       stopped.awaitEntries(List.of("one", "two"));
@@ -148,7 +148,7 @@ class MemberCatchUpTest {
   }
 
   private static RatisLogFiles ratisLogFiles(TestNode node) throws Exception {
-    LogIdentity logIdentity = LogIdentity.readFrom(node.folder).orElseThrow();
+    LogIdentity logIdentity = new LogFolder(node.folder).readIdentity().orElseThrow();
     return new RatisLogFiles(new LogFolder(node.folder).groupFolder(logIdentity.id()));
   }
 

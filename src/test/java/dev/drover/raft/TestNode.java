@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import dev.drover.raft.log.LogIdentity;
+import dev.drover.raft.ratis.RatisEngine;
+import dev.drover.raft.replica.LogStore;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -53,7 +55,7 @@ public final class TestNode {
     this.leadershipListener = new RecordingLeadershipListener(changeSignal);
   }
 
-  private ReplicaDependencies replicaDependencies() throws IOException {
+  private LogStore store() throws IOException {
     stateMachine = new RecordingStateMachine(changeSignal);
     leadershipListener = new RecordingLeadershipListener(changeSignal);
     RaftSettings settings =
@@ -65,15 +67,16 @@ public final class TestNode {
             entriesPerSnapshot,
             1 << 20,
             256);
-    return new ReplicaDependencies(
-        member,
-        TlsCredentials.read(tlsFiles),
-        settings,
-        stateMachine,
-        leadershipListener,
-        isListed,
-        additionalHosts,
-        "boot 1");
+    return new LogStore(
+        new RatisEngine(TlsCredentials.read(tlsFiles)),
+        new ReplicaDependencies(
+            member,
+            settings,
+            stateMachine,
+            leadershipListener,
+            isListed,
+            additionalHosts,
+            "boot 1"));
   }
 
   /** Adds an address of a member, perhaps of this one. Must be called before this node starts. */
@@ -82,17 +85,15 @@ public final class TestNode {
   }
 
   void createCluster(List<RaftMember> members) throws IOException {
-    replica =
-        RaftReplica.createCluster(
-            replicaDependencies(), LogIdentity.initial(TestCluster.CLUSTER_NAME), members);
+    replica = store().createCluster(LogIdentity.initial(TestCluster.CLUSTER_NAME), members);
   }
 
   public void join(LogIdentity logIdentity) throws IOException {
-    replica = RaftReplica.join(replicaDependencies(), logIdentity);
+    replica = store().join(logIdentity);
   }
 
   public void open() throws IOException {
-    replica = RaftReplica.open(replicaDependencies());
+    replica = store().open();
   }
 
   public void stop() throws IOException {

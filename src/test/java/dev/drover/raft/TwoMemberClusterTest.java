@@ -12,7 +12,6 @@ import dev.drover.raft.AppendException.UncertainAppendException;
 import dev.drover.raft.log.LogFolder;
 import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.replica.RaftReplica;
-import dev.drover.raft.replica.SurvivorLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,14 +64,14 @@ class TwoMemberClusterTest {
       survivor.awaitNotification("leads 2");
       survivor.appendAndWait("two");
       assertEquals(2, logIdentity.epoch());
-      assertEquals(Optional.of(logIdentity), LogIdentity.readFrom(survivor.folder));
+      assertEquals(Optional.of(logIdentity), new LogFolder(survivor.folder).readIdentity());
       assertTrue(survivor.leadershipListener.epochAndTerm().orElseThrow().compareTo(before) > 0);
       assertEquals(List.of(survivor.member), survivor.replica().members());
       assertEquals(List.of("one", "two"), survivor.stateMachine.entries());
 
-      assertEquals(1, LogIdentity.readFrom(fenced.folder).orElseThrow().epoch());
-      LogIdentity.delete(fenced.folder);
-      assertEquals(Optional.empty(), LogIdentity.readFrom(fenced.folder));
+      assertEquals(1, new LogFolder(fenced.folder).readIdentity().orElseThrow().epoch());
+      new LogFolder(fenced.folder).delete();
+      assertEquals(Optional.empty(), new LogFolder(fenced.folder).readIdentity());
       fenced.join(logIdentity);
       survivor.replica().addMember(fenced.member).get(10, SECONDS);
       fenced.awaitEntries(List.of("one", "two"));
@@ -168,13 +167,15 @@ class TwoMemberClusterTest {
 
       LogFolder logFolder = new LogFolder(survivor.folder);
       LogFolder.LogOrigin origin =
-          SurvivorLog.writeOrigin(
-              logFolder, before, before.afterFailover(survivor.member.name()), survivor.member);
-      assertEquals(2, LogIdentity.readFrom(survivor.folder).orElseThrow().epoch());
+          new LogFolder.LogOrigin(
+              before.afterFailover(survivor.member.name()), List.of(survivor.member), before.id());
+      logFolder.writeOrigin(origin);
+      assertEquals(2, new LogFolder(survivor.folder).readIdentity().orElseThrow().epoch());
       survivor.open();
       survivor.awaitNotification("leads 2");
       assertEquals(List.of("one"), survivor.stateMachine.entries());
-      assertEquals(Optional.of(origin.logIdentity()), LogIdentity.readFrom(survivor.folder));
+      assertEquals(
+          Optional.of(origin.logIdentity()), new LogFolder(survivor.folder).readIdentity());
       assertFalse(Files.exists(logFolder.groupFolder(before.id())), "the old log is deleted");
     }
   }
@@ -193,7 +194,7 @@ class TwoMemberClusterTest {
       assertEquals(1, remaining.replica().epoch());
       remaining.replica().removeOther(leaving.member.name()).get(10, SECONDS);
 
-      LogIdentity.delete(leaving.folder);
+      new LogFolder(leaving.folder).delete();
       leaving.join(remaining.replica().logIdentity());
       remaining.replica().addMember(leaving.member).get(10, SECONDS);
       leaving.awaitEntries(List.of("one", "two"));
@@ -225,7 +226,7 @@ class TwoMemberClusterTest {
       fenced.stop();
       LogIdentity logIdentity = survivor.replica().continueAlone(fenced.member.name(), false);
       survivor.awaitNotification("leads 2");
-      LogIdentity.delete(fenced.folder);
+      new LogFolder(fenced.folder).delete();
       fenced.join(logIdentity);
       survivor.replica().addMember(fenced.member).get(10, SECONDS);
       survivor.replica().transferLeadership(Set.of(fenced.member.name())).get(10, SECONDS);

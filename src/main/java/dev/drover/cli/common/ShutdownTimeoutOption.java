@@ -1,19 +1,15 @@
 package dev.drover.cli.common;
 
+import dev.drover.daemon.Daemon;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.DaemonStopper;
 import dev.drover.daemon.core.SystemdNotifier;
 import dev.drover.daemon.core.SystemdRestartCheck;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The option that limits how long a node's shutdown may wait for its resources. */
@@ -29,22 +25,12 @@ public final class ShutdownTimeoutOption {
   /**
    * Reports to systemd that the node is ready, and waits until the process is shut down.
    *
-   * @param healthCheck creates a check whether the node responds within a given time
-   * @param stopRequested completes when an operator wants the node to leave the cluster
-   * @param stopResources starts moving resources away, and completes when none runs here; null if
-   *     the node runs none
-   * @param prepareRestart completes when a new process can take over from this one
+   * @param runsResources false for a witness
    * @return the exit code
    */
-  public int runUntilShutdown(
-      DaemonLogger daemonLogger,
-      Function<Duration, BooleanSupplier> healthCheck,
-      CompletableFuture<Void> stopRequested,
-      @Nullable Supplier<CompletableFuture<Void>> stopResources,
-      Supplier<CompletableFuture<Void>> prepareRestart,
-      Runnable close)
+  public int runUntilShutdown(Daemon daemon, boolean runsResources, DaemonLogger daemonLogger)
       throws InterruptedException {
-    SystemdNotifier.notifyReady(daemonLogger, healthCheck);
+    SystemdNotifier.notifyReady(daemonLogger, daemon::healthCheck);
     CountDownLatch ended = new CountDownLatch(1);
     Runtime.getRuntime()
         .addShutdownHook(
@@ -52,15 +38,15 @@ public final class ShutdownTimeoutOption {
                 () -> {
                   if (timeoutSeconds > 0 && SystemdRestartCheck.isRestarting()) {
                     daemonLogger.log("systemd restarts this daemon: resources keep running here");
-                    waitForRestart(prepareRestart.get(), daemonLogger);
-                  } else if (stopResources != null && timeoutSeconds > 0) {
-                    waitForResources(stopResources.get(), daemonLogger);
+                    waitForRestart(daemon.prepareRestart(), daemonLogger);
+                  } else if (runsResources && timeoutSeconds > 0) {
+                    waitForResources(daemon.shutDownGracefully(), daemonLogger);
                   }
-                  close.run();
+                  daemon.close();
                   ended.countDown();
                 },
                 "stop"));
-    var unused = stopRequested.thenRun(() -> DaemonStopper.stop(daemonLogger));
+    var unused = daemon.stopRequested().thenRun(() -> DaemonStopper.stop(daemonLogger));
     ended.await();
     return ExitCode.OK.number();
   }

@@ -38,6 +38,9 @@ public record NodeReport(
   /** The flag of a node that holds the serial number of its latest recorded result. */
   public static final String LAST_RECORDED_SERIAL = "taken-up";
 
+  /** The reason of an operation whose daemon ended, or discarded it, before it had a result. */
+  public static final String INTERRUPTED = "the operation was interrupted";
+
   /** Creates a report of a machine whose start is unknown. */
   public NodeReport(
       String node,

@@ -58,7 +58,7 @@ final class AgentQueryHandler {
     this.rules = rules;
     this.reachableNodes = reachableNodes;
     this.recentDecision = new RecentDecision(context.clock(), context.monotonicClock());
-    this.queryThread = new QueryThread("agent-queries", context.loop());
+    this.queryThread = new QueryThread("agent-queries", context);
   }
 
   void showQuorum(ShowQuorum command, AgentQuery request) {

@@ -3,12 +3,10 @@ package dev.drover.daemon.command;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.command.ParsedOperatorCommands.CommandArguments;
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
-import dev.drover.executor.tools.AgentTools;
 import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.executor.tools.ToolRequestFolder.AgentToolResponse;
-import dev.drover.transport.peer.SiteConfiguration;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * soon, a member answers queries itself. It also confirms changes of node attributes, and sends
  * them to the next leader.
  */
-public final class AgentToolForwarder implements AutoCloseable {
+public final class AgentToolForwarder implements ToolRequestFolder.RequestHandler {
   /** Port: sends a request to the leader. Called on the event loop. */
   @FunctionalInterface
   public interface LeaderClient {
@@ -50,7 +48,6 @@ public final class AgentToolForwarder implements AutoCloseable {
   private final LeaderClient leader;
   private final @Nullable LeaderClient ownState;
   private final Duration electionTime;
-  private final ToolRequestFolder requestFolder;
 
   /** The latest unfinished change of each attribute. On the event loop only. */
   private final Map<Attribute, PendingToolRequest> pendingChanges = new HashMap<>();
@@ -63,62 +60,22 @@ public final class AgentToolForwarder implements AutoCloseable {
   private record Attribute(@Nullable String scope, @Nullable String node, @Nullable String name) {}
 
   /**
-   * Installs the tools, and starts to handle their requests.
-   *
-   * @throws IOException if a folder cannot be written or watched
-   */
-  private AgentToolForwarder(
-      SiteConfiguration site,
-      NodeEventLoop loop,
-      DaemonLogger daemonLogger,
-      LeaderClient leader,
-      @Nullable LeaderClient ownState)
-      throws IOException {
-    this.node = site.node();
-    this.loop = loop;
-    this.daemonLogger = daemonLogger;
-    this.leader = leader;
-    this.ownState = ownState;
-    this.electionTime = site.electionTimeout().max().multipliedBy(2);
-    AgentTools tools = new AgentTools(site.dataFolder());
-    tools.install();
-    this.requestFolder = new ToolRequestFolder(tools.requestFolder(), this::requestReceived);
-  }
-
-  /** Creates a forwarder for a node that has no replicated state, and so depends on the leader. */
-  public static AutoCloseable start(
-      SiteConfiguration site, NodeEventLoop loop, DaemonLogger daemonLogger, LeaderClient leader) {
-    return start(site, loop, daemonLogger, leader, null);
-  }
-
-  /**
-   * Creates a forwarder. If that fails, the problem is logged and the node continues without the
-   * tools.
+   * Creates a forwarder.
    *
    * @param ownState answers queries from this node's replicated state; null if there is none
    */
-  public static AutoCloseable start(
-      SiteConfiguration site,
-      NodeEventLoop loop,
-      DaemonLogger daemonLogger,
-      LeaderClient leader,
-      @Nullable LeaderClient ownState) {
-    try {
-      AgentTools.createStateFolder();
-    } catch (IOException e) {
-      daemonLogger.warn(
-          "`%s` cannot be created, and some agents cannot start without it: %s"
-              .formatted(AgentTools.STATE_FOLDER, e.getMessage()));
-    }
-    try {
-      return new AgentToolForwarder(site, loop, daemonLogger, leader, ownState);
-    } catch (IOException e) {
-      daemonLogger.warn("agents on this node cannot set attributes: " + e.getMessage());
-      return () -> {};
-    }
+  public AgentToolForwarder(
+      NodeContext context, LeaderClient leader, @Nullable LeaderClient ownState) {
+    this.node = context.node();
+    this.loop = context.loop();
+    this.daemonLogger = context.logger();
+    this.leader = leader;
+    this.ownState = ownState;
+    this.electionTime = context.site().electionTimeout().max().multipliedBy(2);
   }
 
-  private void requestReceived(Map<String, String> arguments, Consumer<AgentToolResponse> respond) {
+  @Override
+  public void handleRequest(Map<String, String> arguments, Consumer<AgentToolResponse> respond) {
     if ("name".equals(arguments.get("do"))) {
       respond.accept(new AgentToolResponse(AgentToolResponse.OK, node));
       return;
@@ -255,10 +212,5 @@ public final class AgentToolForwarder implements AutoCloseable {
         }
       }
     }
-  }
-
-  @Override
-  public void close() {
-    requestFolder.close();
   }
 }

@@ -25,6 +25,7 @@ import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
 import dev.drover.daemon.command.check.LocationRequest;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.execution.AgentQuestionHandler;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.execution.StopRequestHandler;
@@ -41,7 +42,7 @@ import dev.drover.daemon.noquorum.TwoMemberFailover;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.transport.peer.SiteConfiguration;
-import dev.drover.transport.tls.TlsCredentials;
+import java.util.function.Supplier;
 
 /** Holds what the handlers of commands use, and connects them with each other. */
 public record CommandDependencies(
@@ -63,13 +64,13 @@ public record CommandDependencies(
     MessageSender messageSender,
     PendingRequests pendingRequests,
     StopRequestHandler stopRequests,
-    TlsCredentials credentials) {
+    Supplier<NodeCondition> ownCondition) {
   /** Creates what collects the knowledge about the cluster for {@link #createRouter}. */
   public ClusterObserver createObserver() {
     NodeConditionCollector conditions =
         new NodeConditionCollector(
             context,
-            credentials,
+            ownCondition,
             protocolVersions,
             pendingRequests,
             () -> leadershipManager.activeLeader() != null);
@@ -87,7 +88,7 @@ public record CommandDependencies(
   /** Creates what carries out commands. */
   public CommandRouter createRouter(ClusterObserver observer) {
     LogEntryAppender appender = new LogEntryAppender(context.loop(), logSelection);
-    QueryThread queryThread = new QueryThread("operator-queries", context.loop());
+    QueryThread queryThread = new QueryThread("operator-queries", context);
     StatusReporter status = new StatusReporter(this, observer, queryThread);
     NodeSurvey survey = nodeSurvey();
     LocationCommandHandler locations =

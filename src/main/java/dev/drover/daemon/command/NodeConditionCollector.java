@@ -7,13 +7,13 @@ import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.messaging.PendingRequests;
 import dev.drover.transport.peer.SiteConfiguration;
-import dev.drover.transport.tls.TlsCredentials;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -30,7 +30,7 @@ final class NodeConditionCollector {
   private static final int MAX_REQUESTS = 20;
 
   private final NodeContext context;
-  private final TlsCredentials credentials;
+  private final Supplier<NodeCondition> ownCondition;
   private final NodeProtocolVersions protocolVersions;
   private final PendingRequests pendingRequests;
   private final BooleanSupplier isLeader;
@@ -43,12 +43,12 @@ final class NodeConditionCollector {
 
   NodeConditionCollector(
       NodeContext context,
-      TlsCredentials credentials,
+      Supplier<NodeCondition> ownCondition,
       NodeProtocolVersions protocolVersions,
       PendingRequests pendingRequests,
       BooleanSupplier isLeader) {
     this.context = context;
-    this.credentials = credentials;
+    this.ownCondition = ownCondition;
     this.protocolVersions = protocolVersions;
     this.pendingRequests = pendingRequests;
     this.isLeader = isLeader;
@@ -90,7 +90,7 @@ final class NodeConditionCollector {
 
   /** Returns the condition of this node, for which any thread may read its disk. */
   NodeCondition own() {
-    return NodeCondition.measure(credentials, context.site().dataFolder());
+    return ownCondition.get();
   }
 
   /** Returns the conditions of the other nodes that answered. */

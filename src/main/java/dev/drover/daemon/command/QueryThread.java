@@ -1,13 +1,10 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
-import dev.drover.format.DaemonThreads;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -20,20 +17,11 @@ final class QueryThread {
 
   private final NodeEventLoop loop;
   private final Executor thread;
+  private final Semaphore capacity = new Semaphore(MAX_WAITING + 1);
 
-  /** Creates a thread that ends while there are no questions. */
-  QueryThread(String name, NodeEventLoop loop) {
-    this.loop = loop;
-    ThreadPoolExecutor single =
-        new ThreadPoolExecutor(
-            1,
-            1,
-            1,
-            TimeUnit.MINUTES,
-            new ArrayBlockingQueue<>(MAX_WAITING),
-            DaemonThreads.named(name));
-    single.allowCoreThreadTimeOut(true);
-    this.thread = single;
+  QueryThread(String name, NodeContext context) {
+    this.loop = context.loop();
+    this.thread = context.machine().newThread(name);
   }
 
   /**
@@ -42,15 +30,19 @@ final class QueryThread {
    * @param respond receives the answer, or what went wrong, on the event loop
    */
   void answer(Supplier<CommandResponse> query, Consumer<CommandResponse> respond) {
-    try {
-      thread.execute(
-          () -> {
+    if (!capacity.tryAcquire()) {
+      respond.accept(CommandResponse.unavailable(MAX_WAITING + " queries are waiting already"));
+      return;
+    }
+    thread.execute(
+        () -> {
+          try {
             CommandResponse response = run(query);
             loop.execute(() -> respond.accept(response));
-          });
-    } catch (RejectedExecutionException tooMany) {
-      respond.accept(CommandResponse.unavailable(MAX_WAITING + " queries are waiting already"));
-    }
+          } finally {
+            capacity.release();
+          }
+        });
   }
 
   private static CommandResponse run(Supplier<CommandResponse> query) {

@@ -6,25 +6,24 @@ import java.time.InstantSource;
 /**
  * Holds what most parts of a daemon share.
  *
- * @param clock the wall clock, which may be changed while the daemon runs
- * @param monotonicClock a clock that never jumps, for measuring durations
  * @param statistics what the daemon counts for its metrics
  */
 public record NodeContext(
     SiteConfiguration site,
     NodeEventLoop loop,
-    InstantSource clock,
-    InstantSource monotonicClock,
+    Machine machine,
     DaemonLogger logger,
     DaemonStatistics statistics) {
+
   /** Creates the context of a daemon that has just started. */
   public NodeContext(
-      SiteConfiguration site,
-      NodeEventLoop loop,
-      InstantSource clock,
-      InstantSource monotonicClock,
-      DaemonLogger logger) {
-    this(site, loop, clock, monotonicClock, logger, new DaemonStatistics(clock, monotonicClock));
+      SiteConfiguration site, NodeEventLoop loop, Machine machine, DaemonLogger logger) {
+    this(
+        site,
+        loop,
+        machine,
+        logger,
+        new DaemonStatistics(machine.clock(), machine.monotonicClock()));
   }
 
   /** The name of this node. */
@@ -32,8 +31,18 @@ public record NodeContext(
     return site.node();
   }
 
+  /** The wall clock, which may be changed while the daemon runs. */
+  public InstantSource clock() {
+    return machine.clock();
+  }
+
+  /** A clock that never jumps, for measuring durations. */
+  public InstantSource monotonicClock() {
+    return machine.monotonicClock();
+  }
+
   /** The wall clock's time in milliseconds, as log entries store it. */
   public long currentTimeMillis() {
-    return clock.instant().toEpochMilli();
+    return clock().instant().toEpochMilli();
   }
 }

@@ -8,7 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -20,14 +21,17 @@ public final class NodeEventLoop implements Executor, AutoCloseable {
   /** Closing the replication takes a while, and longer on a busy disk. */
   private static final Duration LAST_TASK_TIMEOUT = Duration.ofSeconds(35);
 
-  private final ScheduledThreadPoolExecutor executor;
+  private final ScheduledExecutorService executor;
   private final DaemonLogger daemonLogger;
 
   public NodeEventLoop(String name, DaemonLogger daemonLogger) {
+    this(DaemonThreads.scheduler(name), daemonLogger);
+  }
+
+  /** Creates a loop that owns a single thread. */
+  public NodeEventLoop(ScheduledExecutorService thread, DaemonLogger daemonLogger) {
+    this.executor = thread;
     this.daemonLogger = daemonLogger;
-    executor = new ScheduledThreadPoolExecutor(1, DaemonThreads.named(name));
-    executor.setRemoveOnCancelPolicy(true);
-    executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
 
   /** Runs a task after those that wait already. Does nothing if the loop is closed. */
@@ -57,9 +61,11 @@ public final class NodeEventLoop implements Executor, AutoCloseable {
 
   /** Returns how many tasks are due and have not started. Called on any thread. */
   public long waitingTaskCount() {
-    return executor.getQueue().stream()
-        .filter(task -> ((Delayed) task).getDelay(TimeUnit.NANOSECONDS) <= 0)
-        .count();
+    return executor instanceof ThreadPoolExecutor pool
+        ? pool.getQueue().stream()
+            .filter(task -> ((Delayed) task).getDelay(TimeUnit.NANOSECONDS) <= 0)
+            .count()
+        : 0;
   }
 
   /** Completes as soon as a condition holds. The condition is checked on this loop. */

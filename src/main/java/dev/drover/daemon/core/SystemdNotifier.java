@@ -64,7 +64,7 @@ public final class SystemdNotifier {
     return new SystemdNotifier(
         System.getenv(),
         new LocalProgramRunner(ProcessLimits.defaults(1)),
-        new SystemTimer(),
+        new SystemTimer("timer"),
         daemonLogger);
   }
 

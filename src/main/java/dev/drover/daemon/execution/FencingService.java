@@ -2,10 +2,9 @@ package dev.drover.daemon.execution;
 
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.core.Machine;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.ResourceAgent;
-import dev.drover.executor.process.LocalProgramRunner;
-import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.process.SystemTimer;
 import dev.drover.fencing.FencingExecutor;
 import dev.drover.fencing.FencingExecutor.FencingConfiguration;
@@ -13,10 +12,10 @@ import dev.drover.fencing.FencingHistory;
 import dev.drover.fencing.FencingHistory.FencingHistoryEntry;
 import dev.drover.fencing.FencingRequest;
 import dev.drover.fencing.FencingResult;
+import dev.drover.fencing.agent.FenceAgent;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
 import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.fencing.agent.FenceAgentMetadataCache;
-import dev.drover.fencing.agent.FenceAgentProgram;
 import dev.drover.fencing.agent.XmlFenceAgentMetadataReader;
 import dev.drover.fencing.device.DeviceRunner;
 import dev.drover.fencing.device.FencingDevice;
@@ -31,7 +30,6 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
 import dev.drover.scheduler.facts.FencingTopologyBuilder;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -39,7 +37,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -57,29 +54,27 @@ public final class FencingService implements AutoCloseable {
   }
 
   private static final int MAX_HISTORY = 200;
-  private static final int MAX_CONCURRENT = 16;
+
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  private final LocalProgramRunner programRunner =
-      new LocalProgramRunner(ProcessLimits.defaults(MAX_CONCURRENT));
-  private final SystemTimer timer = new SystemTimer();
+  private final SystemTimer timer;
   private final FencingHistory history;
   private final DeviceRunner runner;
   private final FencingExecutor fencingExecutor;
   private final InstantSource clock;
   private final DaemonLogger daemonLogger;
 
-  FencingService(
-      List<Path> folders, InstantSource clock, RandomGenerator random, DaemonLogger daemonLogger) {
-    FenceAgentProgram agents = new FenceAgentProgram(folders, programRunner);
-    this.clock = clock;
+  public FencingService(FenceAgent agents, Machine machine, DaemonLogger daemonLogger) {
+    this.clock = machine.clock();
+    this.timer = machine.newTimer("fence-timer");
     this.daemonLogger = daemonLogger;
     history = new FencingHistory(MAX_HISTORY, clock);
     runner =
         new DeviceRunner(
             agents, new FenceAgentMetadataCache(agents, new XmlFenceAgentMetadataReader()), timer);
     fencingExecutor =
-        new FencingExecutor(runner, new TargetCheck(runner, timer), history, timer, random);
+        new FencingExecutor(
+            runner, new TargetCheck(runner, timer), history, timer, machine.random());
   }
 
   /** Replaces the fencing devices and levels by those of a configuration. */
@@ -120,9 +115,11 @@ public final class FencingService implements AutoCloseable {
     return device;
   }
 
-  /** Returns an agent that runs fencing devices as resources. */
-  ResourceAgent deviceAgent() {
-    return new FencingDeviceResourceAgent(runner, FencingService::device);
+  /** Returns an agent that runs fencing devices as resources, and passes all other calls on. */
+  public ResourceAgent withDevices(ResourceAgent others) {
+    ResourceAgent devices = new FencingDeviceResourceAgent(runner, FencingService::device);
+    return (call, whenEnded) ->
+        (call.agent().isFenceDevice() ? devices : others).start(call, whenEnded);
   }
 
   private static FencingDevice device(AgentCall call) {
@@ -235,6 +232,5 @@ public final class FencingService implements AutoCloseable {
   @Override
   public void close() {
     timer.close();
-    programRunner.close();
   }
 }

@@ -1,8 +1,6 @@
 package dev.drover.daemon.execution;
 
 import dev.drover.daemon.core.DaemonLogger;
-import dev.drover.executor.AgentCall;
-import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.XmlReloadSupportReader;
 import dev.drover.executor.local.AutostartFinder;
@@ -11,14 +9,13 @@ import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.tools.AgentTools;
 import dev.drover.fencing.SelfFencing;
+import dev.drover.fencing.agent.FenceAgent;
 import dev.drover.fencing.agent.FenceAgentAction;
+import dev.drover.fencing.agent.FenceAgentProgram;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
-import java.util.function.Consumer;
 
 /** Runs resource agents and fencing devices on this machine, and can reboot it. */
 public final class MachineExecutor implements AutoCloseable {
@@ -33,15 +30,19 @@ public final class MachineExecutor implements AutoCloseable {
   private static final ProcessLimits AUTOSTART_LIMITS =
       new ProcessLimits(1, 10, 64 * 1024, Duration.ofSeconds(1));
 
+  private static final int MAX_FENCE_AGENTS = 16;
+
   private final DaemonLogger daemonLogger;
   private final LocalAgentRunner agentRunner;
-  private final FencingService fencingService;
+  private final FenceAgent fenceAgent;
+  private final LocalProgramRunner fenceAgentPrograms =
+      new LocalProgramRunner(ProcessLimits.defaults(MAX_FENCE_AGENTS));
   private final LocalProgramRunner rebootSupervisor =
       new LocalProgramRunner(ProcessLimits.defaults(1));
   private final LocalProgramRunner autostartQueries = new LocalProgramRunner(AUTOSTART_LIMITS);
 
   /** Creates an executor with the folders and limits of a site file. */
-  public MachineExecutor(SiteConfiguration site, InstantSource clock, DaemonLogger daemonLogger) {
+  public MachineExecutor(SiteConfiguration site, DaemonLogger daemonLogger) {
     this.daemonLogger = daemonLogger;
     SiteConfiguration.ResourceAgents agents = site.resourceAgents();
     agentRunner =
@@ -52,21 +53,16 @@ public final class MachineExecutor implements AutoCloseable {
             new XmlReloadSupportReader(),
             daemonLogger::warn,
             ProcessLimits.defaults(agents.maxConcurrent()));
-    fencingService =
-        new FencingService(agents.fenceAgentFolders(), clock, new Random(), daemonLogger);
+    fenceAgent = new FenceAgentProgram(agents.fenceAgentFolders(), fenceAgentPrograms);
   }
 
-  /** Returns the agent that runs all resources, including fencing devices. */
+  /** Returns the agent that runs all resources except fencing devices. */
   public ResourceAgent resourceAgent() {
-    ResourceAgent deviceAgent = fencingService.deviceAgent();
-    return (AgentCall call, Consumer<AgentResult> ended) ->
-        call.agent().isFenceDevice()
-            ? deviceAgent.start(call, ended)
-            : agentRunner.start(call, ended);
+    return agentRunner;
   }
 
-  public FencingService fencingService() {
-    return fencingService;
+  public FenceAgent fenceAgent() {
+    return fenceAgent;
   }
 
   /** Returns a finder for the services that this machine starts at boot. */
@@ -91,7 +87,7 @@ public final class MachineExecutor implements AutoCloseable {
   @Override
   public void close() {
     agentRunner.close();
-    fencingService.close();
+    fenceAgentPrograms.close();
     rebootSupervisor.close();
     autostartQueries.close();
   }

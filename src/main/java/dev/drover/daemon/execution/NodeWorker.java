@@ -8,23 +8,21 @@ import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.protocol.OperationReport;
 import dev.drover.daemon.core.DaemonLogger;
-import dev.drover.daemon.core.MachineBootId;
+import dev.drover.daemon.core.Machine;
+import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.executor.DelayedResourceAgent;
-import dev.drover.executor.ProcFsProcessTable;
 import dev.drover.executor.ProcessWatch;
 import dev.drover.executor.RecurringMonitors;
 import dev.drover.executor.ResourceAgent;
-import dev.drover.executor.local.LocalAgentRunner;
 import dev.drover.executor.process.SystemTimer;
-import dev.drover.format.DaemonThreads;
-import dev.drover.transport.peer.SiteConfiguration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the operations assigned to this node, and reports their results to the current leader. */
@@ -40,9 +38,9 @@ public final class NodeWorker implements AutoCloseable {
   private final DaemonLogger daemonLogger;
   private final OperationLog operationLog;
   private final CompletableFuture<Void> shutdownConfirmed = new CompletableFuture<>();
-  private final ScheduledThreadPoolExecutor monitorTimer =
-      new ScheduledThreadPoolExecutor(1, DaemonThreads.named("monitors"));
-  private final SystemTimer processTimer = new SystemTimer("processes");
+  private final RandomGenerator random;
+  private final ScheduledExecutorService monitorTimer;
+  private final SystemTimer processTimer;
   private final ProcessWatch processWatch;
   private final StartRecords startRecords;
   private OperationExecutor executor;
@@ -52,56 +50,45 @@ public final class NodeWorker implements AutoCloseable {
   private boolean isShutdownAllowed;
   private @Nullable Consumer<OperationReport> localListener;
 
-  /** Creates a worker whose operations are only logged. */
-  public NodeWorker(
-      SiteConfiguration site,
-      String machineStartId,
-      ResourceAgent resourceAgent,
-      NodeEventLoop loop,
-      MessageSender messageSender,
-      DaemonLogger daemonLogger) {
-    this(site, machineStartId, resourceAgent, loop, messageSender, daemonLogger, OperationLog.NONE);
-  }
-
   /**
    * Creates a worker without operations.
    *
-   * @param machineStartId another id after each start of the machine; empty if unknown
    * @param operationListener receives what is logged as well
    */
   public NodeWorker(
-      SiteConfiguration site,
-      String machineStartId,
+      NodeContext context,
       ResourceAgent resourceAgent,
-      NodeEventLoop loop,
+      StartRecords startRecords,
       MessageSender messageSender,
-      DaemonLogger daemonLogger,
       OperationLog operationListener) {
+    Machine machine = context.machine();
+    this.daemonLogger = context.logger();
     OperationLog log = new DaemonOperationLog(daemonLogger);
     this.operationLog =
         (assignment, result) -> {
           log.operationEnded(assignment, result);
           operationListener.operationEnded(assignment, result);
         };
-    this.node = site.node();
-    this.machineStartId = machineStartId.isEmpty() ? null : machineStartId;
+    this.node = context.node();
+    this.machineStartId = machine.bootId().isEmpty() ? null : machine.bootId();
     this.resourceAgent = resourceAgent;
-    this.loop = loop;
+    this.loop = context.loop();
     this.messageSender = messageSender;
-    this.daemonLogger = daemonLogger;
-    monitorTimer.setRemoveOnCancelPolicy(true);
-    ProcFsProcessTable table =
-        new ProcFsProcessTable(ProcFsProcessTable.PROC_FOLDER, ProcessHandle.current().pid());
+    this.random = machine.random();
+    this.monitorTimer = machine.newThread("monitors");
+    this.processTimer = machine.newTimer("processes");
+
     this.processWatch =
-        new ProcessWatch(table, processTimer, site.resourceAgents().processCheckInterval());
-    this.startRecords =
-        new StartRecords(
-            new StartRecordFiles(site.dataFolder(), MachineBootId.kernelBootId(), daemonLogger));
+        new ProcessWatch(
+            machine.processes(),
+            processTimer,
+            context.site().resourceAgents().processCheckInterval());
+    this.startRecords = startRecords;
     this.executor = newExecutor();
   }
 
   private OperationExecutor newExecutor() {
-    String startId = UUID.randomUUID().toString();
+    String startId = new UUID(random.nextLong(), random.nextLong()).toString();
     return new OperationExecutor(
         node,
         startId,
@@ -289,9 +276,6 @@ public final class NodeWorker implements AutoCloseable {
     executor.close();
     processTimer.close();
     monitorTimer.shutdownNow();
-    if (resourceAgent instanceof LocalAgentRunner agentRunner) {
-      agentRunner.close();
-    }
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.drover.daemon.execution;
 
 import dev.drover.controller.protocol.OperationAssignment;
+import dev.drover.daemon.core.NodeContext;
 import dev.drover.executor.StartRecord;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.OcfExitCode;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Records the agent and parameters with which each service on this node was started, until it is
  * stopped. Thread-safe.
  */
-final class StartRecords {
+public final class StartRecords {
   private static final Set<String> STARTING = Set.of("start", "migrate_from");
   private static final Set<String> STOPPING = Set.of("stop", "demote");
   private static final Set<String> RELOADING = Set.of("reload", "reload-agent");
@@ -34,6 +35,13 @@ final class StartRecords {
   StartRecords(StartRecordStore store) {
     this.store = store;
     store.read().forEach(record -> records.put(record.resource(), record));
+  }
+
+  /** Reads the records in a node's data directory. */
+  public static StartRecords of(NodeContext context) {
+    return new StartRecords(
+        new StartRecordFiles(
+            context.site().dataFolder(), context.machine().kernelBootId(), context.logger()));
   }
 
   /** Returns the record of a resource; null if it was not started, or was stopped since. */

@@ -108,7 +108,7 @@ final class StateReplicator {
     }
     fencingRecords.clear();
     latestStatus = state.status();
-    Map<String, Long> results = Map.copyOf(latestResults);
+    Map<String, Long> results = new LinkedHashMap<>(latestResults);
     latestResults.clear();
     List<Runnable> actions = List.copyOf(actionsAfterCommit);
     actionsAfterCommit.clear();

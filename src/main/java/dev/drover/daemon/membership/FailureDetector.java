@@ -3,7 +3,6 @@ package dev.drover.daemon.membership;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.membership.HostProbe.Result;
-import dev.drover.format.DaemonThreads;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -15,10 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -39,15 +34,13 @@ public final class FailureDetector {
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
   private static final int MAX_HOSTS = 4;
 
-  /** Enough to probe a thousand lost nodes within two seconds. */
-  private static final int MAX_PROBE_THREADS = 256;
-
   private final SiteConfiguration site;
   private final NodeEventLoop loop;
+  private final HostProbe hostProbe;
   private final DaemonLogger daemonLogger;
   private final Consumer<PeerIdentity> onLost;
   private final Duration heartbeatTimeout;
-  private final Set<PeerIdentity> reachable = new HashSet<>();
+  private final Set<PeerIdentity> reachable = new LinkedHashSet<>();
 
   /** The addresses from which worker nodes connected, the newest last. */
   private final Map<PeerIdentity, Set<String>> lastHosts = new HashMap<>();
@@ -63,7 +56,7 @@ public final class FailureDetector {
    */
   private final Set<PeerIdentity> endedDaemons = new HashSet<>();
 
-  private final ExecutorService probeThreads = createProbeThreads();
+  private boolean isClosed;
 
   /**
    * Creates a detector that knows no node yet.
@@ -73,26 +66,15 @@ public final class FailureDetector {
   public FailureDetector(
       SiteConfiguration site,
       NodeEventLoop loop,
+      HostProbe hostProbe,
       DaemonLogger daemonLogger,
       Consumer<PeerIdentity> onLost) {
     this.site = site;
     this.loop = loop;
+    this.hostProbe = hostProbe;
     this.daemonLogger = daemonLogger;
     this.onLost = onLost;
     this.heartbeatTimeout = site.heartbeat().timeout();
-  }
-
-  private static ExecutorService createProbeThreads() {
-    ThreadPoolExecutor threads =
-        new ThreadPoolExecutor(
-            MAX_PROBE_THREADS,
-            MAX_PROBE_THREADS,
-            10,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            DaemonThreads.named("call"));
-    threads.allowCoreThreadTimeOut(true);
-    return threads;
   }
 
   /** Returns how long heartbeats may be missing before a node is unreachable. */
@@ -105,8 +87,7 @@ public final class FailureDetector {
     loop.repeat(
         site.heartbeat().interval(),
         () -> {
-          for (PeerIdentity peer :
-              probeThreads.isShutdown() ? List.<PeerIdentity>of() : List.copyOf(reachable)) {
+          for (PeerIdentity peer : reachable) {
             if (timeSinceLastMessage.apply(peer).compareTo(heartbeatTimeout.dividedBy(2)) >= 0) {
               probe(peer);
             } else {
@@ -152,7 +133,7 @@ public final class FailureDetector {
 
   private void awaitReturn(
       PeerIdentity peer, int absence, Duration waited, @Nullable UnreachableDaemonState previous) {
-    if (probeThreads.isShutdown()) {
+    if (isClosed) {
       return;
     }
     var unused =
@@ -205,24 +186,11 @@ public final class FailureDetector {
 
   /** Returns the probe that started since the last heartbeat, or starts one. */
   private CompletableFuture<Result> probe(PeerIdentity peer) {
-    if (probeThreads.isShutdown()) {
-      return CompletableFuture.completedFuture(Result.NO_ANSWER);
-    }
     return probes.computeIfAbsent(
         peer,
-        ignored -> {
-          CompletableFuture<Result> result = CompletableFuture.completedFuture(Result.NO_ANSWER);
-          for (Address address : probeAddresses(peer)) {
-            result =
-                result.thenCombine(
-                    CompletableFuture.supplyAsync(
-                        () ->
-                            HostProbe.probe(address, heartbeatTimeout.multipliedBy(2).dividedBy(5)),
-                        probeThreads),
-                    (a, b) -> a.compareTo(b) > 0 ? a : b);
-          }
-          return result;
-        });
+        ignored ->
+            hostProbe.probeAll(
+                probeAddresses(peer), heartbeatTimeout.multipliedBy(2).dividedBy(5)));
   }
 
   /** Returns the addresses at which a member listens, or from which a worker node connected. */
@@ -237,7 +205,7 @@ public final class FailureDetector {
   }
 
   public void close() {
-    probeThreads.shutdownNow();
+    isClosed = true;
   }
 
   /** The state of an unreachable daemon, as far as its machine's response shows. */

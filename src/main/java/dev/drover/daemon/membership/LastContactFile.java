@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LastContactFile {
   private static final String FILE_NAME = "last-contact";
-  private static final Path UPTIME = Path.of("/proc/uptime");
+
   private static final Pattern FORMAT = Pattern.compile("(\\d{1,15}) ms after boot (.*)\\s*");
 
   private final Path file;
@@ -55,16 +55,6 @@ public final class LastContactFile {
     this.uptime = uptime;
     this.writer = writer;
     this.daemonLogger = daemonLogger;
-  }
-
-  /** Returns the time since the machine's boot; zero if it is unknown. */
-  public static Duration machineUptime() {
-    try {
-      String seconds = Files.readString(UPTIME).split(" ", 2)[0];
-      return Duration.ofMillis((long) (Double.parseDouble(seconds) * 1000));
-    } catch (IOException | NumberFormatException e) {
-      return Duration.ZERO;
-    }
   }
 
   /** Stores that a member is reachable now. Does not wait for the disk. */

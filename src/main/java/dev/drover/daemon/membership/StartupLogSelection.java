@@ -11,10 +11,10 @@ import dev.drover.raft.ReplicatedStateMachine;
 import dev.drover.raft.log.DamagedLogException;
 import dev.drover.raft.log.LogFolder.PeerContactSinceBoot;
 import dev.drover.raft.log.LogIdentity;
+import dev.drover.raft.replica.LogStore;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.SiteConfiguration;
-import dev.drover.transport.tls.TlsCredentials;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StartupLogSelection {
   private final SiteConfiguration site;
-  private final ReplicaDependencies replicaDependencies;
+  private final LogStore store;
   private final DaemonLogger daemonLogger;
   private final MemberLogStates otherMembers = new MemberLogStates();
   private @Nullable RaftReplica replica;
@@ -45,10 +45,9 @@ public final class StartupLogSelection {
   private boolean hasEntry;
 
   /** Creates a selection that has opened no log yet. */
-  public StartupLogSelection(
-      SiteConfiguration site, ReplicaDependencies replicaDependencies, DaemonLogger daemonLogger) {
+  public StartupLogSelection(SiteConfiguration site, LogStore store, DaemonLogger daemonLogger) {
     this.site = site;
-    this.replicaDependencies = replicaDependencies;
+    this.store = store;
     this.daemonLogger = daemonLogger;
   }
 
@@ -76,14 +75,15 @@ public final class StartupLogSelection {
   }
 
   private boolean hasEntry() throws IOException {
-    hasEntry = hasEntry || LogIdentity.hasEntry(replicaDependencies.settings().folder());
+    hasEntry = hasEntry || store.hasEntry();
     return hasEntry;
   }
 
   /** Returns the token of the latest leader that this member's log knows. */
   public LeaderToken latestLeaderToken() {
     try {
-      return LogIdentity.readLatestTerm(replicaDependencies.settings().folder())
+      return store
+          .readLatestTerm()
           .map(latest -> new LeaderToken(latest.epoch(), latest.term(), 0))
           .orElse(LeaderToken.NONE);
     } catch (IOException e) {
@@ -93,9 +93,7 @@ public final class StartupLogSelection {
   }
 
   private Optional<LogIdentity> ownLog() throws IOException {
-    return replica == null
-        ? LogIdentity.readFrom(replicaDependencies.settings().folder())
-        : Optional.of(replica.logIdentity());
+    return replica == null ? store.folder().readIdentity() : Optional.of(replica.logIdentity());
   }
 
   private boolean isMember() {
@@ -123,7 +121,7 @@ public final class StartupLogSelection {
   }
 
   private boolean mayCreateCluster() {
-    return !LogIdentity.hasDamagedLog(replicaDependencies.settings().folder())
+    return !store.folder().hasDamagedLog()
         && otherMembers.mayCreateCluster(
             otherNames(), LogIdentity.initial(site.cluster()).id().toString());
   }
@@ -135,7 +133,7 @@ public final class StartupLogSelection {
 
   /** Marks this member's log as invalid, so that the next process joins without a log. */
   void markLogDropped() throws IOException {
-    LogIdentity.markDropped(replicaDependencies.settings().folder());
+    store.folder().markDropped();
   }
 
   /**
@@ -152,7 +150,7 @@ public final class StartupLogSelection {
       if (site.members().size() == 1) {
         throw e;
       }
-      Path damagedLog = LogIdentity.archiveDamagedLog(replicaDependencies.settings().folder());
+      Path damagedLog = store.folder().archiveDamagedLog();
       daemonLogger.warn(
           "%s%nThe log is moved to `%s`: this member joins again without a log as soon as another member leads"
               .formatted(e.getMessage(), damagedLog));
@@ -164,7 +162,7 @@ public final class StartupLogSelection {
   }
 
   private void openChosenLog() throws IOException {
-    if (LogIdentity.deleteIfEmpty(replicaDependencies.settings().folder())) {
+    if (store.deleteIfEmpty()) {
       daemonLogger.log(
           "this member had joined the cluster but received no entry: it starts without a log");
     }
@@ -176,9 +174,7 @@ public final class StartupLogSelection {
     } else if (ownLog.isEmpty() && mayCreateCluster()) {
       daemonLogger.log("creating a new cluster of " + names());
       createdCluster = true;
-      open(
-          RaftReplica.createCluster(
-              replicaDependencies, LogIdentity.initial(site.cluster()), members()));
+      open(store.createCluster(LogIdentity.initial(site.cluster()), members()));
     } else if (highestStatus.isPresent() && !otherMembers.noneHasEntry()) {
       join(ownLog, highestStatus.get());
     } else {
@@ -194,20 +190,15 @@ public final class StartupLogSelection {
             && highestStatus.get().epoch() == ownLog.epoch()
             && !highestStatus.get().groupId().equals(ownLog.id().toString());
     if (conflict) {
-      unopenedLog =
-          UnopenedLog.differingFrom(
-              highestStatus.get().node(), replicaDependencies.settings().folder());
+      unopenedLog = UnopenedLog.differingFrom(highestStatus.get().node(), store.folder().folder());
       daemonLogger.warn(
           "`%s` has a different log of the same epoch `%d`: no log is opened%nMaybe one of them was restored from a backup: empty its folder `%s`"
-              .formatted(
-                  highestStatus.get().node(),
-                  ownLog.epoch(),
-                  replicaDependencies.settings().folder()));
+              .formatted(highestStatus.get().node(), ownLog.epoch(), store.folder().folder()));
     } else if (site.members().size() == 1
         || !otherMembers.isEmpty()
         || storedPeerContact() != PeerContactSinceBoot.NONE) {
       continuesKilledProcess = storedPeerContact() == PeerContactSinceBoot.ESTABLISHED;
-      open(RaftReplica.open(replicaDependencies));
+      open(store.open());
     } else if (!isWaiting) {
       isWaiting = true;
       daemonLogger.log(
@@ -226,8 +217,7 @@ public final class StartupLogSelection {
 
   /** Reads what earlier processes stored about the other of two members. */
   private PeerContactSinceBoot storedPeerContact() throws IOException {
-    return LogIdentity.readContact(
-        replicaDependencies.settings().folder(), replicaDependencies.bootId());
+    return store.folder().readContact(store.dependencies().bootId());
   }
 
   /**
@@ -237,7 +227,7 @@ public final class StartupLogSelection {
    */
   public boolean openWithoutOthers() throws IOException {
     if (replica == null && ownLog().isPresent()) {
-      open(RaftReplica.open(replicaDependencies));
+      open(store.open());
     }
     return replica != null;
   }
@@ -248,13 +238,12 @@ public final class StartupLogSelection {
       daemonLogger.warn(
           "`%s` has a later log, of epoch `%d`: this member drops its own"
               .formatted(highestStatus.node(), highestStatus.epoch()));
-      LogIdentity.delete(replicaDependencies.settings().folder());
+      store.folder().delete();
     }
     hasEntry = false;
     joining = true;
     open(
-        RaftReplica.join(
-            replicaDependencies,
+        store.join(
             new LogIdentity(highestStatus.epoch(), UUID.fromString(highestStatus.groupId()))));
   }
 
@@ -282,7 +271,6 @@ public final class StartupLogSelection {
   /** Collects what the replication of a member needs. */
   public static ReplicaDependencies replicaDependencies(
       SiteConfiguration site,
-      TlsCredentials credentials,
       ReplicatedStateMachine stateMachine,
       LeadershipListener leadershipListener,
       String bootId) {
@@ -298,14 +286,7 @@ public final class StartupLogSelection {
             defaults.maxPendingAppends());
     RaftMember self = raftMember(site.member(site.node()).orElseThrow());
     return new ReplicaDependencies(
-        self,
-        credentials,
-        settings,
-        stateMachine,
-        leadershipListener,
-        site::isVoter,
-        otherHosts(site),
-        bootId);
+        self, settings, stateMachine, leadershipListener, site::isVoter, otherHosts(site), bootId);
   }
 
   /** Returns the further hosts of each member. Replication uses all links, with the same port. */

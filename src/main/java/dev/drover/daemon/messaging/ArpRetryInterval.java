@@ -41,6 +41,9 @@ public final class ArpRetryInterval {
 
   /** Limits the retry interval of the network interface that has the given address. */
   public void limitTo(Duration interval, Address address) {
+    if (!Files.isDirectory(settings)) {
+      return;
+    }
     try {
       InetAddress own = InetAddress.getByName(address.host());
       NetworkInterface device = NetworkInterface.getByInetAddress(own);

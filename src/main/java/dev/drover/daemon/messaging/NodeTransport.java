@@ -1,83 +1,70 @@
 package dev.drover.daemon.messaging;
 
+import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
-import dev.drover.format.DaemonThreads;
 import dev.drover.transport.Admission;
 import dev.drover.transport.Backoff;
-import dev.drover.transport.ConnectionAcceptor;
-import dev.drover.transport.ConnectionFactory;
-import dev.drover.transport.ConnectionFactory.NetworkThreads;
-import dev.drover.transport.ConnectionLimits;
+import dev.drover.transport.Connector;
 import dev.drover.transport.Disconnection.DisconnectReason;
 import dev.drover.transport.HeartbeatMonitor;
 import dev.drover.transport.HeartbeatService;
-import dev.drover.transport.MonotonicClock;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
-import dev.drover.transport.tls.TlsCredentials;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Deque;
-import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** Opens and accepts a node's connections, and sends heartbeats over them. */
 public final class NodeTransport implements AutoCloseable {
-  private static final int MAX_BIND_ATTEMPTS = 20;
-  private static final Duration BIND_RETRY_INTERVAL = Duration.ofMillis(100);
+
   private static final Duration FIRST_RETRY_INTERVAL = Duration.ofMillis(50);
 
   private final SiteConfiguration site;
-  private final ConnectionThreads threads;
+  private final ScheduledExecutorService timer;
   private final NodeEventLoop loop;
   private final NodeConnections nodeConnections;
   private final BiConsumer<PeerIdentity, Boolean> onReachabilityChanged;
   private final HeartbeatService heartbeats;
-  private final ConnectionFactory connectionFactory;
-  private final Random random = new Random();
+  private final Connector connector;
+  private final RandomGenerator random;
   private final Deque<AutoCloseable> parts = new ConcurrentLinkedDeque<>();
   private volatile boolean isClosed;
 
   /**
    * Creates a transport without connections.
    *
-   * @param threads shared threads, which the caller closes after this transport
    * @param onReachabilityChanged receives on the event loop whether heartbeats of a node arrive
-   * @throws IOException if TLS cannot use the credentials
    */
   public NodeTransport(
-      SiteConfiguration site,
-      TlsCredentials credentials,
-      ConnectionLimits limits,
-      ConnectionThreads threads,
-      NodeEventLoop loop,
+      NodeContext context,
+      Connector connector,
       NodeConnections nodeConnections,
-      BiConsumer<PeerIdentity, Boolean> onReachabilityChanged)
-      throws IOException {
-    this.site = site;
-    this.threads = threads;
-    this.loop = loop;
+      BiConsumer<PeerIdentity, Boolean> onReachabilityChanged) {
+    this.site = context.site();
+    this.loop = context.loop();
+    this.random = context.machine().random();
+    this.timer = context.machine().newThread("heartbeats");
+    this.connector = connector;
     this.nodeConnections = nodeConnections;
     this.onReachabilityChanged = onReachabilityChanged;
-    this.connectionFactory = new ConnectionFactory(credentials, limits, threads.networkThreads());
     this.heartbeats =
         new HeartbeatService(
             site.heartbeat().interval(),
             site.heartbeat().missed(),
-            new MonotonicClock(),
+            context.monotonicClock(),
             random,
-            threads.timer(),
+            timer,
             this::heartbeatsChanged,
             nodeConnections);
+    parts.push(timer::shutdownNow);
     parts.push(heartbeats);
   }
 
@@ -101,12 +88,8 @@ public final class NodeTransport implements AutoCloseable {
     for (Address address : member.addresses()) {
       Backoff backoff = new Backoff(FIRST_RETRY_INTERVAL, maxRetryInterval, random);
       parts.push(
-          connectionFactory.connect(
-              socketAddress(address),
-              site.identityOf(member),
-              heartbeats,
-              backoff,
-              threads.timer()));
+          connector.connect(
+              socketAddress(address), site.identityOf(member), heartbeats, backoff, timer));
     }
   }
 
@@ -126,33 +109,13 @@ public final class NodeTransport implements AutoCloseable {
    * @throws IOException if the address cannot be used
    */
   public InetSocketAddress listen(Address address, Admission admission) throws IOException {
-    ConnectionAcceptor acceptor =
-        connectionFactory.listen(socketAddress(address), admission, heartbeats);
-    parts.push(acceptor);
-    if (isClosed) {
-      acceptor.close();
-    }
-    return acceptor.boundAddress();
-  }
-
-  /**
-   * Accepts connections at an address that the startup listener has just released. A program that
-   * was started at that moment may still hold the address for a short time.
-   *
-   * @throws IOException if the address cannot be used
-   */
-  public InetSocketAddress listenAfterStartup(Address address, Admission admission)
-      throws IOException {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        return listen(address, admission);
-      } catch (IOException failure) {
-        if (!(failure.getCause() instanceof BindException) || attempt == MAX_BIND_ATTEMPTS) {
-          throw failure;
-        }
-        LockSupport.parkNanos(BIND_RETRY_INTERVAL.toNanos());
+    InetSocketAddress socketAddress = socketAddress(address);
+    synchronized (parts) {
+      if (!isClosed) {
+        parts.push(connector.listen(socketAddress, admission, heartbeats));
       }
     }
+    return socketAddress;
   }
 
   public static InetSocketAddress socketAddress(Address address) {
@@ -162,35 +125,11 @@ public final class NodeTransport implements AutoCloseable {
   /** Closes all connections, and opens no more. */
   @Override
   public void close() throws Exception {
-    isClosed = true;
+    synchronized (parts) {
+      isClosed = true;
+    }
     while (!parts.isEmpty()) {
       parts.pop().close();
-    }
-  }
-
-  /**
-   * Owns the threads that send heartbeats, reconnect and transfer data. Several nodes of one
-   * process may share them.
-   */
-  public static final class ConnectionThreads implements AutoCloseable {
-    private final ScheduledExecutorService timer =
-        Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("heartbeats"));
-    private final NetworkThreads networkThreads = new NetworkThreads();
-
-    /** Returns the thread that sends heartbeats and reconnects. */
-    ScheduledExecutorService timer() {
-      return timer;
-    }
-
-    /** Returns the threads that transfer data. */
-    NetworkThreads networkThreads() {
-      return networkThreads;
-    }
-
-    @Override
-    public void close() {
-      networkThreads.close();
-      timer.shutdownNow();
     }
   }
 

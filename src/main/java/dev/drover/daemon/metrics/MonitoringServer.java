@@ -7,7 +7,6 @@ import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.transport.http.HttpServer;
 import dev.drover.transport.http.HttpServer.Response;
 import dev.drover.transport.peer.Address;
-import dev.drover.transport.tls.TlsCredentials;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -27,7 +26,7 @@ public final class MonitoringServer {
   private static final int UNAVAILABLE = 503;
 
   private final NodeContext context;
-  private final TlsCredentials credentials;
+  private final Supplier<NodeCondition> condition;
   private final EventLoopQuery<NodeHealth> health;
   private final @Nullable EventLoopQuery<UndecidedObservation> observation;
 
@@ -42,11 +41,11 @@ public final class MonitoringServer {
 
   private MonitoringServer(
       NodeContext context,
-      TlsCredentials credentials,
+      Supplier<NodeCondition> condition,
       Supplier<NodeHealth> health,
       @Nullable Supplier<UndecidedObservation> observation) {
     this.context = context;
-    this.credentials = credentials;
+    this.condition = condition;
     this.health = new EventLoopQuery<>(context.loop(), health, RESPONSE_TIMEOUT);
     this.observation =
         observation == null
@@ -65,14 +64,14 @@ public final class MonitoringServer {
    */
   public static AutoCloseable start(
       NodeContext context,
-      TlsCredentials credentials,
+      Supplier<NodeCondition> condition,
       Supplier<NodeHealth> health,
       @Nullable Supplier<UndecidedObservation> observation) {
     Address address = context.site().metricsAddress();
     if (address == null) {
       return () -> {};
     }
-    MonitoringServer server = new MonitoringServer(context, credentials, health, observation);
+    MonitoringServer server = new MonitoringServer(context, condition, health, observation);
     try {
       return new HttpServer(
           new InetSocketAddress(address.host(), address.port()),
@@ -128,11 +127,7 @@ public final class MonitoringServer {
 
   private Response measure() {
     if (nodeMetrics == null) {
-      nodeMetrics =
-          new NodeMetrics(
-              context,
-              () -> NodeCondition.measure(credentials, context.site().dataFolder()),
-              observation != null);
+      nodeMetrics = new NodeMetrics(context, condition, observation != null);
     }
     Optional<NodeHealth> current = health.read();
     String text =

@@ -10,7 +10,6 @@ import dev.drover.daemon.membership.HostProbe;
 import dev.drover.daemon.membership.NodeLossConfirmation;
 import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.daemon.rules.ClusterRules;
-import dev.drover.format.DaemonThreads;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
@@ -18,7 +17,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -46,8 +44,8 @@ public final class TwoMemberFailover {
   private final PausableLeadership leadership;
   private final Consumer<PeerIdentity> onAbsentMember;
   private final BooleanSupplier isClosed;
-  private final ExecutorService blockingTasks =
-      Executors.newSingleThreadExecutor(DaemonThreads.named("replication"));
+  private final HostProbe hostProbe;
+  private final ExecutorService blockingTasks;
   private @Nullable TwoMemberFencing peerFencing;
   private @Nullable StopDuringPeerFencing localStops;
 
@@ -92,10 +90,13 @@ public final class TwoMemberFailover {
       NodeLossConfirmation lossConfirmation,
       NodeWorker nodeWorker,
       FencingService fencingService,
+      HostProbe hostProbe,
       PausableLeadership leadership,
       Consumer<PeerIdentity> onAbsentMember,
       BooleanSupplier isClosed) {
     this.context = context;
+    this.hostProbe = hostProbe;
+    this.blockingTasks = context.machine().newThread("replication");
     this.replicatedState = replicatedState;
     this.rules = rules;
     this.logSelection = logSelection;
@@ -248,13 +249,12 @@ public final class TwoMemberFailover {
     }
   }
 
-  /** Checks the network on another thread, and passes the result to the event loop. */
+  /** Checks the network, and passes the result to the event loop. */
   private void checkNetwork(Consumer<Boolean> whenChecked) {
-    blockingTasks.execute(
-        () -> {
-          boolean isReachable = HostProbe.isAnyReachable(context.site().networkCheckAddresses());
-          context.loop().execute(() -> whenChecked.accept(isReachable));
-        });
+    var unused =
+        hostProbe
+            .isAnyReachable(context.site().networkCheckAddresses())
+            .thenAcceptAsync(whenChecked, context.loop());
   }
 
   /**

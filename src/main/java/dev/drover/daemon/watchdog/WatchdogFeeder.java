@@ -5,6 +5,7 @@ import dev.drover.daemon.watchdog.WatchdogLease.LeaseRequirement;
 import dev.drover.executor.process.SystemTimer;
 import dev.drover.executor.process.TaskTimer;
 import dev.drover.fencing.KernelWatchdog;
+import dev.drover.fencing.KernelWatchdog.DeviceOpener;
 import dev.drover.fencing.KernelWatchdog.WatchdogProperties;
 import dev.drover.fencing.KernelWatchdog.WatchdogUnavailableException;
 import java.io.IOException;
@@ -41,7 +42,11 @@ public final class WatchdogFeeder implements AutoCloseable {
   private volatile @Nullable KernelWatchdog watchdog;
 
   private record ArmedDevice(
-      Path file, WatchdogProperties properties, Duration timeout, WatchdogLease lease) {}
+      Path file,
+      DeviceOpener opener,
+      WatchdogProperties properties,
+      Duration timeout,
+      WatchdogLease lease) {}
 
   /**
    * Creates a feeder without a device.
@@ -49,16 +54,6 @@ public final class WatchdogFeeder implements AutoCloseable {
    * @param healthCheck creates a check whether the daemon responds within that time
    * @param isShutDown whether no resources can be running on this node any more
    */
-  public WatchdogFeeder(
-      Function<Duration, BooleanSupplier> healthCheck,
-      BooleanSupplier isShutDown,
-      LeaseRequirement leaseRequirement,
-      LeaseClock leaseClock,
-      DaemonLogger daemonLogger) {
-    this(healthCheck, isShutDown, leaseRequirement, leaseClock, daemonLogger, new SystemTimer());
-  }
-
-  /** Creates a feeder with another timer. */
   public WatchdogFeeder(
       Function<Duration, BooleanSupplier> healthCheck,
       BooleanSupplier isShutDown,
@@ -85,11 +80,12 @@ public final class WatchdogFeeder implements AutoCloseable {
    *
    * @throws IOException if the device is unusable; the message explains why
    */
-  public void arm(Path file, WatchdogProperties properties) throws IOException {
+  public void arm(Path file, DeviceOpener opener, WatchdogProperties properties)
+      throws IOException {
     Duration timeout = properties.timeout().orElse(Duration.ofMinutes(1));
     device =
         new ArmedDevice(
-            file, properties, timeout, new WatchdogLease(leaseClock, timeout.dividedBy(2)));
+            file, opener, properties, timeout, new WatchdogLease(leaseClock, timeout.dividedBy(2)));
     isLeaseRequired = leaseRequirement.isSet();
     if (isLeaseRequired) {
       daemonLogger.warn(
@@ -111,6 +107,7 @@ public final class WatchdogFeeder implements AutoCloseable {
       watchdog =
           KernelWatchdog.arm(
               current.file,
+              current.opener,
               current.properties,
               interval.compareTo(MAX_FEED_INTERVAL) > 0 ? MAX_FEED_INTERVAL : interval,
               () -> isHealthy.getAsBoolean() && mayFeed(current.lease),

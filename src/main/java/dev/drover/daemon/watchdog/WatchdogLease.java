@@ -1,6 +1,5 @@
 package dev.drover.daemon.watchdog;
 
-import dev.drover.daemon.core.MachineBootId;
 import dev.drover.format.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -70,8 +69,8 @@ public final class WatchdogLease {
     }
 
     /** Returns the file in a node's data folder. */
-    public static LeaseRequirement in(Path data) {
-      return new LeaseRequirement(data.resolve(FILE_NAME), MachineBootId.kernelBootId());
+    public static LeaseRequirement in(Path data, String machineBootId) {
+      return new LeaseRequirement(data.resolve(FILE_NAME), machineBootId);
     }
 
     /**

@@ -1,41 +1,46 @@
 package dev.drover.executor.process;
 
 import dev.drover.format.DaemonThreads;
+import dev.drover.transport.MonotonicClock;
 import java.time.Duration;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /** Runs delayed tasks on a thread of its own, by monotonic time. {@link #close} drops all tasks. */
 public final class SystemTimer implements TaskTimer, AutoCloseable {
-  private final long startNanos = System.nanoTime();
-  private final ScheduledThreadPoolExecutor executor;
-
-  /** Creates a timer for fencing. */
-  public SystemTimer() {
-    this("fence-timer");
-  }
+  private final ScheduledExecutorService thread;
+  private final InstantSource monotonicClock;
 
   /** Creates a timer whose thread has a name. */
   public SystemTimer(String name) {
-    executor =
-        new ScheduledThreadPoolExecutor(
-            1, DaemonThreads.named(name), new ThreadPoolExecutor.DiscardPolicy());
+    this(DaemonThreads.scheduler(name), new MonotonicClock());
+  }
+
+  public SystemTimer(ScheduledExecutorService thread, InstantSource monotonicClock) {
+    this.thread = thread;
+    this.monotonicClock = monotonicClock;
   }
 
   @Override
   public Duration now() {
-    return Duration.ofNanos(System.nanoTime() - startNanos);
+    return Duration.between(Instant.EPOCH, monotonicClock.instant());
   }
 
   @Override
   public void schedule(Duration delay, Runnable task) {
-    // The future holds the exception of a failed task, which is not needed.
-    var unused = executor.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+    try {
+      // The future holds the exception of a failed task, which is not needed.
+      var unused = thread.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (RejectedExecutionException e) {
+      // The timer is closed.
+    }
   }
 
   @Override
   public void close() {
-    executor.shutdownNow();
+    thread.shutdownNow();
   }
 }

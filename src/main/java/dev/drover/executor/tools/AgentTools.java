@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Installs replacements for {@code crm_attribute} and other Pacemaker tools that agents call. */
 public final class AgentTools {
@@ -100,5 +101,28 @@ public final class AgentTools {
     }
     Files.setPosixFilePermissions(newFile, PosixFilePermissions.fromString(permissions));
     Files.move(newFile, programFolder().resolve(name), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /**
+   * Installs the tools, and passes their requests to a handler until the result is closed. If that
+   * fails, the node continues without the tools.
+   *
+   * @param logger receives warnings
+   */
+  public AutoCloseable serve(ToolRequestFolder.RequestHandler handler, Consumer<String> logger) {
+    try {
+      createStateFolder();
+    } catch (IOException e) {
+      logger.accept(
+          "`%s` cannot be created, and some agents cannot start without it: %s"
+              .formatted(STATE_FOLDER, e.getMessage()));
+    }
+    try {
+      install();
+      return new ToolRequestFolder(requestFolder(), handler);
+    } catch (IOException e) {
+      logger.accept("agents on this node cannot set attributes: " + e.getMessage());
+      return () -> {};
+    }
   }
 }

@@ -85,6 +85,25 @@ public record LogFolder(Path folder) {
     return PeerContactSinceBoot.NONE;
   }
 
+  /**
+   * Reads whether this member had contact with the other one of two since its machine was booted.
+   * If so, the other one has not continued alone, because that requires that this machine was
+   * powered off.
+   *
+   * @param bootId changes with each boot of this machine; empty if it is unknown
+   */
+  public PeerContactSinceBoot readContact(String bootId) throws IOException {
+    Optional<LogIdentity> identity = readIdentity();
+    return identity.isPresent()
+        ? readContact(identity.get().id(), bootId)
+        : PeerContactSinceBoot.NONE;
+  }
+
+  /** Reads the identity of the log, which may be open; empty if the member has no log. */
+  public Optional<LogIdentity> readIdentity() throws IOException {
+    return readOrigin().map(LogOrigin::logIdentity);
+  }
+
   public Optional<LogOrigin> readOrigin() throws IOException {
     if (Files.exists(droppedMarker())) {
       return Optional.empty();
@@ -108,8 +127,8 @@ public record LogFolder(Path folder) {
   }
 
   /**
-   * Deletes the log. The origin goes first, because a member with an origin would vote as if it
-   * still had its log.
+   * Deletes the log, which must not be open. Entries that only this member has are lost. The origin
+   * goes first, because a member with an origin would vote as if it still had its log.
    */
   public void delete() throws IOException {
     if (Files.exists(folder)) {
@@ -120,7 +139,7 @@ public record LogFolder(Path folder) {
   }
 
   /** Marks the log as invalid. It may still be open, and is deleted later. */
-  void markDropped() throws IOException {
+  public void markDropped() throws IOException {
     DurableFiles.write(droppedMarker(), new byte[0]);
   }
 
@@ -130,7 +149,7 @@ public record LogFolder(Path folder) {
    *
    * @return the new folder
    */
-  Path archiveDamagedLog() throws IOException {
+  public Path archiveDamagedLog() throws IOException {
     DurableFiles.delete(damagedLogFolder(MAX_DAMAGED_LOGS));
     for (int number = MAX_DAMAGED_LOGS - 1; number > 0; number--) {
       if (Files.exists(damagedLogFolder(number))) {
@@ -148,8 +167,10 @@ public record LogFolder(Path folder) {
     return archive;
   }
 
-  /** Checks whether a damaged log was moved away. */
-  boolean hasDamagedLog() {
+  /**
+   * Checks whether a damaged log was moved away. Such a member must not create the cluster again.
+   */
+  public boolean hasDamagedLog() {
     return Files.exists(damagedLogFolder(1));
   }
 

@@ -23,7 +23,7 @@ public record RatisLogFiles(Path groupFolder) {
   }
 
   /** Reads the latest term that Ratis has stored, if there is one. */
-  Optional<Long> readTerm() throws IOException {
+  public Optional<Long> readTerm() throws IOException {
     Path file = currentFolder().resolve("raft-meta");
     if (!Files.exists(file)) {
       return Optional.empty();
@@ -81,7 +81,7 @@ public record RatisLogFiles(Path groupFolder) {
   }
 
   /** Checks whether this log has ever had an entry. Ratis may have it open. */
-  boolean hasEntry() throws IOException {
+  public boolean hasEntry() throws IOException {
     if (lastSnapshotIndex() > InitialSnapshot.INDEX) {
       return true;
     }

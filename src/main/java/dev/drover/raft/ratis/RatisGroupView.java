@@ -2,30 +2,33 @@ package dev.drover.raft.ratis;
 
 import dev.drover.raft.EpochAndTerm;
 import dev.drover.raft.RaftMember;
+import dev.drover.raft.engine.GroupView;
 import dev.drover.raft.log.LogIdentity;
+import java.io.IOException;
 import java.time.Duration;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /** This member's view of an open Raft group. */
-public record RatisGroupView(LogIdentity logIdentity, RaftServer.Division division) {
+public record RatisGroupView(LogIdentity logIdentity, RaftServer.Division division)
+    implements GroupView {
   RaftGroupId id() {
     return division.getMemberId().getGroupId();
   }
 
-  /** Checks that the group has not closed because of a failure. */
+  @Override
   public boolean isAlive() {
     return division.getInfo().isAlive();
   }
@@ -34,7 +37,7 @@ public record RatisGroupView(LogIdentity logIdentity, RaftServer.Division divisi
     return (RatisStateMachine) division.getStateMachine();
   }
 
-  /** Returns the term in which this member leads, after its first own entry was committed. */
+  @Override
   public Optional<EpochAndTerm> ownTerm() {
     DivisionInfo info = division.getInfo();
     long term = info.getCurrentTerm();
@@ -45,10 +48,7 @@ public record RatisGroupView(LogIdentity logIdentity, RaftServer.Division divisi
         : Optional.empty();
   }
 
-  /**
-   * Returns the leader that this member knows, which may be itself. A witness is never returned. It
-   * can lead for a short time if it has the longest log, but accepts no appends.
-   */
+  @Override
   public @Nullable String leader() {
     String leader = RatisConversions.toName(division.getInfo().getLeaderId());
     boolean isWitness =
@@ -56,7 +56,7 @@ public record RatisGroupView(LogIdentity logIdentity, RaftServer.Division divisi
     return isWitness ? null : leader;
   }
 
-  /** Checks whether a member leads in a term, and this member has not voted in a later one. */
+  @Override
   public boolean isLeader(String name, long term) {
     DivisionInfo info = division.getInfo();
     // Ratis raises the term before it forgets the leader, so the term must be read last.
@@ -65,7 +65,7 @@ public record RatisGroupView(LogIdentity logIdentity, RaftServer.Division divisi
         && info.getCurrentTerm() == term;
   }
 
-  /** Checks whether a follower of this leader has responded within a time. */
+  @Override
   public boolean hasResponded(String name, Duration within) {
     RoleInfoProto role = division.getInfo().getRoleInfoProto();
     return role.getLeaderInfo().getFollowerInfoList().stream()
@@ -104,45 +104,40 @@ public record RatisGroupView(LogIdentity logIdentity, RaftServer.Division divisi
     return silenceMillis > limitMillis ? others : List.of();
   }
 
-  /**
-   * Checks whether members are a majority of the voters, and also of the previous voters during a
-   * membership change.
-   */
-  public boolean isMajority(Set<String> names) {
-    Collection<RaftPeer> previousVoters = division.getRaftConf().getPreviousPeers();
-    return isMajority(names, division.getRaftConf().getCurrentPeers())
-        && (previousVoters.isEmpty() || isMajority(names, previousVoters));
-  }
-
-  private static boolean isMajority(Set<String> names, Collection<RaftPeer> voters) {
-    long count =
-        voters.stream()
-            .filter(peer -> names.contains(RatisConversions.toMember(peer).name()))
-            .count();
-    return 2 * count > voters.size();
-  }
-
-  /** Returns the current voters. */
+  @Override
   public List<RaftMember> voters() {
     return division.getRaftConf().getCurrentPeers().stream()
         .map(RatisConversions::toMember)
         .toList();
   }
 
-  /** Returns the current voters, and the previous ones during a membership change. */
-  public Set<RaftMember> currentAndPreviousVoters() {
-    Set<RaftMember> allVoters = new LinkedHashSet<>(voters());
-    division.getRaftConf().getPreviousPeers().stream()
+  @Override
+  public List<RaftMember> previousVoters() {
+    return division.getRaftConf().getPreviousPeers().stream()
         .map(RatisConversions::toMember)
-        .forEach(allVoters::add);
-    return allVoters;
+        .toList();
   }
 
-  /**
-   * Checks whether this member has all entries that it knows to be committed. A member that
-   * receives the log again may already see itself as a voter, long before it has the latest
-   * entries.
-   */
+  @Override
+  public boolean hasMajorityContact() {
+    return stateMachine().hasMajorityContact();
+  }
+
+  @Override
+  public List<GroupView.Entry> entriesAfter(long index) throws IOException {
+    RaftLog log = division.getRaftLog();
+    List<GroupView.Entry> entries = new ArrayList<>();
+    for (long next = Math.max(index + 1, log.getStartIndex()); next < log.getNextIndex(); next++) {
+      LogEntryProto entry = log.get(next);
+      if (entry != null && entry.hasStateMachineLogEntry()) {
+        entries.add(
+            new GroupView.Entry(next, entry.getStateMachineLogEntry().getLogData().toByteArray()));
+      }
+    }
+    return entries;
+  }
+
+  @Override
   public boolean hasAllCommittedEntries() {
     if (division.getInfo().getLifeCycleState() != LifeCycle.State.RUNNING) {
       return false;

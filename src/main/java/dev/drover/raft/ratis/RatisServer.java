@@ -6,6 +6,7 @@ import dev.drover.raft.ReplicaDependencies;
 import dev.drover.raft.log.LogFolder;
 import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.ratis.ReconnectingLoadBalancer.ReconnectingProvider;
+import dev.drover.transport.tls.TlsCredentials;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.BindException;
@@ -59,6 +60,7 @@ public final class RatisServer implements Closeable {
   /** Opens one group, and listens for the other members. */
   public RatisServer(
       ReplicaDependencies replicaDependencies,
+      TlsCredentials credentials,
       LogFolder logFolder,
       LogFolder.LogOrigin origin,
       Supplier<RatisStateMachine> stateMachineFactory)
@@ -83,7 +85,7 @@ public final class RatisServer implements Closeable {
             .setProperties(properties)
             .setParameters(
                 listenAddresses.configure(
-                    RatisTls.of(replicaDependencies.credentials(), replicaDependencies.isListed()),
+                    RatisTls.of(credentials, replicaDependencies.isListed()),
                     new VoteSyncInterceptor(logFolder.groupsFolder(), DurableFiles::syncFolder)))
             .setStateMachineRegistry(group -> stateMachineFactory.get())
             .setGroup(RatisConversions.toGroup(origin.logIdentity().id(), origin.initialMembers()))

@@ -2,6 +2,7 @@ package dev.drover.raft.ratis;
 
 import dev.drover.format.DurableFiles;
 import dev.drover.raft.ReplicatedStateMachine;
+import dev.drover.raft.engine.RaftNode;
 import dev.drover.raft.log.InitialSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.Message;
@@ -32,26 +34,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Connects the state machine to one Ratis group. */
 public final class RatisStateMachine extends BaseStateMachine {
-  /** Receives events of a Raft group, from any thread. */
-  public interface RaftGroupListener {
-    /** Reports that a member gained or lost leadership. */
-    void leaderChanged();
-
-    /** Reports that an append is in this member's log. */
-    void appended(long callId);
-
-    /** Reports that the log or the state machine has failed. The group closes. */
-    void failed(Throwable cause);
-  }
 
   private final IndexedStateMachine stateMachine;
-  private final RaftGroupListener groupListener;
+  private final RaftNode.Listener groupListener;
+
+  /** Receives the call id of each append that is in this member's log. */
+  private final LongConsumer onAppended;
+
   private final SimpleStateMachineStorage snapshotStorage = new SimpleStateMachineStorage();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private volatile boolean hasMajorityContact;
   private volatile @Nullable RaftStorage raftStorage;
 
-  public RatisStateMachine(IndexedStateMachine stateMachine, RaftGroupListener groupListener) {
+  public RatisStateMachine(
+      IndexedStateMachine stateMachine, RaftNode.Listener groupListener, LongConsumer onAppended) {
+    this.onAppended = onAppended;
     this.stateMachine = stateMachine;
     this.groupListener = groupListener;
   }
@@ -140,7 +137,7 @@ public final class RatisStateMachine extends BaseStateMachine {
 
   @Override
   public TransactionContext preAppendTransaction(TransactionContext transaction) {
-    groupListener.appended(transaction.getClientRequest().getCallId());
+    onAppended.accept(transaction.getClientRequest().getCallId());
     return transaction;
   }
 

@@ -1,7 +1,7 @@
 package dev.drover.raft.replica;
 
 import dev.drover.raft.RaftMember;
-import dev.drover.raft.ratis.RatisGroupView;
+import dev.drover.raft.engine.GroupView;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,7 +18,7 @@ final class ContinueAloneCheck {
   private ContinueAloneCheck() {}
 
   /** Checks whether the only voters are this member and another one, and neither is a witness. */
-  static boolean isTwoMemberCluster(RatisGroupView group, RaftMember self) {
+  static boolean isTwoMemberCluster(GroupView group, RaftMember self) {
     Set<RaftMember> involved = group.currentAndPreviousVoters();
     return involved.size() == 2
         && involved.contains(self)
@@ -32,7 +32,7 @@ final class ContinueAloneCheck {
    *
    * @param hadContact whether there was contact with the other member since this machine was booted
    */
-  static Optional<String> problem(RatisGroupView group, RaftMember self, boolean hadContact) {
+  static Optional<String> problem(GroupView group, RaftMember self, boolean hadContact) {
     if (!isTwoMemberCluster(group, self)) {
       return Optional.of(wrongMembersMessage(group, self));
     }
@@ -48,13 +48,13 @@ final class ContinueAloneCheck {
   }
 
   /** Returns why this member may not continue alone, even if entries may be lost. */
-  static Optional<String> problemDespiteLoss(RatisGroupView group, RaftMember self) {
+  static Optional<String> problemDespiteLoss(GroupView group, RaftMember self) {
     return isTwoMemberCluster(group, self)
         ? Optional.empty()
         : Optional.of(wrongMembersMessage(group, self));
   }
 
-  private static String wrongMembersMessage(RatisGroupView group, RaftMember self) {
+  private static String wrongMembersMessage(GroupView group, RaftMember self) {
     List<String> names =
         group.currentAndPreviousVoters().stream().map(RaftMember::name).sorted().toList();
     return self.isWitness()
@@ -64,7 +64,7 @@ final class ContinueAloneCheck {
   }
 
   /** Returns the other member of a cluster of two. */
-  static RaftMember otherMember(RatisGroupView group, RaftMember self) {
+  static RaftMember otherMember(GroupView group, RaftMember self) {
     return group.currentAndPreviousVoters().stream()
         .filter(voter -> !voter.equals(self))
         .findFirst()

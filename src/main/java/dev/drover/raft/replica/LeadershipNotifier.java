@@ -1,11 +1,9 @@
 package dev.drover.raft.replica;
 
-import dev.drover.format.DaemonThreads;
 import dev.drover.raft.EpochAndTerm;
 import dev.drover.raft.LeadershipListener;
 import dev.drover.raft.replica.LeadershipNotifier.LeadershipStatus;
 import java.time.Duration;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -39,14 +37,13 @@ final class LeadershipNotifier implements AutoCloseable {
    * @param statusSource returns the current status; called by one thread
    */
   LeadershipNotifier(
-      String member,
+      ScheduledExecutorService executor,
       LeadershipListener leadershipListener,
       Duration checkInterval,
       Supplier<LeadershipStatus> statusSource) {
     this.leadershipListener = leadershipListener;
     this.statusSource = statusSource;
-    this.executor =
-        Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-watch-" + member));
+    this.executor = executor;
     executor.scheduleWithFixedDelay(
         this::check, 0, checkInterval.toMillis(), TimeUnit.MILLISECONDS);
   }

@@ -7,27 +7,24 @@ import dev.drover.raft.EpochAndTerm;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.RaftSettings;
 import dev.drover.raft.ReplicaDependencies;
-import dev.drover.raft.log.DamagedLogException;
-import dev.drover.raft.log.InitialSnapshot;
+import dev.drover.raft.engine.GroupView;
+import dev.drover.raft.engine.RaftNode;
 import dev.drover.raft.log.LogFolder;
+import dev.drover.raft.log.LogFolder.LogOrigin;
 import dev.drover.raft.log.LogFolder.PeerContactSinceBoot;
 import dev.drover.raft.log.LogIdentity;
-import dev.drover.raft.log.RatisLogFiles;
-import dev.drover.raft.ratis.RatisGroupView;
-import dev.drover.raft.ratis.RatisServer;
-import dev.drover.raft.ratis.RatisStateMachine;
-import dev.drover.raft.ratis.RatisStateMachine.IndexedStateMachine;
-import dev.drover.raft.ratis.RatisStateMachine.RaftGroupListener;
 import dev.drover.raft.replica.LeadershipNotifier.LeadershipStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,18 +36,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RaftReplica implements AutoCloseable {
   private static final int CHECKS_PER_ELECTION_TIMEOUT = 10;
-  static final String CLOSED_MESSAGE = "this member is closed or has failed";
-
-  /** Far more than closing a group takes on a working disk. */
-  private static final Duration GROUP_CLOSE_TIMEOUT = Duration.ofSeconds(30);
+  private static final String CLOSED_MESSAGE = "this member is closed or has failed";
 
   private final ReplicaDependencies replicaDependencies;
   private final LogFolder logFolder;
-  private final RatisServer ratisServer;
-  private final PendingAppends pendingAppends;
+
   private final LeadershipNotifier leadershipNotifier;
-  private final MembershipChangeExecutor membershipChanges;
-  private final ReplicationLinkFailover linkFailover;
+
+  /** Null only while the constructor runs, which starts threads that read it. */
+  private volatile @Nullable RaftNode node;
 
   /**
    * The write lock is held while a survivor switches to its new log, so that no append gets into
@@ -60,108 +54,57 @@ public final class RaftReplica implements AutoCloseable {
 
   private volatile LogIdentity logIdentity;
 
-  /** Null while a survivor switches its log, and after this member has failed or was closed. */
-  private volatile @Nullable RatisGroupView group;
-
-  private RaftReplica(
-      ReplicaDependencies replicaDependencies, LogFolder logFolder, LogFolder.LogOrigin origin)
-      throws IOException {
-    this.replicaDependencies = replicaDependencies;
-    this.logFolder = logFolder;
+  RaftReplica(LogStore store, LogOrigin origin) throws IOException {
+    this.replicaDependencies = store.dependencies();
+    this.logFolder = store.folder();
     this.logIdentity = origin.logIdentity();
-    this.pendingAppends = new PendingAppends(replicaDependencies.settings());
-    String name = replicaDependencies.self().name();
-    Duration checkInterval =
-        replicaDependencies.settings().minElectionTimeout().dividedBy(CHECKS_PER_ELECTION_TIMEOUT);
     this.leadershipNotifier =
         new LeadershipNotifier(
-            name, replicaDependencies.leadershipListener(), checkInterval, this::leadershipStatus);
-    this.membershipChanges = new MembershipChangeExecutor(name, () -> group);
-    IndexedStateMachine stateMachine = new IndexedStateMachine(replicaDependencies.stateMachine());
+            store.engine().newThread("raft-watch-" + replicaDependencies.self().name()),
+            replicaDependencies.leadershipListener(),
+            replicaDependencies
+                .settings()
+                .minElectionTimeout()
+                .dividedBy(CHECKS_PER_ELECTION_TIMEOUT),
+            this::leadershipStatus);
     try {
-      this.ratisServer =
-          new RatisServer(
-              replicaDependencies,
-              logFolder,
-              origin,
-              () -> new RatisStateMachine(stateMachine, new GroupListener()));
+      this.node = store.engine().open(replicaDependencies, logFolder, origin, new GroupListener());
     } catch (IOException | RuntimeException e) {
       leadershipNotifier.close();
-      membershipChanges.close();
       throw e;
     }
-    this.group = ratisServer.group(logIdentity);
-    this.linkFailover = new ReplicationLinkFailover(replicaDependencies, ratisServer, () -> group);
   }
 
-  /**
-   * Creates a new cluster. Every founding member calls this once, with the same identity and
-   * members. All others {@link #join}, and so does a founding member that has lost its log.
-   *
-   * @param members all founding members, including this one
-   * @throws IOException if the folder already has a log, or cannot be written
-   */
-  public static RaftReplica createCluster(
-      ReplicaDependencies replicaDependencies, LogIdentity logIdentity, List<RaftMember> members)
-      throws IOException {
-    if (!members.contains(replicaDependencies.self())) {
-      throw new IllegalArgumentException(
-          "`" + replicaDependencies.self().name() + "`: not one of " + members);
+  private RaftNode node() {
+    return Objects.requireNonNull(node);
+  }
+
+  private @Nullable GroupView group() {
+    RaftNode openNode = node;
+    return openNode == null ? null : openNode.group();
+  }
+
+  private CompletableFuture<Void> change(
+      Function<MembershipChanges, CompletableFuture<Void>> change) {
+    GroupView openGroup = group();
+    if (openGroup == null) {
+      return CompletableFuture.failedFuture(new IOException(CLOSED_MESSAGE));
     }
-    return createLog(
-        replicaDependencies, new LogFolder.LogOrigin(logIdentity, List.copyOf(members), null));
-  }
-
-  /**
-   * Opens an empty log. This member has no vote until the leader calls {@link #addMember}.
-   *
-   * @throws IOException if the folder already has a log, or cannot be written
-   */
-  public static RaftReplica join(ReplicaDependencies replicaDependencies, LogIdentity logIdentity)
-      throws IOException {
-    return createLog(replicaDependencies, new LogFolder.LogOrigin(logIdentity, List.of(), null));
-  }
-
-  /**
-   * Opens the existing log. Before that, this member must compare its identity with all reachable
-   * members, and none of them may have a higher epoch.
-   *
-   * @throws DamagedLogException if the log is damaged
-   * @throws IOException if there is no log, or it cannot be read
-   */
-  public static RaftReplica open(ReplicaDependencies replicaDependencies) throws IOException {
-    LogFolder logFolder = new LogFolder(replicaDependencies.settings().folder());
-    LogFolder.LogOrigin origin =
-        logFolder
-            .readOrigin()
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        logFolder.folder() + ": no log; create a cluster or join one first"));
-    LogFolder.LogOrigin completeOrigin = SurvivorLog.copyLog(logFolder, origin);
-    logFolder.deleteOtherGroups(completeOrigin.logIdentity().id());
-    new RatisLogFiles(logFolder.groupFolder(completeOrigin.logIdentity().id())).truncateTornEntry();
-    return new RaftReplica(replicaDependencies, logFolder, completeOrigin);
-  }
-
-  private static RaftReplica createLog(
-      ReplicaDependencies replicaDependencies, LogFolder.LogOrigin origin) throws IOException {
-    LogFolder logFolder = new LogFolder(replicaDependencies.settings().folder());
-    Optional<LogFolder.LogOrigin> existing = logFolder.readOrigin();
-    if (existing.isPresent()) {
-      throw new IOException(
-          logFolder.folder()
-              + ": already has a log of epoch `"
-              + existing.get().logIdentity().epoch()
-              + "`; open it or delete it first");
-    }
-    // an earlier deletion may have been interrupted
-    logFolder.delete();
-    if (!origin.initialMembers().isEmpty()) {
-      InitialSnapshot.write(new RatisLogFiles(logFolder.groupFolder(origin.logIdentity().id())));
-    }
-    logFolder.writeOrigin(origin);
-    return new RaftReplica(replicaDependencies, logFolder, origin);
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    var unused =
+        change
+            .apply(new MembershipChanges(node(), openGroup, replicaDependencies.self()))
+            .whenComplete(
+                (result, failure) -> {
+                  if (failure == null) {
+                    done.complete(null);
+                  } else {
+                    // Callers show the message, which a wrapper would begin with a class name.
+                    done.completeExceptionally(
+                        failure instanceof CompletionException ? failure.getCause() : failure);
+                  }
+                });
+    return done;
   }
 
   /**
@@ -173,16 +116,20 @@ public final class RaftReplica implements AutoCloseable {
    *     RaftSettings#maxEntryBytes()}
    */
   public CompletableFuture<AppendResult> append(byte[] entry) {
+    int maxBytes = replicaDependencies.settings().maxEntryBytes();
+    if (entry.length > maxBytes) {
+      throw new IllegalArgumentException(
+          "an entry of `" + entry.length + "` bytes: expected at most " + maxBytes);
+    }
     // must not wait, because the log switch may wait for this thread
     if (!logSwitchLock.readLock().tryLock()) {
       return CompletableFuture.failedFuture(new NotLeaderAppendException(null));
     }
     try {
-      RatisGroupView openGroup = group;
-      if (openGroup == null || replicaDependencies.self().isWitness()) {
+      if (replicaDependencies.self().isWitness()) {
         return CompletableFuture.failedFuture(new NotLeaderAppendException(leader()));
       }
-      return pendingAppends.append(ratisServer, openGroup, entry);
+      return node().append(entry);
     } finally {
       logSwitchLock.readLock().unlock();
     }
@@ -190,7 +137,7 @@ public final class RaftReplica implements AutoCloseable {
 
   /** Returns the leader that this member knows, which may be itself, or null if it is unknown. */
   public @Nullable String leader() {
-    RatisGroupView openGroup = group;
+    GroupView openGroup = group();
     return openGroup == null ? null : openGroup.leader();
   }
 
@@ -199,7 +146,7 @@ public final class RaftReplica implements AutoCloseable {
    * did not have them when the log was opened, or another process used them.
    */
   public List<String> missingListenAddresses() {
-    return ratisServer.missingListenAddresses();
+    return node().missingListenAddresses();
   }
 
   /** Returns the epoch of this member's log. */
@@ -214,7 +161,7 @@ public final class RaftReplica implements AutoCloseable {
 
   /** Returns the members that vote, or an empty list if they are unknown. */
   public List<RaftMember> members() {
-    RatisGroupView openGroup = group;
+    GroupView openGroup = group();
     return openGroup == null ? List.of() : openGroup.voters();
   }
 
@@ -223,21 +170,21 @@ public final class RaftReplica implements AutoCloseable {
    * not voted in a later term.
    */
   public boolean isLeader(String leader, EpochAndTerm epochAndTerm) {
-    RatisGroupView openGroup = group;
+    GroupView openGroup = group();
     return openGroup != null
-        && epochAndTerm.epoch() == epoch()
+        && epochAndTerm.epoch() == openGroup.logIdentity().epoch()
         && openGroup.isLeader(leader, epochAndTerm.term());
   }
 
   /** Checks whether a follower of this leader has responded within a time. */
   public boolean hasResponded(String member, Duration within) {
-    RatisGroupView openGroup = group;
+    GroupView openGroup = group();
     return openGroup != null && openGroup.hasResponded(member, within);
   }
 
   /** Checks whether members are a majority of the voters, also during a membership change. */
   public boolean isMajority(Set<String> names) {
-    RatisGroupView openGroup = group;
+    GroupView openGroup = group();
     return openGroup != null && openGroup.isMajority(names);
   }
 
@@ -249,28 +196,17 @@ public final class RaftReplica implements AutoCloseable {
    * @return completes with an {@link IOException} if no candidate has taken over
    */
   public CompletableFuture<Void> transferLeadership(Set<String> candidates) {
-    return membershipChanges.changeGroup(
-        openGroup -> {
-          if (openGroup.ownTerm().isPresent()) {
-            MembershipChangeExecutor.transferLeadership(
-                ratisServer,
-                openGroup,
-                replicaDependencies.self(),
-                candidates,
-                replicaDependencies.settings());
-          }
-        });
+    return change(changes -> changes.transferLeadership(candidates));
   }
 
   /**
-   * Adds a member that has {@linkplain #join joined} with an empty log. Only the leader can do
-   * this, and it may repeat it.
+   * Adds a member that has {@linkplain LogStore#join joined} with an empty log. Only the leader can
+   * do this, and it may repeat it.
    *
    * @return completes when the new member votes, or exceptionally with an {@link IOException}
    */
   public CompletableFuture<Void> addMember(RaftMember member) {
-    return membershipChanges.changeGroup(
-        openGroup -> MembershipChangeExecutor.addMember(ratisServer, openGroup, member));
+    return change(changes -> changes.add(member));
   }
 
   /**
@@ -279,31 +215,25 @@ public final class RaftReplica implements AutoCloseable {
    * @return completes when the removal is committed, or exceptionally with an {@link IOException}
    */
   public CompletableFuture<Void> remove(String member) {
-    return membershipChanges.changeGroup(
-        openGroup ->
-            MembershipChangeExecutor.remove(
-                ratisServer, openGroup, replicaDependencies.self(), member));
+    return change(changes -> changes.remove(member));
   }
 
   /**
    * Removes the other one of two members before its shutdown, so that this leader continues alone
    * in the same epoch. Does nothing if the other one is no longer a member. The removed member must
-   * {@link LogIdentity#delete} its log, and join again with an empty one.
+   * {@link LogFolder#delete} its log, and join again with an empty one.
    *
    * @param member name of the other member
    * @return completes when the removal is committed; or exceptionally with an {@link IOException},
    *     or with an {@link IllegalStateException} if the members are not these two
    */
   public CompletableFuture<Void> removeOther(String member) {
-    return membershipChanges.changeGroup(
-        openGroup ->
-            MembershipChangeExecutor.removeOther(
-                ratisServer, openGroup, replicaDependencies.self(), member));
+    return change(changes -> changes.removeOther(member));
   }
 
   /** Checks whether the only voters are this member and another one, and neither is a witness. */
   public boolean isTwoMemberCluster() {
-    RatisGroupView openGroup = group;
+    GroupView openGroup = group();
     return openGroup != null
         && ContinueAloneCheck.isTwoMemberCluster(openGroup, replicaDependencies.self());
   }
@@ -315,7 +245,7 @@ public final class RaftReplica implements AutoCloseable {
    * @param isShuttingDown whether this process was asked to stop
    */
   public void recordContact(boolean isShuttingDown) throws IOException {
-    RatisGroupView openGroup = group;
+    GroupView openGroup = group();
     PeerContactSinceBoot contact =
         isShuttingDown ? PeerContactSinceBoot.ENDED_BY_SHUTDOWN : PeerContactSinceBoot.ESTABLISHED;
     if (openGroup != null
@@ -328,11 +258,11 @@ public final class RaftReplica implements AutoCloseable {
     }
   }
 
-  private static boolean hasContact(RatisGroupView openGroup) {
-    return openGroup.stateMachine().hasMajorityContact() && openGroup.hasAllCommittedEntries();
+  private static boolean hasContact(GroupView openGroup) {
+    return openGroup.hasMajorityContact() && openGroup.hasAllCommittedEntries();
   }
 
-  private boolean hadContact(RatisGroupView openGroup) throws IOException {
+  private boolean hadContact(GroupView openGroup) throws IOException {
     return hasContact(openGroup)
         || logFolder.readContact(openGroup.logIdentity().id(), replicaDependencies.bootId())
             != PeerContactSinceBoot.NONE;
@@ -345,7 +275,7 @@ public final class RaftReplica implements AutoCloseable {
    * @return the reason if it may not, otherwise empty
    */
   public Optional<String> continueAloneProblem() {
-    RatisGroupView openGroup = group;
+    GroupView openGroup = group();
     if (openGroup == null) {
       return Optional.of(CLOSED_MESSAGE);
     }
@@ -373,7 +303,7 @@ public final class RaftReplica implements AutoCloseable {
       throws IOException {
     logSwitchLock.writeLock().lock();
     try {
-      RatisGroupView previousGroup = group;
+      GroupView previousGroup = group();
       Optional<String> problem = continueAloneProblem();
       if (previousGroup != null && problem.isPresent() && isLossAccepted) {
         problem = ContinueAloneCheck.problemDespiteLoss(previousGroup, replicaDependencies.self());
@@ -389,7 +319,6 @@ public final class RaftReplica implements AutoCloseable {
       }
       String self = replicaDependencies.self().name();
       switchToSurvivorLog(
-          previousGroup,
           isLossAccepted
               ? previousGroup.logIdentity().afterLossyFailover(self)
               : previousGroup.logIdentity().afterFailover(self));
@@ -400,23 +329,14 @@ public final class RaftReplica implements AutoCloseable {
     return logIdentity;
   }
 
-  private void switchToSurvivorLog(RatisGroupView previousGroup, LogIdentity newIdentity)
-      throws IOException {
-    group = null;
-    leadershipNotifier.checkNow();
+  private void switchToSurvivorLog(LogIdentity newIdentity) throws IOException {
     try {
-      CompletableFuture<Void> closed =
-          membershipChanges.run(() -> ratisServer.closeGroup(previousGroup));
-      LogFolder.LogOrigin origin =
-          SurvivorLog.writeOrigin(
-              logFolder, previousGroup.logIdentity(), newIdentity, replicaDependencies.self());
-      logIdentity = origin.logIdentity();
-      // from here on the old group acknowledges nothing, and Ratis needs about 1 s for the rest
-      CompletableFuture.anyOf(previousGroup.stateMachine().closed(), closed)
-          .orTimeout(GROUP_CLOSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-          .join();
-      group = ratisServer.addSingleMemberGroup(SurvivorLog.copyLog(logFolder, origin, closed));
-      closed.thenRun(() -> SurvivorLog.deleteOldLog(logFolder, previousGroup.logIdentity()));
+      // From here on, every step can be repeated after a power failure.
+      LogOrigin origin =
+          new LogOrigin(newIdentity, List.of(replicaDependencies.self()), logIdentity.id());
+      logFolder.writeOrigin(origin);
+      logIdentity = newIdentity;
+      node().continueAsCopy(origin);
     } catch (IOException | RuntimeException e) {
       leadershipNotifier.failed(
           "switching to a log without the other member failed: " + e.getMessage());
@@ -425,7 +345,7 @@ public final class RaftReplica implements AutoCloseable {
   }
 
   private LeadershipStatus leadershipStatus() {
-    RatisGroupView openGroup = group;
+    GroupView openGroup = group();
     if (openGroup == null) {
       return LeadershipStatus.NO_LEADER;
     }
@@ -451,22 +371,14 @@ public final class RaftReplica implements AutoCloseable {
    */
   @Override
   public synchronized void close() throws IOException {
-    group = null;
-    linkFailover.close();
     leadershipNotifier.close();
-    membershipChanges.close();
-    ratisServer.close();
+    node().close();
   }
 
-  private final class GroupListener implements RaftGroupListener {
+  private final class GroupListener implements RaftNode.Listener {
     @Override
     public void leaderChanged() {
       leadershipNotifier.checkNow();
-    }
-
-    @Override
-    public void appended(long call) {
-      pendingAppends.markInLog(call);
     }
 
     @Override

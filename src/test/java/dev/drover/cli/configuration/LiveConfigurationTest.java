@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.cli.Drover;
 import dev.drover.daemon.TestCluster;
-import dev.drover.daemon.TestDependencyFactory;
+import dev.drover.daemon.TestEnvironment;
 import dev.drover.daemon.TestScripts;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteFileWriter;
@@ -132,8 +132,7 @@ class LiveConfigurationTest {
   void unitThatStartsAtBootIsNamed() throws Exception {
     TestScripts.write(siteFile.getParent(), "init.d/signer", INIT_SCRIPT);
     Files.writeString(
-        TestDependencyFactory.enabledUnitFile(cluster.site("a", PeerRole.MEMBER)),
-        "signer.service");
+        TestEnvironment.enabledUnitFile(cluster.site("a", PeerRole.MEMBER)), "signer.service");
     assertOutput(
         0,
         "`systemctl disable signer` is needed on a",

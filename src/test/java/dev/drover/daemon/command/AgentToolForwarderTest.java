@@ -6,8 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.core.LocalMachine;
+import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
+import dev.drover.executor.tools.AgentTools;
 import dev.drover.transport.peer.PeerRole;
+import dev.drover.transport.peer.SiteConfiguration;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -34,8 +38,7 @@ class AgentToolForwarderTest {
     TestCluster cluster = new TestCluster(folder, "a");
     try (NodeEventLoop loop = new NodeEventLoop("a", daemonLogger);
         AutoCloseable unused =
-            AgentToolForwarder.start(
-                cluster.site("a", PeerRole.MEMBER), loop, daemonLogger, leader)) {
+            serve(cluster.site("a", PeerRole.MEMBER), loop, daemonLogger, leader)) {
       Path tool = folder.resolve("data-a/agents/bin/crm_attribute");
       Process process =
           new ProcessBuilder(tool.toString(), "-n", "x", "-l", "reboot", "-G", "-q").start();
@@ -84,8 +87,7 @@ class AgentToolForwarderTest {
         };
     try (NodeEventLoop loop = new NodeEventLoop("a", daemonLogger);
         AutoCloseable unused =
-            AgentToolForwarder.start(
-                cluster.site("a", PeerRole.MEMBER), loop, daemonLogger, leader)) {
+            serve(cluster.site("a", PeerRole.MEMBER), loop, daemonLogger, leader)) {
       String tool = folder.resolve("data-a/agents/bin/crm_master").toString();
       Process earlier = new ProcessBuilder(tool, "-r", "x", "-v", "1").start();
       assertTrue(first.await(30, TimeUnit.SECONDS));
@@ -115,9 +117,18 @@ class AgentToolForwarderTest {
     Files.writeString(folder.resolve("data-a"), "a file in the way");
     try (NodeEventLoop loop = new NodeEventLoop("a", daemonLogger);
         AutoCloseable unused =
-            AgentToolForwarder.start(
-                cluster.site("a", PeerRole.MEMBER), loop, daemonLogger, (words, answer) -> {})) {
+            serve(cluster.site("a", PeerRole.MEMBER), loop, daemonLogger, (words, answer) -> {})) {
       assertEquals(1, log.toString().lines().count(), log.toString());
     }
+  }
+
+  private static AutoCloseable serve(
+      SiteConfiguration site,
+      NodeEventLoop loop,
+      DaemonLogger logger,
+      AgentToolForwarder.LeaderClient leader) {
+    NodeContext context = new NodeContext(site, loop, new LocalMachine(), logger);
+    return new AgentTools(site.dataFolder())
+        .serve(new AgentToolForwarder(context, leader, null), logger::warn);
   }
 }

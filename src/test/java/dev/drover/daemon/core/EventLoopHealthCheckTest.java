@@ -9,7 +9,9 @@ import dev.drover.daemon.watchdog.LeaseClock;
 import dev.drover.daemon.watchdog.WatchdogFeeder;
 import dev.drover.daemon.watchdog.WatchdogLease.LeaseRequirement;
 import dev.drover.executor.process.ProgramRunner;
+import dev.drover.executor.process.SystemTimer;
 import dev.drover.executor.process.TaskTimer;
+import dev.drover.fencing.KernelWatchdog.DeviceOpener;
 import dev.drover.fencing.KernelWatchdog.WatchdogProperties;
 import dev.drover.transport.MonotonicClock;
 import java.io.PrintWriter;
@@ -118,10 +120,11 @@ class EventLoopHealthCheckTest {
           new WatchdogFeeder(
               timeout -> () -> true,
               () -> hasLeft,
-              LeaseRequirement.in(folder),
+              LeaseRequirement.in(folder, "boot"),
               leaseClock,
-              daemonLogger);
-      watchdogFeeder.arm(device, facts);
+              daemonLogger,
+              new SystemTimer("watchdog"));
+      watchdogFeeder.arm(device, DeviceOpener.KERNEL, facts);
       watchdogFeeder.close();
       assertEquals(hasLeft, Files.readString(device).endsWith("V"), log.toString());
     }

@@ -7,23 +7,29 @@ import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.TestScripts;
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.core.LocalMachine;
+import dev.drover.executor.process.LocalProgramRunner;
+import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
+import dev.drover.fencing.agent.FenceAgentProgram;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.ClusterState;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests which devices a member uses for an assignment. */
 class FencingServiceTest {
+  @AutoClose
+  private final LocalProgramRunner programs = new LocalProgramRunner(ProcessLimits.defaults(2));
+
   private static final String CLUSTER =
       """
       nodes: [a, b]
@@ -42,7 +48,8 @@ class FencingServiceTest {
     ClusterState state = ClusterFileReader.read(CLUSTER, "cluster.yaml");
     DaemonLogger logger = new DaemonLogger(new PrintWriter(new StringWriter()));
     try (FencingService service =
-        new FencingService(List.of(folder), InstantSource.system(), new Random(1), logger)) {
+        new FencingService(
+            new FenceAgentProgram(List.of(folder), programs), new LocalMachine(), logger)) {
       assertTrue(fence(service, state, List.of(List.of("chosen"))).startsWith("by chosen in "));
       String reason = fence(service, state, null);
       assertTrue(reason.startsWith("by configured in "), reason);
@@ -56,7 +63,8 @@ class FencingServiceTest {
     ClusterState state = ClusterFileReader.read(CLUSTER, "cluster.yaml");
     DaemonLogger logger = new DaemonLogger(new PrintWriter(new StringWriter()));
     try (FencingService service =
-        new FencingService(List.of(folder), InstantSource.system(), new Random(1), logger)) {
+        new FencingService(
+            new FenceAgentProgram(List.of(folder), programs), new LocalMachine(), logger)) {
       String reason = fence(service, state, null, "configured");
       assertTrue(reason.contains("is disabled, or banned from this node"), reason);
       List<List<String>> levels = List.of(List.of("chosen", "configured"), List.of("chosen"));

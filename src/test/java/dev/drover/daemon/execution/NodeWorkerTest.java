@@ -13,6 +13,8 @@ import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.core.FixedClockMachine;
+import dev.drover.daemon.core.LocalMachine;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.messaging.MessageSender;
@@ -108,7 +110,9 @@ class NodeWorkerTest {
   private NodeWorker newWorker(TestCluster cluster, NodeEventLoop loop) {
     SiteConfiguration site = cluster.site("a", PeerRole.MEMBER);
     MessageSender messageSender = new MessageSender(site.identity(), loop, null, new Leader());
-    return new NodeWorker(site, "", this::startAgent, loop, messageSender, daemonLogger);
+    NodeContext context = new NodeContext(site, loop, new LocalMachine(), daemonLogger);
+    return new NodeWorker(
+        context, this::startAgent, StartRecords.of(context), messageSender, OperationLog.NONE);
   }
 
   private static OperationAssignment stopOperation() {
@@ -193,7 +197,7 @@ class NodeWorkerTest {
       loop.execute(
           () ->
               new LeaderlessShutdown(
-                      new NodeContext(site, loop, clock, clock, daemonLogger),
+                      new NodeContext(site, loop, new FixedClockMachine(clock), daemonLogger),
                       worker,
                       SchedulerLoader.create(Path.of("rules"))::decideWithAgentCalls,
                       state,

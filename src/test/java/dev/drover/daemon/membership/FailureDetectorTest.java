@@ -12,6 +12,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,12 @@ class FailureDetectorTest {
     CountDownLatch losses = new CountDownLatch(1);
     try (NodeEventLoop loop = new NodeEventLoop("a", daemonLogger)) {
       FailureDetector detector =
-          new FailureDetector(site(), loop, daemonLogger, peer -> losses.countDown());
+          new FailureDetector(
+              site(),
+              loop,
+              (address, timeout) -> CompletableFuture.completedFuture(HostProbe.Result.REFUSED),
+              daemonLogger,
+              peer -> losses.countDown());
       loop.execute(() -> detector.heartbeatsChanged(PEER, true));
       loop.execute(() -> detector.heartbeatsChanged(PEER, false));
       Duration returnTime = Duration.ofMillis(900);

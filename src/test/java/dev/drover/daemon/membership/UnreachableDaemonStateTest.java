@@ -6,16 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.daemon.membership.FailureDetector.UnreachableDaemonState;
 import dev.drover.daemon.membership.HostProbe.Result;
-import dev.drover.daemon.membership.HostProbe.StartupConnectionAcceptor;
+import dev.drover.transport.ReservedPorts;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Shows how long an unreachable daemon has to return. */
 class UnreachableDaemonStateTest {
+  @AutoClose private final TcpHostProbe hostProbe = new TcpHostProbe();
+
   private static Duration returnTimeout(Result result, boolean hasEnded, boolean listens) {
     return UnreachableDaemonState.of(result, hasEnded, listens)
         .returnTimeout(SiteConfiguration.Timeouts.DEFAULT);
@@ -50,12 +53,11 @@ class UnreachableDaemonStateTest {
     }
     Address address = new Address("127.0.0.1", port);
     Duration time = Duration.ofSeconds(5);
-    assertEquals(Result.REFUSED, HostProbe.probe(address, time));
-    try (StartupConnectionAcceptor connectionAcceptor =
-        new StartupConnectionAcceptor(List.of(address))) {
-      assertEquals(Result.ACCEPTED, HostProbe.probe(address, time));
+    assertEquals(Result.REFUSED, hostProbe.probe(address, time).join());
+    try (ReservedPorts connectionAcceptor = new ReservedPorts(List.of(address))) {
+      assertEquals(Result.ACCEPTED, hostProbe.probe(address, time).join());
     }
-    assertEquals(Result.REFUSED, HostProbe.probe(address, time));
+    assertEquals(Result.REFUSED, hostProbe.probe(address, time).join());
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.state.StatusPatch;
 import dev.drover.daemon.command.ClusterObserver.UndecidedObservation;
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.core.FixedClockMachine;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.diagnosis.ClusterObservation;
@@ -72,8 +73,7 @@ final class SampleMetrics implements AutoCloseable {
         new NodeContext(
             SiteFileReader.read(SITE, "site.yaml", Path.of("/etc/drover")),
             loop,
-            clock,
-            clock,
+            new FixedClockMachine(clock),
             logger);
     metrics =
         new NodeMetrics(

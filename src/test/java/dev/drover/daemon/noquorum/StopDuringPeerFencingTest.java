@@ -15,9 +15,13 @@ import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.protocol.OperationReport;
 import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.core.LocalMachine;
 import dev.drover.daemon.core.LostNodeMarker;
+import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.execution.NodeWorker;
+import dev.drover.daemon.execution.OperationLog;
+import dev.drover.daemon.execution.StartRecords;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.ClusterState;
@@ -141,15 +145,20 @@ class StopDuringPeerFencingTest {
         NodeEventLoop loop = new NodeEventLoop("retreat", daemonLogger);
         NodeWorker work =
             new NodeWorker(
-                cluster.site("b", PeerRole.MEMBER),
-                "",
+                new NodeContext(
+                    cluster.site("b", PeerRole.MEMBER), loop, new LocalMachine(), daemonLogger),
                 (call, ended) -> {
                   calls.add(call.task() + " " + call.resource());
                   return () -> {};
                 },
-                loop,
+                StartRecords.of(
+                    new NodeContext(
+                        cluster.site("b", PeerRole.MEMBER),
+                        loop,
+                        new LocalMachine(),
+                        daemonLogger)),
                 new MessageSender(cluster.site("b", PeerRole.MEMBER).identity(), loop, null, null),
-                daemonLogger)) {
+                OperationLog.NONE)) {
       ClusterState state =
           ImmediateDispatcher.settledState(
               CLUSTER.replace("GUEST", guest), work.executor().daemonStartId());

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.TestCluster;
-import dev.drover.daemon.TestDependencyFactory;
+import dev.drover.daemon.TestEnvironment;
 import dev.drover.daemon.TestScripts;
 import dev.drover.raft.log.LogFolder.PeerContactSinceBoot;
 import dev.drover.transport.peer.PeerRole;
@@ -274,7 +274,7 @@ class TwoMemberFailoverTest {
       SiteConfiguration site = cluster.site("b", PeerRole.MEMBER);
       cluster.waitUntil(
           "b has stored that a is reachable",
-          () -> TestDependencyFactory.contact(site) == PeerContactSinceBoot.ESTABLISHED);
+          () -> TestEnvironment.contact(site) == PeerContactSinceBoot.ESTABLISHED);
       cluster.stopDaemon("b");
       cluster.powerOff("a");
       cluster.stopServices("a");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.core.FixedClockMachine;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.transport.peer.PeerRole;
@@ -56,7 +57,7 @@ class TwoMemberFencingTest {
     DaemonLogger logger = new DaemonLogger(new PrintWriter(new StringWriter()));
     List<FencingAssignment> requests = new ArrayList<>();
     new TwoMemberFencing(
-            new NodeContext(siteOf("a"), null, clock, clock, logger),
+            new NodeContext(siteOf("a"), null, new FixedClockMachine(clock), logger),
             "b",
             SchedulerLoader.create(Path.of("rules"))::decideWithAgentCalls,
             ClusterFileReader.read(CLUSTER, "cluster.yaml"),

@@ -12,6 +12,7 @@ import dev.drover.daemon.watchdog.WatchdogLease.LeaseRequirement;
 import dev.drover.executor.FakeProcessTable;
 import dev.drover.executor.ProcessWatch;
 import dev.drover.executor.RecurringMonitors;
+import dev.drover.fencing.KernelWatchdog.DeviceOpener;
 import dev.drover.fencing.KernelWatchdog.WatchdogProperties;
 import dev.drover.fencing.ManualTimer;
 import java.io.PrintWriter;
@@ -82,7 +83,7 @@ class WatchdogFeederTest {
   private void startDaemon() throws Exception {
     watchdogFeeder = watchdogFeeder();
     leaseRequester = leaseRequester();
-    watchdogFeeder.arm(device, PROPERTIES);
+    watchdogFeeder.arm(device, DeviceOpener.KERNEL, PROPERTIES);
   }
 
   @BeforeEach
@@ -203,7 +204,8 @@ class WatchdogFeederTest {
   void watchdogWithUnknownTimeoutRequiresNoLease() throws Exception {
     watchdogFeeder = watchdogFeeder();
     leaseRequester = leaseRequester();
-    watchdogFeeder.arm(device, new WatchdogProperties(Optional.empty(), false));
+    watchdogFeeder.arm(
+        device, DeviceOpener.KERNEL, new WatchdogProperties(Optional.empty(), false));
     requireLease();
     assertEquals(0, lastRequest().maxResetTimeMs());
     assertFalse(lastRequest().isLeaseRequired());

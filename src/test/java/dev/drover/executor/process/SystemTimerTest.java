@@ -14,7 +14,7 @@ class SystemTimerTest {
 
   @Test
   void runsTaskAfterItsDelay() {
-    try (SystemTimer timer = new SystemTimer()) {
+    try (SystemTimer timer = new SystemTimer("timer")) {
       Duration startTime = timer.now();
       CompletableFuture<Duration> taskRun = new CompletableFuture<>();
       timer.schedule(DELAY, () -> taskRun.complete(timer.now()));
@@ -25,7 +25,7 @@ class SystemTimerTest {
 
   @Test
   void runsNextTaskAfterFailure() {
-    try (SystemTimer timer = new SystemTimer()) {
+    try (SystemTimer timer = new SystemTimer("timer")) {
       CompletableFuture<Boolean> taskRun = new CompletableFuture<>();
       timer.schedule(
           Duration.ZERO,
@@ -39,7 +39,7 @@ class SystemTimerTest {
 
   @Test
   void runsNothingAfterClose() {
-    SystemTimer timer = new SystemTimer();
+    SystemTimer timer = new SystemTimer("timer");
     timer.close();
     AtomicBoolean taskRun = new AtomicBoolean();
     timer.schedule(Duration.ZERO, () -> taskRun.set(true));

@@ -46,7 +46,8 @@ class LogIdentityTest {
             new UUID(1, 2));
     logFolder.writeOrigin(origin);
     assertEquals(Optional.of(origin), logFolder.readOrigin());
-    assertEquals(Optional.of(origin.logIdentity()), LogIdentity.readFrom(root.resolve("a")));
+    assertEquals(
+        Optional.of(origin.logIdentity()), new LogFolder(root.resolve("a")).readIdentity());
   }
 
   @Test
@@ -54,21 +55,22 @@ class LogIdentityTest {
     LogFolder logFolder = new LogFolder(root);
     logFolder.writeOrigin(new LogFolder.LogOrigin(LogIdentity.initial("shop"), List.of(), null));
     Files.createDirectories(logFolder.groupFolder(new UUID(1, 2)).resolve("current"));
-    LogIdentity.delete(root);
-    assertEquals(Optional.empty(), LogIdentity.readFrom(root));
+    new LogFolder(root).delete();
+    assertEquals(Optional.empty(), new LogFolder(root).readIdentity());
     assertFalse(Files.exists(logFolder.groupsFolder()));
-    LogIdentity.delete(root);
+    new LogFolder(root).delete();
   }
 
   @Test
   void rejectsInvalidOriginFile() throws Exception {
     Files.writeString(root.resolve("lineage"), "epoch 1\nsurprise\n");
-    IOException failure = assertThrows(IOException.class, () -> LogIdentity.readFrom(root));
+    IOException failure = assertThrows(IOException.class, () -> new LogFolder(root).readIdentity());
     assertTrue(
         failure.getMessage().contains("lineage: at byte `0`: `surprise`: unknown line"),
         failure.getMessage());
     Files.writeString(root.resolve("lineage"), "epoch 1\nid " + new UUID(1, 2));
-    IOException truncated = assertThrows(IOException.class, () -> LogIdentity.readFrom(root));
+    IOException truncated =
+        assertThrows(IOException.class, () -> new LogFolder(root).readIdentity());
     assertTrue(
         truncated.getMessage().contains("maybe the file is incomplete"), truncated.getMessage());
   }

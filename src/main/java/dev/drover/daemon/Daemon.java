@@ -1,0 +1,33 @@
+package dev.drover.daemon;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+
+/** A running member, witness or worker node, as its process controls it. Thread-safe. */
+public interface Daemon extends AutoCloseable {
+  /** Creates a check whether the event loop runs a task within a time limit. */
+  BooleanSupplier healthCheck(Duration timeout);
+
+  /**
+   * Asks the leader to move the resources of this node elsewhere.
+   *
+   * @return completes once no resource runs here any more
+   */
+  CompletableFuture<Void> shutDownGracefully();
+
+  /** Completes when an operator wants this node to leave the cluster. */
+  CompletableFuture<Void> stopRequested();
+
+  /**
+   * Prepares the end of this process, after which a new one takes over the running resources.
+   *
+   * @return completes when this node does not lead, and no agent changes a resource or fences a
+   *     node
+   */
+  CompletableFuture<Void> prepareRestart();
+
+  /** Stops this daemon at once; resources on this node keep running. */
+  @Override
+  void close();
+}

@@ -1,0 +1,61 @@
+package dev.drover.daemon;
+
+import dev.drover.daemon.core.Machine;
+import dev.drover.daemon.diagnosis.NodeCondition;
+import dev.drover.daemon.membership.HostProbe;
+import dev.drover.executor.InstalledAgents;
+import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.local.AutostartFinder;
+import dev.drover.executor.tools.ToolRequestFolder;
+import dev.drover.fencing.KernelWatchdog.DeviceOpener;
+import dev.drover.fencing.KernelWatchdog.WatchdogProperties;
+import dev.drover.fencing.agent.FenceAgent;
+import dev.drover.raft.engine.RaftEngine;
+import dev.drover.transport.Connector;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Port: all that a daemon uses outside its own logic, apart from its data directory. Tests replace
+ * it by a simulated machine.
+ */
+public interface DaemonEnvironment extends AutoCloseable {
+  Machine machine();
+
+  Connector connector();
+
+  HostProbe hostProbe();
+
+  RaftEngine raftEngine();
+
+  /** Returns the agent that runs all resources except fencing devices. */
+  ResourceAgent resourceAgent();
+
+  FenceAgent fenceAgent();
+
+  /** Returns the agents that are installed on this machine; null if they are unknown. */
+  @Nullable InstalledAgents installedAgents();
+
+  /** Returns a finder for services that this machine starts at boot; null if it starts none. */
+  @Nullable AutostartFinder autostartFinder();
+
+  /** Passes the requests of the agents' tools to a handler, until the result is closed. */
+  AutoCloseable serveAgentTools(ToolRequestFolder.RequestHandler handler);
+
+  WatchdogProperties watchdogProperties(Path device);
+
+  DeviceOpener watchdogOpener();
+
+  /** Measures the certificate and the disk of this node. Called on any thread. */
+  NodeCondition condition();
+
+  /** Returns whether unused decisions make the first real ones faster. */
+  boolean needsWarmUp();
+
+  /** Does {@code reboot} or {@code off} to this machine. */
+  void rebootOrPowerOff(String action);
+
+  /** Cancels all agents, and ends all threads. */
+  @Override
+  void close();
+}

@@ -1,0 +1,108 @@
+package dev.drover.daemon;
+
+import dev.drover.daemon.core.Closer;
+import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.core.Machine;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.NodeEventLoop;
+import dev.drover.daemon.core.NodeEventLoop.HealthCheck;
+import dev.drover.daemon.execution.AgentQuestionHandler;
+import dev.drover.daemon.execution.FencingService;
+import dev.drover.daemon.execution.NodeWorker;
+import dev.drover.daemon.execution.OperationLog;
+import dev.drover.daemon.execution.StartRecords;
+import dev.drover.daemon.messaging.MessageSender;
+import dev.drover.daemon.watchdog.LeaseClock;
+import dev.drover.daemon.watchdog.WatchdogFeeder;
+import dev.drover.daemon.watchdog.WatchdogLease.LeaseRequirement;
+import dev.drover.executor.ResourceAgent;
+import dev.drover.transport.peer.SiteConfiguration;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+
+/** Creates and closes the parts that members and worker nodes both have. */
+final class NodeRuntime implements AutoCloseable {
+  final DaemonEnvironment environment;
+  final NodeContext context;
+  final Closer parts;
+  final FencingService fencingService;
+  final LeaseClock leaseClock;
+  final WatchdogFeeder watchdogFeeder;
+  final AgentQuestionHandler agentQuestions;
+  private final StartRecords startRecords;
+  private final ResourceAgent resourceAgent;
+
+  /**
+   * Takes over an environment, which is closed last.
+   *
+   * @param isShutDown whether no resources can be running on this node any more
+   */
+  NodeRuntime(
+      SiteConfiguration site,
+      DaemonEnvironment environment,
+      DaemonLogger logger,
+      BooleanSupplier isShutDown) {
+    Machine machine = environment.machine();
+    this.parts = new Closer(logger);
+    this.environment = parts.register(environment);
+    this.context =
+        new NodeContext(
+            site,
+            parts.register(new NodeEventLoop(machine.newThread("drover"), logger)),
+            machine,
+            logger);
+    this.fencingService =
+        parts.register(new FencingService(environment.fenceAgent(), machine, logger));
+    this.startRecords = StartRecords.of(context);
+    this.resourceAgent = fencingService.withDevices(environment.resourceAgent());
+    this.agentQuestions =
+        new AgentQuestionHandler(
+            site.node(),
+            context.loop(),
+            environment.installedAgents(),
+            resourceAgent,
+            environment.autostartFinder());
+    this.leaseClock = new LeaseClock(machine.monotonicClock(), machine.random());
+    this.watchdogFeeder =
+        new WatchdogFeeder(
+            this::healthCheck,
+            isShutDown,
+            LeaseRequirement.in(site.dataFolder(), machine.kernelBootId()),
+            leaseClock,
+            logger,
+            machine.newTimer("watchdog"));
+  }
+
+  NodeWorker createWorker(MessageSender messageSender, OperationLog operationListener) {
+    return new NodeWorker(context, resourceAgent, startRecords, messageSender, operationListener);
+  }
+
+  /** Arms the watchdog if the site file names one. */
+  void armWatchdog() throws IOException {
+    parts.register(watchdogFeeder);
+    Path device = context.site().watchdogDevice();
+    if (device != null) {
+      watchdogFeeder.arm(
+          device, environment.watchdogOpener(), environment.watchdogProperties(device));
+    }
+  }
+
+  /** Creates a check whether the event loop runs a task within a time limit. */
+  BooleanSupplier healthCheck(Duration timeout) {
+    return new HealthCheck(context.loop(), context.monotonicClock(), timeout);
+  }
+
+  /** Does {@code reboot} or {@code off} to this machine. */
+  void rebootOrPowerOff(String action) {
+    environment.rebootOrPowerOff(action);
+    // The kernel and the command may both fail.
+    watchdogFeeder.letExpire();
+  }
+
+  @Override
+  public void close() {
+    parts.close();
+  }
+}

@@ -1,0 +1,165 @@
+package dev.drover.daemon;
+
+import dev.drover.daemon.core.CertificateReloader;
+import dev.drover.daemon.core.Closer;
+import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.core.DataFolderPermissions;
+import dev.drover.daemon.core.LocalMachine;
+import dev.drover.daemon.core.Machine;
+import dev.drover.daemon.core.NodeEventLoop;
+import dev.drover.daemon.diagnosis.NodeCondition;
+import dev.drover.daemon.execution.InstalledAgentInventory;
+import dev.drover.daemon.execution.MachineExecutor;
+import dev.drover.daemon.membership.HostProbe;
+import dev.drover.daemon.membership.TcpHostProbe;
+import dev.drover.daemon.watchdog.WatchdogFeeder;
+import dev.drover.executor.InstalledAgents;
+import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.local.AutostartFinder;
+import dev.drover.executor.tools.AgentTools;
+import dev.drover.executor.tools.ToolRequestFolder;
+import dev.drover.fencing.KernelWatchdog.DeviceOpener;
+import dev.drover.fencing.KernelWatchdog.WatchdogProperties;
+import dev.drover.fencing.agent.FenceAgent;
+import dev.drover.raft.engine.RaftEngine;
+import dev.drover.raft.ratis.RatisEngine;
+import dev.drover.transport.ConnectionFactory;
+import dev.drover.transport.ConnectionFactory.NetworkThreads;
+import dev.drover.transport.ConnectionLimits;
+import dev.drover.transport.Connector;
+import dev.drover.transport.ReservedPorts;
+import dev.drover.transport.peer.SiteConfiguration;
+import dev.drover.transport.tls.TlsCredentials;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Connects a daemon to the network, disk, agents and devices of this machine. */
+public class SystemEnvironment implements DaemonEnvironment {
+  private final SiteConfiguration site;
+  private final DaemonLogger logger;
+  private final Machine machine;
+  private final Closer parts;
+  private final TlsCredentials credentials;
+  private final Connector connector;
+  private final HostProbe hostProbe;
+  private final MachineExecutor executor;
+
+  /**
+   * Opens the ports of a member first, so that the others see that its daemon is starting.
+   *
+   * @throws IOException if the data directory or a certificate file cannot be used
+   */
+  public SystemEnvironment(SiteConfiguration site, DaemonLogger logger) throws IOException {
+    this(site, new LocalMachine(), logger);
+  }
+
+  SystemEnvironment(SiteConfiguration site, Machine machine, DaemonLogger logger)
+      throws IOException {
+    this.site = site;
+    this.machine = machine;
+    this.logger = logger;
+    this.parts = new Closer(logger);
+    try {
+      ReservedPorts ports =
+          parts.register(
+              new ReservedPorts(
+                  site.member(site.node())
+                      .map(SiteConfiguration.Member::addresses)
+                      .orElse(List.of())));
+      DataFolderPermissions.ensurePrivate(site.dataFolder(), logger);
+      credentials =
+          CertificateReloader.readAndWatch(
+              site.tls(),
+              parts.register(new NodeEventLoop(machine.newThread("certificates"), logger)),
+              logger);
+      connector =
+          new ConnectionFactory(
+              credentials,
+              ConnectionLimits.defaults().withWorkerNodes(site.workerNodes().size()),
+              parts.register(new NetworkThreads()),
+              ports);
+      hostProbe = parts.register(new TcpHostProbe());
+      executor = parts.register(new MachineExecutor(site, logger));
+    } catch (IOException | RuntimeException e) {
+      parts.close();
+      throw e;
+    }
+  }
+
+  @Override
+  public Machine machine() {
+    return machine;
+  }
+
+  @Override
+  public Connector connector() {
+    return connector;
+  }
+
+  @Override
+  public HostProbe hostProbe() {
+    return hostProbe;
+  }
+
+  @Override
+  public RaftEngine raftEngine() {
+    return new RatisEngine(credentials);
+  }
+
+  @Override
+  public ResourceAgent resourceAgent() {
+    return executor.resourceAgent();
+  }
+
+  @Override
+  public FenceAgent fenceAgent() {
+    return executor.fenceAgent();
+  }
+
+  @Override
+  public @Nullable InstalledAgents installedAgents() {
+    return InstalledAgentInventory.installedAgents(site);
+  }
+
+  @Override
+  public @Nullable AutostartFinder autostartFinder() {
+    return executor.autostartFinder();
+  }
+
+  @Override
+  public AutoCloseable serveAgentTools(ToolRequestFolder.RequestHandler handler) {
+    return new AgentTools(site.dataFolder()).serve(handler, logger::warn);
+  }
+
+  @Override
+  public WatchdogProperties watchdogProperties(Path device) {
+    return WatchdogFeeder.properties(device);
+  }
+
+  @Override
+  public DeviceOpener watchdogOpener() {
+    return DeviceOpener.KERNEL;
+  }
+
+  @Override
+  public NodeCondition condition() {
+    return NodeCondition.measure(credentials, site.dataFolder());
+  }
+
+  @Override
+  public boolean needsWarmUp() {
+    return true;
+  }
+
+  @Override
+  public void rebootOrPowerOff(String action) {
+    executor.rebootOrPowerOff(action);
+  }
+
+  @Override
+  public void close() {
+    parts.close();
+  }
+}

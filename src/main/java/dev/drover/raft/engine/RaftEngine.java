@@ -1,0 +1,36 @@
+package dev.drover.raft.engine;
+
+import dev.drover.raft.ReplicaDependencies;
+import dev.drover.raft.log.LogFolder;
+import dev.drover.raft.log.LogFolder.LogOrigin;
+import dev.drover.raft.log.LogIdentity;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+
+/** Port: an implementation of Raft, with its files and its connections. */
+public interface RaftEngine {
+  /** Prepares the files of a new log, before its origin is written. */
+  void initialize(LogFolder folder, LogOrigin origin) throws IOException;
+
+  /**
+   * Opens a log, and completes an interrupted copy first.
+   *
+   * @throws DamagedLogException if the log is damaged
+   */
+  RaftNode open(
+      ReplicaDependencies dependencies,
+      LogFolder folder,
+      LogOrigin origin,
+      RaftNode.Listener listener)
+      throws IOException;
+
+  /** Checks whether a log has ever had an entry. The log may be open. */
+  boolean hasEntry(LogFolder folder, LogIdentity identity) throws IOException;
+
+  /** Reads the latest term that a log knows; empty if it has stored none. */
+  Optional<Long> readTerm(LogFolder folder, LogIdentity identity) throws IOException;
+
+  /** Creates a thread, which the caller shuts down. */
+  ScheduledExecutorService newThread(String name);
+}

@@ -1,0 +1,62 @@
+package dev.drover.raft.ratis;
+
+import dev.drover.format.DaemonThreads;
+import dev.drover.raft.ReplicaDependencies;
+import dev.drover.raft.engine.RaftEngine;
+import dev.drover.raft.engine.RaftNode;
+import dev.drover.raft.log.InitialSnapshot;
+import dev.drover.raft.log.LogFolder;
+import dev.drover.raft.log.LogFolder.LogOrigin;
+import dev.drover.raft.log.LogIdentity;
+import dev.drover.raft.log.RatisLogFiles;
+import dev.drover.transport.tls.TlsCredentials;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+
+/**
+ * Keeps logs with Apache Ratis.
+ *
+ * @param credentials a certificate with the role {@code member} or {@code witness}; can be reloaded
+ */
+public record RatisEngine(TlsCredentials credentials) implements RaftEngine {
+  @Override
+  public void initialize(LogFolder folder, LogOrigin origin) throws IOException {
+    if (!origin.initialMembers().isEmpty()) {
+      InitialSnapshot.write(files(folder, origin.logIdentity()));
+    }
+  }
+
+  @Override
+  public RaftNode open(
+      ReplicaDependencies dependencies,
+      LogFolder folder,
+      LogOrigin origin,
+      RaftNode.Listener listener)
+      throws IOException {
+    LogOrigin complete = SurvivorLog.copyLog(folder, origin);
+    folder.deleteOtherGroups(complete.logIdentity().id());
+    files(folder, complete.logIdentity()).truncateTornEntry();
+    return new RatisNode(dependencies, credentials, folder, complete, listener);
+  }
+
+  @Override
+  public boolean hasEntry(LogFolder folder, LogIdentity identity) throws IOException {
+    return files(folder, identity).hasEntry();
+  }
+
+  @Override
+  public Optional<Long> readTerm(LogFolder folder, LogIdentity identity) throws IOException {
+    return files(folder, identity).readTerm();
+  }
+
+  @Override
+  public ScheduledExecutorService newThread(String name) {
+    return Executors.newSingleThreadScheduledExecutor(DaemonThreads.named(name));
+  }
+
+  private static RatisLogFiles files(LogFolder folder, LogIdentity identity) {
+    return new RatisLogFiles(folder.groupFolder(identity.id()));
+  }
+}

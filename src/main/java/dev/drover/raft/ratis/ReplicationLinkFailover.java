@@ -1,0 +1,76 @@
+package dev.drover.raft.ratis;
+
+import dev.drover.format.DaemonThreads;
+import dev.drover.raft.RaftMember;
+import dev.drover.raft.ReplicaDependencies;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reconnects to a silent member over another of its links. A broken link may drop everything
+ * without closing the connection, and neither gRPC nor Ratis gives up an open connection.
+ */
+final class ReplicationLinkFailover implements AutoCloseable {
+  private final RatisServer ratisServer;
+  private final Supplier<@Nullable RatisGroupView> group;
+  private final Duration silenceLimit;
+  private final ScheduledExecutorService executor;
+  private final PerMemberBackoff retryBackoff;
+
+  /**
+   * Starts to check. A member counts as silent after one and a half times the maximum election
+   * timeout.
+   */
+  ReplicationLinkFailover(
+      ReplicaDependencies replicaDependencies,
+      RatisServer ratisServer,
+      Supplier<@Nullable RatisGroupView> group) {
+    this.ratisServer = ratisServer;
+    this.group = group;
+    this.silenceLimit =
+        replicaDependencies.settings().maxElectionTimeout().multipliedBy(3).dividedBy(2);
+    this.retryBackoff = new PerMemberBackoff(silenceLimit.multipliedBy(4), new Random());
+    this.executor =
+        Executors.newSingleThreadScheduledExecutor(
+            DaemonThreads.named("raft-detour-" + replicaDependencies.self().name()));
+    long intervalMillis = silenceLimit.dividedBy(4).toMillis();
+    executor.scheduleWithFixedDelay(
+        this::checkSilentMembers, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
+  }
+
+  private void checkSilentMembers() {
+    RatisGroupView openGroup = group.get();
+    if (openGroup == null) {
+      return;
+    }
+    List<RaftMember> silent;
+    try {
+      silent = openGroup.silentVoters(silenceLimit);
+    } catch (RuntimeException e) {
+      // the group is closing
+      return;
+    }
+    silent.forEach(this::switchLink);
+  }
+
+  private void switchLink(RaftMember member) {
+    MemberAddresses memberAddresses =
+        MemberAddresses.of(RatisConversions.toPeer(member).getAddress());
+    if (memberAddresses == null || !retryBackoff.tryStartAttempt(member, System.nanoTime())) {
+      return;
+    }
+    memberAddresses.preferNext();
+    ratisServer.reconnect(member);
+  }
+
+  @Override
+  public void close() {
+    executor.shutdownNow();
+  }
+}

@@ -1,0 +1,116 @@
+package dev.drover.raft.replica;
+
+import dev.drover.raft.EpochAndTerm;
+import dev.drover.raft.RaftMember;
+import dev.drover.raft.ReplicaDependencies;
+import dev.drover.raft.engine.RaftEngine;
+import dev.drover.raft.log.LogFolder;
+import dev.drover.raft.log.LogFolder.LogOrigin;
+import dev.drover.raft.log.LogIdentity;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** Examines, creates and opens the log of one member. */
+public record LogStore(RaftEngine engine, ReplicaDependencies dependencies) {
+  /** Returns the directory of the log. */
+  public LogFolder folder() {
+    return new LogFolder(dependencies.settings().folder());
+  }
+
+  /**
+   * Creates a new cluster. Every founding member calls this once, with the same identity and
+   * members. All others {@link #join}, and so does a founding member that has lost its log.
+   *
+   * @param members all founding members, including this one
+   * @throws IOException if the folder already has a log, or cannot be written
+   */
+  public RaftReplica createCluster(LogIdentity identity, List<RaftMember> members)
+      throws IOException {
+    if (!members.contains(dependencies.self())) {
+      throw new IllegalArgumentException(
+          "`" + dependencies.self().name() + "`: not one of " + members);
+    }
+    return create(new LogOrigin(identity, List.copyOf(members), null));
+  }
+
+  /**
+   * Opens an empty log. This member has no vote until the leader calls {@link
+   * RaftReplica#addMember}.
+   *
+   * @throws IOException if the folder already has a log, or cannot be written
+   */
+  public RaftReplica join(LogIdentity identity) throws IOException {
+    return create(new LogOrigin(identity, List.of(), null));
+  }
+
+  private RaftReplica create(LogOrigin origin) throws IOException {
+    LogFolder folder = folder();
+    Optional<LogIdentity> existing = folder.readIdentity();
+    if (existing.isPresent()) {
+      throw new IOException(
+          "%s: already has a log of epoch `%d`; open it or delete it first"
+              .formatted(folder.folder(), existing.get().epoch()));
+    }
+    // an earlier deletion may have been interrupted
+    folder.delete();
+    engine.initialize(folder, origin);
+    folder.writeOrigin(origin);
+    return new RaftReplica(this, origin);
+  }
+
+  /**
+   * Opens the existing log. Before that, this member must compare its identity with all reachable
+   * members, and none of them may have a higher epoch.
+   *
+   * @throws DamagedLogException if the log is damaged
+   * @throws IOException if there is no log, or it cannot be read
+   */
+  public RaftReplica open() throws IOException {
+    return new RaftReplica(
+        this,
+        folder()
+            .readOrigin()
+            .orElseThrow(
+                () ->
+                    new IOException(
+                        folder().folder() + ": no log; create a cluster or join one first")));
+  }
+
+  /** Checks whether the log has ever had an entry. The log may be open. */
+  public boolean hasEntry() throws IOException {
+    Optional<LogOrigin> origin = folder().readOrigin();
+    return origin.isPresent()
+        && (origin.get().copiedFrom() != null
+            || engine.hasEntry(folder(), origin.get().logIdentity()));
+  }
+
+  /**
+   * Deletes a log that this member joined, if it has never received an entry. After that, the
+   * member may create the cluster together with others that have no log. The log must not be open.
+   *
+   * @return whether a log was deleted
+   */
+  public boolean deleteIfEmpty() throws IOException {
+    Optional<LogOrigin> origin = folder().readOrigin();
+    if (origin.isEmpty() || !origin.get().initialMembers().isEmpty() || hasEntry()) {
+      return false;
+    }
+    folder().delete();
+    return true;
+  }
+
+  /**
+   * Reads the latest term that the log knows. A node must not obey leaders of earlier terms.
+   *
+   * @return empty if there is no log, or if the member has never voted
+   */
+  public Optional<EpochAndTerm> readLatestTerm() throws IOException {
+    Optional<LogIdentity> identity = folder().readIdentity();
+    return identity.isEmpty()
+        ? Optional.empty()
+        : engine
+            .readTerm(folder(), identity.get())
+            .map(term -> new EpochAndTerm(identity.get().epoch(), term));
+  }
+}

@@ -1,0 +1,216 @@
+package dev.drover.daemon.simulation;
+
+import dev.drover.daemon.Daemon;
+import dev.drover.daemon.DaemonEnvironment;
+import dev.drover.daemon.core.Machine;
+import dev.drover.daemon.diagnosis.NodeCondition;
+import dev.drover.daemon.membership.HostProbe;
+import dev.drover.executor.InstalledAgents;
+import dev.drover.executor.ProcFsProcessTable;
+import dev.drover.executor.ProcessWatch.ProcessTable;
+import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.SerialResourceAgent;
+import dev.drover.executor.local.AutostartFinder;
+import dev.drover.executor.tools.ToolRequestFolder;
+import dev.drover.fencing.KernelWatchdog.DeviceOpener;
+import dev.drover.fencing.KernelWatchdog.WatchdogProperties;
+import dev.drover.fencing.agent.FenceAgent;
+import dev.drover.raft.engine.RaftEngine;
+import dev.drover.transport.Admission;
+import dev.drover.transport.Backoff;
+import dev.drover.transport.Connection.ConnectionListener;
+import dev.drover.transport.Connector;
+import dev.drover.transport.peer.PeerIdentity;
+import dev.drover.virtual.VirtualProcess;
+import dev.drover.virtual.VirtualThread;
+import dev.drover.virtual.VirtualTime;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** One process of a daemon, and the environment in which it runs. */
+final class DaemonProcess implements DaemonEnvironment {
+  static final String EVENT_LOOP = "drover";
+  private static final Instant START = Instant.parse("2026-01-05T08:00:00Z");
+
+  final SimulatedMachine machine;
+  final VirtualProcess threads;
+  final VirtualThread networkThread;
+  final Set<SimulatedConnection> connections = new LinkedHashSet<>();
+  boolean isPortOpen;
+  @Nullable ConnectionListener acceptor;
+  ToolRequestFolder.@Nullable RequestHandler toolHandler;
+
+  /** Null while the process starts. */
+  @Nullable Daemon daemon;
+
+  /** Whether the daemon was asked to stop or restart. */
+  boolean isEnding;
+
+  private final SimulatedCluster cluster;
+  private final int boot;
+
+  DaemonProcess(SimulatedCluster cluster, SimulatedMachine machine) {
+    this.cluster = cluster;
+    this.machine = machine;
+    this.boot = machine.boot;
+    this.threads = new VirtualProcess(cluster.time);
+    this.networkThread = threads.newThread("network");
+  }
+
+  /** Whether the machine has not lost its power since this process started. */
+  boolean isBootRunning() {
+    return machine.isOn() && machine.boot == boot;
+  }
+
+  @Override
+  public Machine machine() {
+    VirtualTime time = cluster.time;
+    return new Machine() {
+      @Override
+      public InstantSource clock() {
+        return () -> START.plusNanos(time.nanos()).plus(machine.clockOffset);
+      }
+
+      @Override
+      public InstantSource monotonicClock() {
+        return () -> Instant.ofEpochSecond(0, time.nanos());
+      }
+
+      @Override
+      public RandomGenerator random() {
+        return time.random();
+      }
+
+      @Override
+      public ScheduledExecutorService newThread(String name) {
+        return threads.newThread(name);
+      }
+
+      @Override
+      public String bootId() {
+        return machine.name + "-" + boot;
+      }
+
+      @Override
+      public String kernelBootId() {
+        return bootId();
+      }
+
+      @Override
+      public Duration uptime() {
+        return Duration.ofMillis(time.millis() - machine.bootMillis);
+      }
+
+      @Override
+      public ProcessTable processes() {
+        // Sites turn the process watch off, so that only monitors find a dead service.
+        return new ProcFsProcessTable(machine.site.dataFolder(), 0);
+      }
+    };
+  }
+
+  @Override
+  public Connector connector() {
+    return new Connector() {
+      @Override
+      public AutoCloseable listen(
+          InetSocketAddress address, Admission admission, ConnectionListener listener) {
+        acceptor = listener;
+        return () -> acceptor = null;
+      }
+
+      @Override
+      public AutoCloseable connect(
+          InetSocketAddress address,
+          PeerIdentity peer,
+          ConnectionListener listener,
+          Backoff backoff,
+          ScheduledExecutorService scheduler) {
+        networkThread.execute(
+            () -> cluster.network.dial(DaemonProcess.this, address, listener, backoff));
+        return networkThread::shutdownNow;
+      }
+    };
+  }
+
+  @Override
+  public HostProbe hostProbe() {
+    return (address, timeout) -> cluster.network.probe(this, address, timeout);
+  }
+
+  @Override
+  public RaftEngine raftEngine() {
+    return cluster.raft.engine(machine.name, threads);
+  }
+
+  @Override
+  public ResourceAgent resourceAgent() {
+    VirtualThread results = threads.newThread("agents");
+    return new SerialResourceAgent(
+        (call, whenEnded) ->
+            machine.services.run(
+                this, call, result -> results.execute(() -> whenEnded.accept(result))));
+  }
+
+  @Override
+  public FenceAgent fenceAgent() {
+    VirtualThread results = threads.newThread("fence-agents");
+    return call -> cluster.powerSwitch.run(this, call).thenApplyAsync(result -> result, results);
+  }
+
+  @Override
+  public @Nullable InstalledAgents installedAgents() {
+    return null;
+  }
+
+  @Override
+  public @Nullable AutostartFinder autostartFinder() {
+    return null;
+  }
+
+  @Override
+  public AutoCloseable serveAgentTools(ToolRequestFolder.RequestHandler handler) {
+    toolHandler = handler;
+    return () -> toolHandler = null;
+  }
+
+  @Override
+  public WatchdogProperties watchdogProperties(Path device) {
+    return new WatchdogProperties(Optional.of(SimulatedWatchdog.TIMEOUT), false);
+  }
+
+  @Override
+  public DeviceOpener watchdogOpener() {
+    return device -> machine.watchdog.open();
+  }
+
+  @Override
+  public NodeCondition condition() {
+    return new NodeCondition(
+        START.plus(Duration.ofDays(300)), machine.isDiskFull ? 0 : 1L << 33, "/data");
+  }
+
+  @Override
+  public boolean needsWarmUp() {
+    return false;
+  }
+
+  @Override
+  public void rebootOrPowerOff(String action) {
+    cluster.time.after(Duration.ZERO, machine::reset);
+  }
+
+  @Override
+  public void close() {
+    machine.services.killAgents();
+  }
+}

@@ -1,0 +1,308 @@
+package dev.drover.daemon.simulation;
+
+import dev.drover.controller.protocol.ClusterMessage;
+import dev.drover.controller.protocol.MessageCodec;
+import dev.drover.transport.Frame;
+import dev.drover.virtual.VirtualTime;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Carries out the steps of a story at their times, or when their triggers occur. */
+final class FaultInjector {
+  private static final int ASSIGNMENT =
+      MessageCodec.kindOf(new ClusterMessage.OperationAssignmentMessage(null));
+  private static final Set<String> CHANGING_TASKS = Set.of("start", "stop", "promote", "demote");
+
+  private final SimulatedCluster cluster;
+  private final VirtualTime time;
+  private final SimulatedNetwork network;
+  private final Operator operator;
+  private final List<Step> waitingSteps = new ArrayList<>();
+  private final List<String> withoutPowerSupply = new ArrayList<>();
+
+  /** The faults under which the cluster need not recover, until they end. */
+  private final List<Step> hindrances = new ArrayList<>();
+
+  private int unfinishedCount;
+
+  FaultInjector(SimulatedCluster cluster) {
+    this.cluster = cluster;
+    this.time = cluster.time;
+    this.network = cluster.network;
+    this.operator = cluster.operator;
+  }
+
+  boolean isHinderingRecovery() {
+    return !hindrances.isEmpty();
+  }
+
+  boolean hasNoPowerSupply(String machine) {
+    return withoutPowerSupply.contains(machine);
+  }
+
+  /** Whether all steps have begun, and have ended if they have an end. */
+  boolean isFinished() {
+    return unfinishedCount == 0;
+  }
+
+  void schedule(Step step) {
+    later(
+        Duration.ofMillis(step.atMillis() - time.millis()),
+        () -> {
+          if (step.trigger() == Step.Trigger.NOW) {
+            inject(step, step.node());
+          } else {
+            waitingSteps.add(step);
+            later(Step.TRIGGER_WAIT, () -> waitingSteps.remove(step));
+          }
+        });
+  }
+
+  private void later(Duration delay, Runnable task) {
+    unfinishedCount++;
+    time.after(
+        delay,
+        () -> {
+          unfinishedCount--;
+          task.run();
+        });
+  }
+
+  void sending(String receiver, Frame frame) {
+    if (frame.kind() == ASSIGNMENT && !waitingSteps.isEmpty()) {
+      try {
+        var message =
+            (ClusterMessage.OperationAssignmentMessage)
+                MessageCodec.decodeMessage(frame.kind(), frame.payload());
+        if (CHANGING_TASKS.contains(message.assignment().operation().entry().task())) {
+          triggered(Step.Trigger.ASSIGNMENT, receiver);
+        }
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
+  /** Injects the first step that waits for a trigger. An assignment is hit before it arrives. */
+  void triggered(Step.Trigger trigger, String subject) {
+    waitingSteps.stream()
+        .filter(step -> step.trigger() == trigger)
+        .findFirst()
+        .ifPresent(
+            step -> {
+              waitingSteps.remove(step);
+              later(
+                  trigger == Step.Trigger.ASSIGNMENT
+                      ? Duration.ZERO
+                      : time.between(0, time.chance(0.5) ? 30 : 2_000),
+                  () -> inject(step, subject));
+            });
+  }
+
+  private void inject(Step step, String subject) {
+    String node =
+        step.node().equals(Step.SUBJECT)
+            ? subject
+            : step.node().equals(Step.LEADER) ? cluster.lastLeader() : step.node();
+    cluster.log("story", step + (node.equals(step.node()) ? "" : " (" + node + ")"));
+    cluster.progress.disturbed();
+    Runnable undo = begin(step, cluster.machine(node));
+    if (step.durationMillis() > 0) {
+      later(
+          Duration.ofMillis(step.durationMillis()),
+          () -> {
+            cluster.log("story", "end of " + step);
+            cluster.progress.disturbed();
+            undo.run();
+          });
+    }
+    triggered(Step.Trigger.FAULT, node);
+  }
+
+  /** Begins a step, and returns what ends it. */
+  Runnable begin(Step step, SimulatedMachine machine) {
+    String node = machine.name;
+    String argument = step.argument();
+    Duration duration = Duration.ofMillis(step.durationMillis());
+    return switch (step.kind()) {
+      case POWER_LOSS -> {
+        machine.powerOff();
+        yield both(add(withoutPowerSupply, node), () -> powerOn(machine));
+      }
+      case POWER_ON -> once(() -> powerOn(machine));
+      case KILL_DAEMON -> once(machine::killDaemon);
+      case KILL_AND_START_SLOWLY -> once(() -> machine.killDaemonAndStartWithin(duration));
+      case PAUSE_DAEMON -> once(() -> machine.pause(null, duration));
+      case PAUSE_EVENT_LOOP -> once(() -> machine.pause(DaemonProcess.EVENT_LOOP, duration));
+      case WIPE_DISK -> once(() -> wipeDisk(machine));
+      case FILL_DISK -> {
+        machine.setDiskFull(true);
+        yield both(add(hindrances, step), () -> machine.setDiskFull(false));
+      }
+      case JUMP_CLOCK ->
+          once(
+              () ->
+                  machine.clockOffset = machine.clockOffset.plusSeconds(Long.parseLong(argument)));
+      case ISOLATE -> add(network.cuts, (from, to, link) -> from.equals(node) || to.equals(node));
+      case PARTITION -> {
+        List<String> side = List.of((node + "," + argument).split(","));
+        yield add(
+            network.cuts,
+            (from, to, link) -> link >= 0 && side.contains(from) != side.contains(to));
+      }
+      case CUT_LINK -> both(dropSent(node, argument), dropReceived(node, argument));
+      case DROP_SENT -> dropSent(node, argument);
+      case DROP_RECEIVED -> dropReceived(node, argument);
+      case FADE_LINK -> {
+        long silentFrom = time.millis() + 300;
+        int number = Integer.parseInt(argument);
+        yield both(
+            dropSent(node, argument),
+            add(
+                network.cuts,
+                (from, to, link) ->
+                    link == number
+                        && to.equals(node)
+                        && (time.millis() >= silentFrom || time.chance(0.7))));
+      }
+      case LOSE_PACKETS ->
+          both(
+              add(hindrances, step),
+              add(network.losses, (from, to, link) -> from.equals(node) || to.equals(node)));
+      case BLOCK_REPLICATION ->
+          both(
+              add(hindrances, step),
+              add(
+                  network.replicationBlocks,
+                  (from, to, link) -> from.equals(node) || to.equals(node)));
+      case DEVICE_FAILS ->
+          both(add(hindrances, step), add(cluster.powerSwitch.faults, PowerSwitch.Behaviour.FAILS));
+      case DEVICE_HANGS ->
+          both(add(hindrances, step), add(cluster.powerSwitch.faults, PowerSwitch.Behaviour.HANGS));
+      case DEVICE_ACTS_SILENTLY ->
+          both(
+              add(hindrances, step),
+              add(cluster.powerSwitch.faults, PowerSwitch.Behaviour.ACTS_SILENTLY));
+      case KILL_SERVICE ->
+          once(() -> cluster.machines().forEach(each -> each.services.kill(argument)));
+      case AGENT_FAILS -> both(add(hindrances, step), add(machine.services.failingTasks, argument));
+      case AGENT_HANGS -> both(add(hindrances, step), add(machine.services.hangingTasks, argument));
+      case APPLY ->
+          once(
+              () ->
+                  operator.change(
+                      node,
+                      "config-apply",
+                      Map.of("name", "cluster.yaml", "text", changedConfiguration()),
+                      () -> {}));
+      case MOVE ->
+          once(
+              () ->
+                  operator.change(
+                      node,
+                      "amend",
+                      Map.of(
+                          "kind", "PLACE", "subject", argument, "name", node, "value", "INFINITY"),
+                      () -> {}));
+      case STANDBY -> setMode(node, "standby");
+      case MAINTENANCE -> both(add(hindrances, step), setMode(node, "maintenance"));
+      case CLEANUP ->
+          once(() -> operator.change(node, "cleanup", Map.of("resource", argument), () -> {}));
+      case SET_ATTRIBUTE -> once(() -> operator.setPermanentAttribute(node));
+      case SET_TRANSIENT_ATTRIBUTE -> once(() -> operator.setTransientAttribute(node, argument));
+      case CONFIRM_OFF -> confirmOff(machine);
+      case RESTART -> once(machine::restart);
+      case SHUT_DOWN -> {
+        cluster.progress.shutDown(node);
+        machine.shutDown();
+        yield machine::start;
+      }
+    };
+  }
+
+  private void powerOn(SimulatedMachine machine) {
+    if (!hasNoPowerSupply(machine.name)) {
+      machine.powerOn(time.between(1_000, 5_000));
+    }
+  }
+
+  /** Acknowledged changes survive only while no other copy of the log is missing. */
+  private void wipeDisk(SimulatedMachine machine) {
+    List<String> voters = cluster.setup.voterNames();
+    if (voters.size() > 1
+        && voters.contains(machine.name)
+        && voters.stream()
+            .allMatch(voter -> voter.equals(machine.name) || cluster.raft.hasLatestLog(voter))) {
+      machine.wipeDisk();
+    }
+  }
+
+  /** An operator who has found a machine off keeps it off until the command has ended. */
+  private Runnable confirmOff(SimulatedMachine machine) {
+    if (machine.isOn()
+        || !hasNoPowerSupply(machine.name)
+        || !cluster.setup.nodeNames().contains(machine.name)) {
+      return () -> {};
+    }
+    later(
+        Duration.ofSeconds(10),
+        both(
+            add(withoutPowerSupply, machine.name),
+            () -> {
+              cluster.progress.disturbed();
+              powerOn(machine);
+            }));
+    return once(() -> operator.change("", "fence-confirm", Map.of("node", machine.name), () -> {}));
+  }
+
+  private String changedConfiguration() {
+    return cluster
+        .setup
+        .configuration()
+        .replace("score: 50", "score: " + time.random().nextInt(-60, 60));
+  }
+
+  private Runnable setMode(String node, String mode) {
+    if (!cluster.setup.nodeNames().contains(node)) {
+      return () -> {};
+    }
+    operator.change(node, "amend", Operator.nodeAttribute(node, mode, "true"), () -> {});
+    // The first command may wait for a leader for some seconds.
+    return () ->
+        later(
+            Duration.ofSeconds(6),
+            () -> operator.insist("amend", Operator.nodeAttribute(node, mode, "false")));
+  }
+
+  private Runnable dropSent(String node, String number) {
+    int broken = Integer.parseInt(number);
+    return add(network.cuts, (from, to, link) -> link == broken && from.equals(node));
+  }
+
+  private Runnable dropReceived(String node, String number) {
+    int broken = Integer.parseInt(number);
+    return add(network.cuts, (from, to, link) -> link == broken && to.equals(node));
+  }
+
+  private static <T> Runnable add(List<T> list, T element) {
+    list.add(element);
+    return () -> list.remove(element);
+  }
+
+  private static Runnable both(Runnable first, Runnable second) {
+    return () -> {
+      first.run();
+      second.run();
+    };
+  }
+
+  private static Runnable once(Runnable action) {
+    action.run();
+    return () -> {};
+  }
+}

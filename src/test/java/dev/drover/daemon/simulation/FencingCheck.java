@@ -1,0 +1,129 @@
+package dev.drover.daemon.simulation;
+
+import dev.drover.transport.peer.PeerRole;
+import dev.drover.transport.peer.SiteConfiguration;
+import dev.drover.virtual.VirtualTime;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Checks that a node had a cause to be fenced when the device was asked: it was off, cut off from a
+ * member, without a daemon or a log, or it had failed to stop a service.
+ */
+final class FencingCheck {
+  static final Duration INTERVAL = Duration.ofMillis(250);
+
+  /** The time in which a node that is well again connects and reports. */
+  private static final long RETURN_MILLIS = 8_000;
+
+  /** A daemon's absence is excused only if nothing else has happened for so long. */
+  private static final long CALM_MILLIS = 45_000;
+
+  private static final SiteConfiguration.Timeouts PATIENCE = SiteConfiguration.Timeouts.DEFAULT;
+
+  /** The time in which a daemon did not run although its machine did. */
+  private static final class Absence {
+    private long sinceMillis;
+    private long portOpenMillis;
+    private boolean hasEnded;
+  }
+
+  private final SimulatedCluster cluster;
+  private final VirtualTime time;
+  private final Map<String, Long> lastCauses = new HashMap<>();
+  private final Map<String, Long> lastDisturbances = new HashMap<>();
+  private final Map<String, Absence> absences = new HashMap<>();
+  private final Map<List<String>, Long> lastRequests = new HashMap<>();
+
+  FencingCheck(SimulatedCluster cluster) {
+    this.cluster = cluster;
+    this.time = cluster.time;
+  }
+
+  /** Notes which machines have a cause now. */
+  void observe() {
+    for (SimulatedMachine machine : cluster.machines()) {
+      boolean isBroken =
+          !machine.isOn()
+              || machine.services.hasFailedToStop
+              || isCutOff(machine)
+              || lacksLog(machine);
+      if (isBroken || !machine.isRunning()) {
+        lastDisturbances.put(machine.name, time.millis());
+      }
+      if (machine.isRunning()) {
+        absences.remove(machine.name);
+      }
+      if (isBroken || (!machine.isRunning() && !isExcused(machine))) {
+        lastCauses.put(machine.name, time.millis());
+      }
+    }
+  }
+
+  private boolean isCutOff(SimulatedMachine machine) {
+    return !(cluster.network.cuts.isEmpty() && cluster.network.losses.isEmpty())
+        && cluster.setup.memberNames().stream()
+            .anyMatch(
+                member ->
+                    !member.equals(machine.name)
+                        && !cluster.network.isConnected(member, machine.name));
+  }
+
+  private boolean lacksLog(SimulatedMachine machine) {
+    return cluster.setup.isPair()
+        && machine.site.role() == PeerRole.MEMBER
+        && !cluster.raft.hasLatestLog(machine.name);
+  }
+
+  /** Returns whether a daemon is still within the time that the manual gives it to return. */
+  private boolean isExcused(SimulatedMachine machine) {
+    Absence absence =
+        absences.computeIfAbsent(
+            machine.name,
+            first -> {
+              Absence begun = new Absence();
+              begun.sinceMillis = time.millis();
+              return begun;
+            });
+    DaemonProcess process = machine.process();
+    long elapsed = time.millis() - absence.sinceMillis;
+    long restart = PATIENCE.restart().toMillis() - 1_000;
+    absence.hasEnded |= process == null || process.daemon == null;
+    if (absence.hasEnded && machine.isPortOpen() && elapsed < restart) {
+      absence.portOpenMillis += INTERVAL.toMillis();
+    }
+    long allowed =
+        !absence.hasEnded
+            ? PATIENCE.unresponsive().toMillis()
+            : absence.portOpenMillis >= 1_500 ? PATIENCE.boot().toMillis() - 1_000 : restart;
+    boolean isOnlyFault =
+        cluster.network.replicationBlocks.isEmpty()
+            && time.millis() - machine.bootMillis > CALM_MILLIS
+            && lastDisturbances.entrySet().stream()
+                .allMatch(
+                    other ->
+                        other.getKey().equals(machine.name)
+                            || time.millis() - other.getValue() > CALM_MILLIS);
+    return isOnlyFault && elapsed < allowed;
+  }
+
+  void deviceAsked(String member, String target) {
+    Long lastRequest = lastRequests.put(List.of(member, target), time.millis());
+    // A request continues once a device was asked, and tries it again after a second.
+    boolean isRetry = lastRequest != null && time.millis() - lastRequest < 3_000;
+    long wellMillis = time.millis() - lastCauses.getOrDefault(target, 0L);
+    SimulatedMachine machine = cluster.machine(target);
+    if (wellMillis > RETURN_MILLIS
+        && !isRetry
+        && machine.isOn()
+        && !machine.services.hasFailedToStop) {
+      throw new Violation(
+          Violation.Guarantee.FENCING_JUSTIFIED,
+          time,
+          "%s fences %s, which has had no cause for %d s"
+              .formatted(member, target, wellMillis / 1000));
+    }
+  }
+}

@@ -1,0 +1,256 @@
+package dev.drover.daemon.simulation;
+
+import dev.drover.controller.ClusterController;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.NodeReport;
+import dev.drover.daemon.ClusterMember;
+import dev.drover.daemon.leader.ActiveLeader;
+import dev.drover.format.report.FailedOperation;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.ResourceHistory;
+import dev.drover.raft.replica.RaftReplica;
+import dev.drover.transport.peer.PeerRole;
+import dev.drover.virtual.VirtualTime;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Checks that the cluster recovers when the faults have ended, even if a link or a minority stays
+ * broken. The waits for an operator that it allows are listed in docs/guarantees.md.
+ */
+final class ProgressCheck {
+  /** After this time without a fault, the operator cleans up services whose agents have failed. */
+  static final Duration CLEANUP_TIME = Duration.ofSeconds(75);
+
+  /** After this time without a fault, the cluster must have recovered. */
+  static final Duration RECOVERY_TIME = Duration.ofSeconds(150);
+
+  /** The cluster may use this time more while it changes services or fences. */
+  private static final Duration MAX_EXTENSION = Duration.ofSeconds(240);
+
+  /** A service may be down for so long before {@code status} must report an error. */
+  private static final long SILENT_MILLIS = 120_000;
+
+  private final SimulatedCluster cluster;
+  private final Setup setup;
+  private final VirtualTime time;
+
+  /** The boots in which a member of a pair has led or followed, and was not shut down since. */
+  private final Map<String, Integer> bootsWithContact = new HashMap<>();
+
+  private final Map<String, Integer> secondsWithLeader = new HashMap<>();
+  private long lastFaultMillis;
+  private long lastActivityMillis;
+  private long webSeenMillis;
+  private boolean isCleanedUp;
+  private boolean isChecked;
+
+  ProgressCheck(SimulatedCluster cluster) {
+    this.cluster = cluster;
+    this.setup = cluster.setup;
+    this.time = cluster.time;
+  }
+
+  /** Notes that a fault has begun or ended. */
+  void disturbed() {
+    lastFaultMillis = time.millis();
+    isCleanedUp = false;
+    isChecked = false;
+  }
+
+  /** Notes that an agent changes a service. */
+  void serviceChanging() {
+    lastActivityMillis = time.millis();
+  }
+
+  /** Whether the state after the last fault was checked. */
+  boolean isChecked() {
+    return isChecked;
+  }
+
+  /** Is called once a second. */
+  void observe() {
+    observeContact();
+    checkStatusReportsOutage();
+    long calmMillis = time.millis() - lastFaultMillis;
+    if (!isCleanedUp && calmMillis >= CLEANUP_TIME.toMillis()) {
+      isCleanedUp = cluster.operator.cleanUpFailures();
+    }
+    if (isChecked || calmMillis < RECOVERY_TIME.toMillis()) {
+      return;
+    }
+    Optional<String> problem =
+        cluster.faults.isHinderingRecovery()
+            ? Optional.empty()
+            : survivors().flatMap(this::findProblem);
+    boolean isWorking =
+        time.millis() - lastActivityMillis < RECOVERY_TIME.toMillis()
+            && calmMillis < RECOVERY_TIME.plus(MAX_EXTENSION).toMillis();
+    if (problem.isPresent() && !isWorking) {
+      throw new Violation(Violation.Guarantee.PROGRESS, time, problem.get());
+    }
+    isChecked = problem.isEmpty();
+  }
+
+  private void observeContact() {
+    for (String name : setup.isPair() ? setup.memberNames() : List.<String>of()) {
+      SimulatedMachine machine = cluster.machine(name);
+      boolean hasLeader =
+          machine.isRunning()
+              && cluster.raft.hasLatestLog(name)
+              && machine.member().map(ClusterMember::replica).map(RaftReplica::leader).isPresent();
+      secondsWithLeader.merge(name, 0, (seconds, none) -> hasLeader ? seconds + 1 : 0);
+      DaemonProcess process = machine.process();
+      if (secondsWithLeader.get(name) >= 3 && process != null && !process.isEnding) {
+        bootsWithContact.put(name, machine.boot);
+      }
+    }
+  }
+
+  /** Notes that an operator has shut a node down, after which it fences no absent member. */
+  void shutDown(String name) {
+    bootsWithContact.remove(name);
+  }
+
+  /** Returns the nodes that must carry the services; empty if the cluster may wait. */
+  private Optional<List<SimulatedMachine>> survivors() {
+    List<SimulatedMachine> running =
+        cluster.machines().stream().filter(SimulatedMachine::isRunning).toList();
+    Set<List<SimulatedMachine>> groups = new LinkedHashSet<>();
+    running.forEach(
+        machine ->
+            groups.add(
+                running.stream()
+                    .filter(
+                        other ->
+                            other == machine
+                                || cluster.network.isConnected(machine.name, other.name))
+                    .toList()));
+    if (groups.stream().mapToInt(List::size).sum() > running.size()) {
+      // Some machines reach only a part of their neighbours, so the leader may fence them for ever.
+      return Optional.empty();
+    }
+    return groups.stream()
+        .filter(this::mustLead)
+        .max(Comparator.comparing(group -> leaderIn(group).isPresent()));
+  }
+
+  private boolean mustLead(List<SimulatedMachine> group) {
+    List<SimulatedMachine> members =
+        group.stream().filter(machine -> machine.site.role() == PeerRole.MEMBER).toList();
+    if (members.isEmpty()
+        || members.stream().noneMatch(member -> cluster.network.reachesPowerSwitch(member.name))) {
+      return false;
+    }
+    if (setup.isPair()) {
+      SimulatedMachine first = members.get(0);
+      return members.size() == 2
+          || (cluster.raft.hasLatestLog(first.name)
+              && Objects.equals(bootsWithContact.get(first.name), first.boot));
+    }
+    return cluster.raft.isMajority(
+            group.stream().map(machine -> machine.name).collect(Collectors.toSet()))
+        && (group.size() > 1 || setup.voterNames().size() == 1);
+  }
+
+  private static Optional<ActiveLeader> leaderIn(List<SimulatedMachine> group) {
+    return group.stream()
+        .flatMap(machine -> machine.member().map(ClusterMember::activeLeader).stream())
+        .findFirst();
+  }
+
+  private Optional<String> findProblem(List<SimulatedMachine> group) {
+    ClusterController controller =
+        leaderIn(group).map(ActiveLeader::clusterController).orElse(null);
+    if (controller == null) {
+      return Optional.of("no member leads");
+    }
+    ClusterState state = controller.state();
+    cluster.operator.checkChangesKept(state);
+    checkFailuresAreReal(state);
+    for (SimulatedMachine machine : group) {
+      if (machine.process().isEnding) {
+        return Optional.of("the daemon of " + machine.name + " does not end");
+      }
+      if (machine.site.role() != PeerRole.WORKER && !cluster.raft.hasLatestLog(machine.name)) {
+        return Optional.of(machine.name + " has no vote");
+      }
+    }
+    List<SimulatedServices> nodes =
+        group.stream()
+            .filter(
+                machine ->
+                    machine.site.role() != PeerRole.WITNESS
+                        && !Operator.isInStandby(state, machine.name))
+            .map(machine -> machine.services)
+            .toList();
+    for (String service : setup.services()) {
+      long expected =
+          service.equals("db")
+              ? nodes.size()
+              : nodes.size() >= (service.equals("spare") ? 2 : 1) ? 1 : 0;
+      List<SimulatedServices> hosts =
+          nodes.stream()
+              .filter(
+                  node ->
+                      node.state(service) == SimulatedServices.State.STARTED
+                          || node.state(service) == SimulatedServices.State.PROMOTED)
+              .toList();
+      if (hosts.size() != expected) {
+        return Optional.of(
+            "%s runs on %d nodes, expected %d".formatted(service, hosts.size(), expected));
+      }
+      if (!hosts.stream().allMatch(node -> node.isMonitored(service))) {
+        return Optional.of(service + " is not monitored");
+      }
+    }
+    return controller.isBusy() ? Optional.of("an action stays pending") : Optional.empty();
+  }
+
+  private void checkFailuresAreReal(ClusterState state) {
+    for (FailedOperation failed : FailedOperation.of(state.status())) {
+      String service = ResourceHistory.withoutInstanceNumber(failed.resource());
+      if (!cluster.failedServices.contains(service)
+          && !failed.result().reason().equals(NodeReport.INTERRUPTED)) {
+        throw new Violation(
+            Violation.Guarantee.STATUS_TRUTHFUL,
+            time,
+            "%s of %s on %s is listed as failed (%s), but nothing has failed"
+                .formatted(failed.operation(), service, failed.node(), failed.result().reason()));
+      }
+    }
+  }
+
+  /** Asks every member for the status if {@code web}, which needs no other service, is down. */
+  private void checkStatusReportsOutage() {
+    if (cluster.machines().stream().anyMatch(machine -> machine.services.state("web").isActive())) {
+      webSeenMillis = time.millis();
+    } else if (time.millis() - webSeenMillis >= SILENT_MILLIS
+        && time.millis() - lastFaultMillis >= 30_000) {
+      webSeenMillis = time.millis() - SILENT_MILLIS / 2;
+      long asked = webSeenMillis;
+      for (String member : setup.memberNames()) {
+        cluster.operator.send(
+            member,
+            "status",
+            Map.of("check", ""),
+            response -> {
+              if (response.exitCode() == CommandResponse.OK && webSeenMillis == asked) {
+                throw new Violation(
+                    Violation.Guarantee.STATUS_TRUTHFUL,
+                    time,
+                    "web is down, but " + member + " says: " + response.text().strip());
+              }
+            });
+      }
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package dev.drover.daemon.simulation;
+
+import java.util.function.Predicate;
+
+/** Checks before each change of a service that the limits and orders of the configuration hold. */
+final class SafetyCheck {
+  private final SimulatedCluster cluster;
+
+  SafetyCheck(SimulatedCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /** Checks a service that is about to enter a state. */
+  void check(SimulatedMachine machine, String service, SimulatedServices.State next) {
+    SimulatedServices local = machine.services;
+    String change = "%s is %s on %s".formatted(service, Step.word(next), machine.name);
+    switch (next) {
+      case STARTING -> {
+        if (!service.equals("db")) {
+          requireOnlyHere(machine, service, SimulatedServices.State::isActive, change);
+        }
+        switch (service) {
+          case "app" ->
+              requireOrder(
+                  local,
+                  "disk",
+                  state -> hasReached(state, SimulatedServices.State.STARTED),
+                  change);
+          case "address" ->
+              requireOrder(
+                  local,
+                  "db",
+                  state -> hasReached(state, SimulatedServices.State.PROMOTED),
+                  change);
+          case "web" -> requireOrder(local, "spare", state -> !state.isActive(), change);
+          case "spare" -> requireOrder(local, "web", state -> !state.isActive(), change);
+          default -> {}
+        }
+      }
+      case PROMOTING ->
+          requireOnlyHere(machine, service, SimulatedServices.State::mayBePromoted, change);
+      case DEMOTING -> requireOrder(local, "address", state -> !state.isActive(), change);
+      case STOPPING -> {
+        if (service.equals("disk")) {
+          requireOrder(local, "app", state -> !state.isActive(), change);
+        }
+      }
+      default -> throw new IllegalArgumentException(change);
+    }
+  }
+
+  /** The cluster cannot know at once that a service has died. */
+  private static boolean hasReached(SimulatedServices.State state, SimulatedServices.State wanted) {
+    return state == wanted || state == SimulatedServices.State.DEAD;
+  }
+
+  private void requireOnlyHere(
+      SimulatedMachine machine,
+      String service,
+      Predicate<SimulatedServices.State> counts,
+      String change) {
+    for (SimulatedMachine other : cluster.machines()) {
+      SimulatedServices.State state = other.services.state(service);
+      if (other != machine && counts.test(state)) {
+        throw new Violation(
+            Violation.Guarantee.ACTIVE_ONCE,
+            cluster.time,
+            "%s while it is %s on %s".formatted(change, Step.word(state), other.name));
+      }
+    }
+  }
+
+  private void requireOrder(
+      SimulatedServices local,
+      String other,
+      Predicate<SimulatedServices.State> isReady,
+      String change) {
+    if (!isReady.test(local.state(other))) {
+      throw new Violation(
+          Violation.Guarantee.ORDER_KEPT,
+          cluster.time,
+          "%s while %s is %s there".formatted(change, other, Step.word(local.state(other))));
+    }
+  }
+}

@@ -1,0 +1,140 @@
+package dev.drover.daemon.simulation;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.zip.CRC32;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The command behind {@code src/test/simulation/run}. */
+@Command(name = "run", description = "Search for faults in simulated clusters, or replay a story.")
+final class Search implements Callable<Integer> {
+  @Option(names = "--from", description = "The first seed (default: 1).")
+  long firstSeed = 1;
+
+  @Option(names = "--seeds", description = "The number of seeds (default: 1).")
+  int seedCount = 1;
+
+  @Option(
+      names = "--threads",
+      description = "The number of seeds at a time (default: one for each core).")
+  int threads = Runtime.getRuntime().availableProcessors();
+
+  @Option(names = "--max-violations", description = "Stop after so many (default: 1).")
+  int maxViolations = 1;
+
+  @Option(
+      names = "--shrink",
+      negatable = true,
+      defaultValue = "true",
+      fallbackValue = "true",
+      description = "Print a short story for each violation (default).")
+  boolean shrinks;
+
+  @Option(names = "--trace", description = "Print the log of all machines.")
+  boolean isTraced;
+
+  @Option(names = "--digest", description = "Print a checksum of each seed's log.")
+  boolean printsDigest;
+
+  @Option(
+      names = "--story",
+      paramLabel = "FILE",
+      description = "Replay this story instead of seeds.")
+  @Nullable Path storyFile;
+
+  @Option(names = "--help", usageHelp = true, description = "Show this help.")
+  boolean showsHelp;
+
+  @Spec CommandSpec spec;
+
+  private final AtomicInteger violations = new AtomicInteger();
+  private final AtomicInteger finished = new AtomicInteger();
+
+  public static void main(String... arguments) {
+    System.exit(new CommandLine(new Search()).execute(arguments));
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    if (storyFile != null) {
+      run(storyFile.toString(), Story.parse(Files.readString(storyFile)), Duration.ZERO);
+      return Math.min(1, violations.get());
+    }
+    long start = System.nanoTime();
+    AtomicLong nextSeed = new AtomicLong(firstSeed);
+    Callable<Void> worker =
+        () -> {
+          for (long seed = nextSeed.getAndIncrement();
+              seed < firstSeed + seedCount && violations.get() < maxViolations;
+              seed = nextSeed.getAndIncrement()) {
+            run("seed " + seed, StoryGenerator.generate(seed), StoryGenerator.LENGTH);
+          }
+          return null;
+        };
+    ExecutorService pool = Executors.newFixedThreadPool(threads);
+    try {
+      for (Future<Void> result : pool.invokeAll(Collections.nCopies(threads, worker))) {
+        result.get();
+      }
+    } finally {
+      pool.shutdownNow();
+    }
+    print(
+        "%d seeds, %d violations, %.1f seeds per second"
+            .formatted(
+                finished.get(),
+                violations.get(),
+                finished.get() * 1e9 / (System.nanoTime() - start)));
+    return Math.min(1, violations.get());
+  }
+
+  private void run(String name, Story story, Duration length) {
+    CRC32 digest = new CRC32();
+    Optional<Violation> violation =
+        story.run(
+            length,
+            line -> {
+              digest.update(line.getBytes(StandardCharsets.UTF_8));
+              if (isTraced) {
+                print(line);
+              }
+            });
+    finished.incrementAndGet();
+    if (printsDigest) {
+      print("%s: %08x".formatted(name, digest.getValue()));
+    }
+    if (violation.isPresent()) {
+      violations.incrementAndGet();
+      print("# " + name + ": " + violation.get().getMessage());
+      if (shrinks && !isTraced) {
+        Story shorter = Shrinker.shrink(story, violation.get().guarantee);
+        print(
+            "# "
+                + name
+                + ", shrunk: "
+                + shorter.run(line -> {}).map(Violation::getMessage).orElse("")
+                + "\n"
+                + shorter);
+      }
+    }
+  }
+
+  private void print(String line) {
+    spec.commandLine().getOut().println(line);
+  }
+}

@@ -1,0 +1,218 @@
+package dev.drover.daemon.simulation;
+
+import dev.drover.transport.peer.Address;
+import dev.drover.transport.peer.PeerRole;
+import dev.drover.transport.peer.SiteConfiguration;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The machines and the configuration of a simulated cluster. Members are {@code n1}, {@code n2} and
+ * so on, worker nodes {@code w1} and so on, and the witness is {@code q}.
+ *
+ * @param seed determines all delays
+ */
+record Setup(long seed, int members, int workers, Set<Feature> features) {
+  /** What a cluster has besides the service {@code web}, which prefers the last node. */
+  enum Feature {
+    WITNESS,
+    TWO_LINKS,
+    /** The group of {@code disk} and {@code app}. */
+    GROUP,
+    /** The service {@code spare}, which never shares a node with {@code web}. */
+    ANTI_COLOCATION,
+    /** The promotable clone of {@code db}, and {@code address} on its promoted instance. */
+    PROMOTABLE,
+    /** Starts, promotions and stops take up to 12 s. */
+    SLOW_AGENTS,
+    /** Watchdogs replace the fencing device. */
+    WATCHDOGS,
+    /** The fencing device waits for 25 s. */
+    DEVICE_DELAY,
+    /** Fencing the node of {@code web} waits for 15 s if there is no majority. */
+    PRIORITY_DELAY,
+    /** Fencing leaves a machine off. */
+    FENCING_OFF,
+    /** A member fences only if it reaches the power switch. */
+    NETWORK_CHECK,
+    /** Each 40 entries are followed by a snapshot. */
+    SNAPSHOTS
+  }
+
+  static final String WITNESS = "q";
+  static final Address POWER_SWITCH = new Address("10.9.0.1", 623);
+
+  Setup {
+    features = Collections.unmodifiableSet(new TreeSet<>(features));
+  }
+
+  static Setup of(int members, int workers, Feature... features) {
+    return new Setup(1, members, workers, Set.of(features));
+  }
+
+  boolean has(Feature feature) {
+    return features.contains(feature);
+  }
+
+  int links() {
+    return has(Feature.TWO_LINKS) ? 2 : 1;
+  }
+
+  boolean isPair() {
+    return members == 2 && !has(Feature.WITNESS);
+  }
+
+  List<String> memberNames() {
+    return numbered("n", members).toList();
+  }
+
+  /** Returns the members and the witness. */
+  List<String> voterNames() {
+    return Stream.concat(
+            numbered("n", members), has(Feature.WITNESS) ? Stream.of(WITNESS) : Stream.of())
+        .toList();
+  }
+
+  /** Returns the nodes that run resources. */
+  List<String> nodeNames() {
+    return Stream.concat(numbered("n", members), numbered("w", workers)).toList();
+  }
+
+  List<String> machineNames() {
+    return Stream.concat(voterNames().stream(), numbered("w", workers)).toList();
+  }
+
+  private static Stream<String> numbered(String prefix, int count) {
+    return IntStream.rangeClosed(1, count).mapToObj(number -> prefix + number);
+  }
+
+  /** Returns the primitives that run on one node at most. */
+  List<String> singleServices() {
+    List<String> services = new ArrayList<>(List.of("web"));
+    if (has(Feature.GROUP)) {
+      services.addAll(List.of("disk", "app"));
+    }
+    if (has(Feature.ANTI_COLOCATION)) {
+      services.add("spare");
+    }
+    if (has(Feature.PROMOTABLE)) {
+      services.add("address");
+    }
+    return services;
+  }
+
+  List<String> services() {
+    return Stream.concat(
+            singleServices().stream(), has(Feature.PROMOTABLE) ? Stream.of("db") : Stream.of())
+        .toList();
+  }
+
+  String host(String machine, int link) {
+    return "10.%d.0.%d".formatted(link, machineNames().indexOf(machine) + 1);
+  }
+
+  SiteConfiguration site(String name, Path data) {
+    PeerRole role =
+        name.equals(WITNESS)
+            ? PeerRole.WITNESS
+            : memberNames().contains(name) ? PeerRole.MEMBER : PeerRole.WORKER;
+    SiteConfiguration.ResourceAgents agents = SiteConfiguration.ResourceAgents.DEFAULT;
+    return new SiteConfiguration(
+        "ring",
+        name,
+        role,
+        data,
+        voterNames().stream().map(this::member).toList(),
+        new SiteConfiguration.TlsFiles(data, data, data),
+        SiteConfiguration.Heartbeat.DEFAULT,
+        SiteConfiguration.ElectionTimeout.DEFAULT,
+        SiteConfiguration.Timeouts.DEFAULT,
+        new SiteConfiguration.ResourceAgents(
+            data, data, List.of(), agents.maxConcurrent(), Duration.ZERO),
+        has(Feature.NETWORK_CHECK) ? List.of(POWER_SWITCH) : List.of(),
+        has(Feature.WATCHDOGS) ? data.getRoot() : null,
+        numbered("w", workers).toList());
+  }
+
+  private SiteConfiguration.Member member(String name) {
+    return new SiteConfiguration.Member(
+        name,
+        IntStream.range(0, links())
+            .mapToObj(link -> new Address(host(name, link), SiteConfiguration.DEFAULT_PORT))
+            .toList(),
+        new Address(host(name, 0), SiteConfiguration.DEFAULT_REPLICATION_PORT),
+        name.equals(WITNESS));
+  }
+
+  /** Returns the cluster file. */
+  String configuration() {
+    List<String> nodes = nodeNames();
+    List<String> options =
+        new ArrayList<>(
+            List.of("fencing-action: " + (has(Feature.FENCING_OFF) ? "\"off\"" : "reboot")));
+    List<String> resources =
+        new ArrayList<>(List.of(primitive("web", ", options: {priority: 10}")));
+    List<String> constraints =
+        new ArrayList<>(
+            List.of("{locate: web, on: %s, score: 50}".formatted(nodes.get(nodes.size() - 1))));
+    if (has(Feature.PRIORITY_DELAY)) {
+      options.add("priority-fencing-delay: 15s");
+    }
+    if (has(Feature.WATCHDOGS)) {
+      options.add("fencing-watchdog-timeout: -1");
+    }
+    if (!has(Feature.WATCHDOGS) || voterNames().size() < 3) {
+      resources.add(
+          "{primitive: power, agent: \"stonith:fence_simulated\", parameters: {pcmk_host_list: \"%s\"%s}}"
+              .formatted(
+                  String.join(",", nodes),
+                  has(Feature.DEVICE_DELAY) ? ", pcmk_delay_base: 25s" : ""));
+    }
+    if (has(Feature.GROUP)) {
+      resources.add(
+          "{group: stack, members: [%s, %s]}"
+              .formatted(primitive("disk", ""), primitive("app", "")));
+    }
+    if (has(Feature.ANTI_COLOCATION)) {
+      resources.add(primitive("spare", ""));
+      constraints.add("{colocate: spare, with: web, score: -INFINITY}");
+      constraints.add("{order: [stop spare, start web], symmetrical: false}");
+      constraints.add("{order: [stop web, start spare], symmetrical: false}");
+    }
+    if (has(Feature.PROMOTABLE)) {
+      resources.add(
+          "{clone: db-clone, options: {promotable: true, notify: true}, of: {primitive: db, agent: \"ocf:simulated:database\","
+              + " operations: [{operation: monitor, interval: 9s, role: Promoted}, {operation: monitor, interval: 10s, role: Unpromoted}]}}");
+      resources.add(primitive("address", ""));
+      constraints.add("{colocate: address, with: db-clone, with-role: Promoted, score: INFINITY}");
+      constraints.add("{order: [promote db-clone, start address]}");
+    }
+    return """
+        cluster: ring
+        options: {%s}
+        defaults: {operation: {timeout: 20s}}
+        nodes: [%s]
+        resources:
+          - %s
+        constraints:
+          - %s
+        """
+        .formatted(
+            String.join(", ", options),
+            String.join(", ", nodes),
+            String.join("\n  - ", resources),
+            String.join("\n  - ", constraints));
+  }
+
+  private static String primitive(String name, String more) {
+    return "{primitive: %s, agent: \"ocf:simulated:service\", operations: {monitor: 10s}%s}"
+        .formatted(name, more);
+  }
+}

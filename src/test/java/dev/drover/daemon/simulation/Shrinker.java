@@ -1,0 +1,68 @@
+package dev.drover.daemon.simulation;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Removes steps and features from a story for as long as it breaks the same guarantee. */
+final class Shrinker {
+  /** Other delays may show the same violation after a change has shifted them. */
+  private static final int SEEDS_PER_CANDIDATE = 2;
+
+  private final Predicate<Story> isViolated;
+  private Story story;
+
+  private Shrinker(Story story, Predicate<Story> isViolated) {
+    this.story = story;
+    this.isViolated = isViolated;
+  }
+
+  static Story shrink(Story story, Violation.Guarantee guarantee) {
+    return shrink(
+        story,
+        candidate ->
+            candidate.run(line -> {}).filter(found -> found.guarantee == guarantee).isPresent());
+  }
+
+  static Story shrink(Story story, Predicate<Story> isViolated) {
+    Shrinker shrinker = new Shrinker(story, isViolated);
+    shrinker.removeSteps();
+    shrinker.removeFeatures();
+    shrinker.removeSteps();
+    return shrinker.story;
+  }
+
+  private void removeSteps() {
+    for (int size = Math.max(1, story.steps().size() / 2); size >= 1; size /= 2) {
+      for (int end = story.steps().size(); end > 0; end -= size) {
+        List<Step> fewer = new ArrayList<>(story.steps());
+        fewer.subList(Math.max(0, end - size), end).clear();
+        adopt(story.setup(), fewer);
+      }
+    }
+  }
+
+  private void removeFeatures() {
+    for (Setup.Feature feature : story.setup().features()) {
+      Setup setup = story.setup();
+      Set<Setup.Feature> fewer = new HashSet<>(setup.features());
+      fewer.remove(feature);
+      if (feature != Setup.Feature.WITNESS) {
+        adopt(new Setup(setup.seed(), setup.members(), setup.workers(), fewer), story.steps());
+      }
+    }
+  }
+
+  private void adopt(Setup setup, List<Step> steps) {
+    for (long seed = setup.seed(); seed < setup.seed() + SEEDS_PER_CANDIDATE; seed++) {
+      Story candidate =
+          new Story(new Setup(seed, setup.members(), setup.workers(), setup.features()), steps);
+      if (isViolated.test(candidate)) {
+        story = candidate;
+        return;
+      }
+    }
+  }
+}

@@ -1,0 +1,203 @@
+package dev.drover.daemon.simulation;
+
+import dev.drover.cli.common.SchedulerLoader;
+import dev.drover.daemon.ClusterMember;
+import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.leader.ActiveLeader;
+import dev.drover.daemon.rules.PlannerLoader;
+import dev.drover.raft.model.ModelRaft;
+import dev.drover.scheduler.Scheduler;
+import dev.drover.virtual.VirtualTime;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Real daemons with the built-in rules, on simulated machines. The checks run all the time, and
+ * throw a {@link Violation}.
+ */
+final class SimulatedCluster implements AutoCloseable {
+  private static final Path RULES =
+      Path.of(System.getProperty("drover.home", ".")).resolve("rules");
+  private static final Scheduler SCHEDULER = SchedulerLoader.create(RULES);
+  private static final Pattern INTERNAL_ERROR =
+      Pattern.compile("internal error|transition: deadlocked|planning: stopped|did not end within");
+  private static final Pattern FENCING =
+      Pattern.compile("fence (\\w+): |(\\w+): fencing requested");
+
+  final Setup setup;
+  final VirtualTime time;
+  final SimulatedNetwork network;
+  final ModelRaft raft;
+  final PowerSwitch powerSwitch;
+  final Operator operator;
+  final FaultInjector faults;
+  final SafetyCheck safety;
+  final FencingCheck fencingCheck;
+  final ProgressCheck progress;
+
+  /** The resources that have died, or whose agent or device has failed, at any time. */
+  final Set<String> failedServices = new HashSet<>();
+
+  /** The calls that changed a service, such as {@code start web n1}. */
+  final List<String> agentCalls = new ArrayList<>();
+
+  private final Map<String, SimulatedMachine> machines = new LinkedHashMap<>();
+  private final Consumer<String> trace;
+  private String lastLeader = "n1";
+  private @Nullable Violation internalError;
+
+  /**
+   * Creates the machines, which have no power yet.
+   *
+   * @param trace receives the log lines of all daemons and machines
+   */
+  SimulatedCluster(Setup setup, Consumer<String> trace) {
+    this.setup = setup;
+    this.trace = trace;
+    time = new VirtualTime(setup.seed());
+    network = new SimulatedNetwork(this);
+    operator = new Operator(this);
+    faults = new FaultInjector(this);
+    powerSwitch = new PowerSwitch(this);
+    safety = new SafetyCheck(this);
+    fencingCheck = new FencingCheck(this);
+    progress = new ProgressCheck(this);
+    raft =
+        new ModelRaft(time, new RaftMachines(), setup.has(Setup.Feature.SNAPSHOTS) ? 40 : 10_000);
+    setup.machineNames().forEach(name -> machines.put(name, new SimulatedMachine(this, name)));
+    machines.values().forEach(network::attach);
+    time.every(FencingCheck.INTERVAL, this::observe);
+  }
+
+  private void observe() {
+    if (internalError != null) {
+      throw internalError;
+    }
+    fencingCheck.observe();
+    for (SimulatedMachine machine : machines.values()) {
+      if (machine.member().map(ClusterMember::activeLeader).isPresent()) {
+        lastLeader = machine.name;
+      }
+    }
+  }
+
+  /** Boots all machines, applies the configuration, and carries out steps until all is checked. */
+  void play(List<Step> steps, Duration minimum) {
+    machines.values().forEach(machine -> machine.powerOn(time.between(0, 1_000)));
+    time.after(
+        Duration.ofSeconds(7),
+        () ->
+            operator.insist(
+                "config-apply", Map.of("name", "cluster.yaml", "text", setup.configuration())));
+    time.every(Duration.ofSeconds(1), progress::observe);
+    steps.forEach(faults::schedule);
+    time.runFor(minimum);
+    if (!time.runUntil(() -> faults.isFinished() && progress.isChecked(), Duration.ofHours(1))) {
+      throw new Violation(Violation.Guarantee.PROGRESS, time, "the cluster does not come to rest");
+    }
+  }
+
+  Collection<SimulatedMachine> machines() {
+    return machines.values();
+  }
+
+  SimulatedMachine machine(String name) {
+    return Objects.requireNonNull(machines.get(name), name);
+  }
+
+  String lastLeader() {
+    return lastLeader;
+  }
+
+  Optional<ActiveLeader> activeLeader() {
+    return machine(lastLeader).member().map(ClusterMember::activeLeader);
+  }
+
+  void agentCalled(String node, String task, String service) {
+    log(node, "agent: " + task + " " + service);
+    agentCalls.add(task + " " + service + " " + node);
+    progress.serviceChanging();
+  }
+
+  PlannerLoader rules(DaemonLogger logger) {
+    return new PlannerLoader(RULES, folder -> SCHEDULER::decideWithAgentCalls, logger);
+  }
+
+  DaemonLogger logger(String machine) {
+    StringWriter lines =
+        new StringWriter() {
+          @Override
+          public void flush() {
+            daemonLogged(machine, toString().strip());
+            getBuffer().setLength(0);
+          }
+        };
+    return new DaemonLogger(new PrintWriter(lines));
+  }
+
+  private void daemonLogged(String machine, String line) {
+    log(machine, line);
+    if (internalError == null && INTERNAL_ERROR.matcher(line).find()) {
+      // The event loop would catch it here.
+      internalError =
+          new Violation(Violation.Guarantee.NO_INTERNAL_ERROR, time, machine + " logs: " + line);
+    }
+    Matcher fencing = FENCING.matcher(line);
+    if (fencing.lookingAt()) {
+      faults.triggered(
+          Step.Trigger.FENCING, Objects.requireNonNullElse(fencing.group(1), fencing.group(2)));
+    }
+  }
+
+  void log(String source, String line) {
+    trace.accept(BigDecimal.valueOf(time.millis(), 3) + " " + source + ": " + line);
+  }
+
+  @Override
+  public void close() {
+    machines.values().forEach(SimulatedMachine::close);
+  }
+
+  private final class RaftMachines implements ModelRaft.Machines {
+    @Override
+    public boolean canReplicate(String from, String to) {
+      return network.canReplicate(from, to);
+    }
+
+    @Override
+    public boolean isDiskFull(String member) {
+      return machine(member).isDiskFull;
+    }
+
+    @Override
+    public void committed(byte[] content) {
+      operator.committed(content);
+    }
+
+    @Override
+    public void electionStarted(String candidate) {
+      faults.triggered(Step.Trigger.ELECTION, candidate);
+    }
+
+    @Override
+    public void voterChanging(String member) {
+      faults.triggered(Step.Trigger.VOTER_CHANGE, member);
+    }
+  }
+}

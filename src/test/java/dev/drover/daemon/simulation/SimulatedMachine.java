@@ -1,0 +1,317 @@
+package dev.drover.daemon.simulation;
+
+import com.google.common.jimfs.Jimfs;
+import dev.drover.daemon.ClusterMember;
+import dev.drover.daemon.Daemon;
+import dev.drover.daemon.MemberDaemon;
+import dev.drover.daemon.WorkerDaemon;
+import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.core.DataFolderPermissions;
+import dev.drover.format.DurableFiles;
+import dev.drover.transport.peer.PeerIdentity;
+import dev.drover.transport.peer.PeerRole;
+import dev.drover.transport.peer.SiteConfiguration;
+import dev.drover.virtual.VirtualTime;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystem;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** A machine with its power, disk and services, and the systemd that runs its daemon. */
+final class SimulatedMachine implements Closeable {
+  /** As in {@code drover.service}. */
+  private static final Duration RESTART_PAUSE = Duration.ofSeconds(1);
+
+  private static final Duration SYSTEMD_WATCHDOG = Duration.ofSeconds(30);
+
+  private static final com.google.common.jimfs.Configuration DISK =
+      com.google.common.jimfs.Configuration.unix().toBuilder()
+          .setAttributeViews("posix")
+          .setBlockSize(1024)
+          .setMaxSize(128 << 10)
+          .build();
+
+  final String name;
+  final SiteConfiguration site;
+  final PeerIdentity identity;
+  final SimulatedServices services;
+  final SimulatedWatchdog watchdog;
+  int boot;
+  long bootMillis;
+  Duration clockOffset = Duration.ZERO;
+  boolean isDiskFull;
+
+  /** The time after which a worker node without members reboots; null if it does not. */
+  @Nullable Duration rebootAfter;
+
+  private final SimulatedCluster cluster;
+  private final VirtualTime time;
+  private final FileSystem disk = Jimfs.newFileSystem(DISK);
+  private boolean isOn;
+
+  /** Whether systemd is to run the daemon. */
+  private boolean isUnitActive;
+
+  private @Nullable DaemonProcess process;
+  private @Nullable Duration nextStartTime;
+
+  SimulatedMachine(SimulatedCluster cluster, String name) {
+    this.cluster = cluster;
+    this.time = cluster.time;
+    this.name = name;
+    this.site = cluster.setup.site(name, disk.getPath("/data"));
+    this.identity = site.identity();
+    this.services = new SimulatedServices(cluster, this);
+    this.watchdog =
+        new SimulatedWatchdog(
+            time,
+            () -> {
+              cluster.log(name, "the watchdog resets this machine");
+              reset();
+            });
+  }
+
+  boolean isOn() {
+    return isOn;
+  }
+
+  boolean isPortOpen() {
+    return process != null && process.isPortOpen;
+  }
+
+  @Nullable DaemonProcess process() {
+    return process;
+  }
+
+  /** Whether the daemon has started, and does not stand still. */
+  boolean isRunning() {
+    return process != null && process.daemon != null && process.threads.isResponsive();
+  }
+
+  /** Returns the running member; empty on a worker node. */
+  Optional<ClusterMember> member() {
+    return process != null && process.daemon instanceof MemberDaemon daemon
+        ? Optional.of(daemon.member())
+        : Optional.empty();
+  }
+
+  void powerOn(Duration bootTime) {
+    if (!isOn) {
+      cluster.log(name, "power on");
+      isOn = true;
+      isUnitActive = true;
+      bootMillis = time.millis();
+      startDaemonAfter(bootTime);
+    }
+  }
+
+  void powerOff() {
+    if (isOn) {
+      cluster.log(name, "power off");
+      isOn = false;
+      boot++;
+      endProcess();
+      watchdog.disarm();
+      services.powerLost();
+      changeDisk(
+          () -> {
+            // These are not synced.
+            DurableFiles.delete(site.dataFolder().resolve("last-contact"));
+            DurableFiles.delete(site.dataFolder().resolve("started"));
+          });
+    }
+  }
+
+  /** Turns the machine off and on. */
+  void reset() {
+    powerOff();
+    int nextBoot = boot;
+    // The firmware does not answer on the network.
+    time.after(
+        time.between(5_000, 20_000),
+        () -> {
+          if (boot == nextBoot) {
+            powerOn(time.between(1_000, 5_000));
+          }
+        });
+  }
+
+  private void startDaemonAfter(Duration delay) {
+    int thisBoot = boot;
+    time.after(
+        delay,
+        () -> {
+          if (boot == thisBoot && isOn && isUnitActive && process == null) {
+            startProcess();
+          }
+        });
+  }
+
+  private void startProcess() {
+    DaemonProcess started = new DaemonProcess(cluster, this);
+    Duration startTime = nextStartTime == null ? time.between(1_000, 4_000) : nextStartTime;
+    process = started;
+    nextStartTime = null;
+    started.networkThread.after(
+        time.between(200, 600),
+        () -> {
+          started.isPortOpen = site.role() != PeerRole.WORKER;
+          cluster.faults.triggered(Step.Trigger.DAEMON_START, name);
+        });
+    started.networkThread.after(startTime.plusMillis(600), () -> startDaemon(started));
+  }
+
+  private void startDaemon(DaemonProcess started) {
+    DaemonLogger logger = cluster.logger(name);
+    try {
+      DataFolderPermissions.ensurePrivate(site.dataFolder(), logger);
+      if (site.role() == PeerRole.WORKER) {
+        started.daemon = new WorkerDaemon(site, started, rebootAfter, logger);
+      } else {
+        MemberDaemon daemon = new MemberDaemon(site, started, cluster.rules(logger), logger);
+        started.daemon = daemon;
+        whenDone(started, daemon.replicationFailed(), this::killDaemon);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    whenDone(started, started.daemon.stopRequested(), this::shutDown);
+  }
+
+  private static void whenDone(DaemonProcess process, CompletableFuture<?> future, Runnable task) {
+    var unused = future.thenRun(() -> process.networkThread.execute(task));
+  }
+
+  private void endProcess() {
+    DaemonProcess ended = process;
+    if (ended != null) {
+      process = null;
+      ended.threads.kill();
+      List.copyOf(ended.connections).forEach(SimulatedConnection::close);
+      watchdog.close();
+    }
+  }
+
+  /** Ends the daemon as {@code kill -9} does. */
+  void killDaemon() {
+    if (process != null) {
+      cluster.log(name, "the daemon ends");
+      endProcess();
+      startDaemonAfter(RESTART_PAUSE);
+    }
+  }
+
+  void killDaemonAndStartWithin(Duration startTime) {
+    killDaemon();
+    nextStartTime = startTime;
+  }
+
+  /**
+   * Pauses one thread of the daemon, or all if the name is null. Systemd ends a daemon that hangs.
+   */
+  void pause(@Nullable String thread, Duration duration) {
+    DaemonProcess paused = process;
+    if (paused == null || !paused.threads.isResponsive()) {
+      return;
+    }
+    if (thread == null) {
+      paused.threads.pause();
+    } else {
+      paused.threads.pauseThread(thread);
+    }
+    boolean isTooLong = duration.compareTo(SYSTEMD_WATCHDOG) > 0;
+    time.after(
+        isTooLong ? SYSTEMD_WATCHDOG : duration,
+        () -> {
+          if (process == paused && isTooLong) {
+            killDaemon();
+          } else {
+            paused.threads.resume();
+          }
+        });
+  }
+
+  /** Does {@code systemctl stop}. */
+  void shutDown() {
+    isUnitActive = false;
+    endGracefully(
+        daemon ->
+            site.role() == PeerRole.WITNESS
+                ? CompletableFuture.completedFuture(null)
+                : daemon.shutDownGracefully());
+  }
+
+  /** Does {@code systemctl start}, which waits for a stop that is still running. */
+  void start() {
+    isUnitActive = true;
+    startDaemonAfter(Duration.ZERO);
+  }
+
+  /** Does {@code systemctl restart}. */
+  void restart() {
+    endGracefully(Daemon::prepareRestart);
+  }
+
+  private void endGracefully(Function<Daemon, CompletableFuture<Void>> prepare) {
+    DaemonProcess ending = process;
+    Daemon daemon = ending == null ? null : ending.daemon;
+    if (daemon == null) {
+      killDaemon();
+    } else if (!ending.isEnding) {
+      ending.isEnding = true;
+      whenDone(
+          ending,
+          prepare.apply(daemon),
+          () -> {
+            daemon.close();
+            killDaemon();
+          });
+    }
+  }
+
+  /** Kills the daemon, and deletes its log. */
+  void wipeDisk() {
+    killDaemon();
+    cluster.raft.wipe(name);
+    changeDisk(() -> DurableFiles.delete(site.dataFolder().resolve("log")));
+  }
+
+  void setDiskFull(boolean isFull) {
+    isDiskFull = isFull;
+    Path filler = disk.getPath("/filler");
+    changeDisk(
+        () -> {
+          Files.deleteIfExists(filler);
+          if (isFull) {
+            Files.write(
+                filler, new byte[(int) Files.getFileStore(filler.getRoot()).getUsableSpace()]);
+          }
+        });
+  }
+
+  @FunctionalInterface
+  private interface DiskChange {
+    void run() throws IOException;
+  }
+
+  private static void changeDisk(DiskChange change) {
+    try {
+      change.run();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    changeDisk(disk::close);
+  }
+}

@@ -1,0 +1,159 @@
+package dev.drover.daemon.simulation;
+
+import dev.drover.daemon.membership.HostProbe;
+import dev.drover.transport.Backoff;
+import dev.drover.transport.Connection.ConnectionListener;
+import dev.drover.transport.peer.Address;
+import dev.drover.virtual.VirtualTime;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** The links between the machines. Each direction of each link can fail on its own. */
+final class SimulatedNetwork {
+  /** Tells which packets a fault drops. */
+  @FunctionalInterface
+  interface Filter {
+    boolean drops(String from, String to, int link);
+  }
+
+  /** The name of the power switch in filters. Its link has the number -1. */
+  static final String POWER_SWITCH = "switch";
+
+  /** How long replication needs to find another link. */
+  private static final long LINK_FAILOVER_MILLIS = 2000;
+
+  final List<Filter> cuts = new ArrayList<>();
+  final List<Filter> losses = new ArrayList<>();
+  final List<Filter> replicationBlocks = new ArrayList<>();
+
+  private record Endpoint(SimulatedMachine machine, int link) {}
+
+  private final SimulatedCluster cluster;
+  private final VirtualTime time;
+  private final int links;
+  private final Map<String, Endpoint> endpoints = new HashMap<>();
+
+  /** When the first link between two members was found broken. */
+  private final Map<List<String>, Long> failovers = new HashMap<>();
+
+  private int connectionCount;
+
+  SimulatedNetwork(SimulatedCluster cluster) {
+    this.cluster = cluster;
+    this.time = cluster.time;
+    this.links = cluster.setup.links();
+  }
+
+  void attach(SimulatedMachine machine) {
+    for (int link = 0; link < links; link++) {
+      endpoints.put(cluster.setup.host(machine.name, link), new Endpoint(machine, link));
+    }
+  }
+
+  private static boolean anyDrops(List<Filter> filters, String from, String to, int link) {
+    for (Filter filter : filters) {
+      if (filter.drops(from, to, link)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns whether one packet arrives. */
+  boolean delivers(String from, String to, int link) {
+    return !anyDrops(cuts, from, to, link)
+        && !(anyDrops(losses, from, to, link) && time.chance(0.1));
+  }
+
+  private boolean worksBothWays(String one, String other, int link) {
+    return !anyDrops(cuts, one, other, link) && !anyDrops(cuts, other, one, link);
+  }
+
+  /** Returns whether at least one link between two machines works without losses. */
+  boolean isConnected(String one, String other) {
+    for (int link = 0; link < links; link++) {
+      if (worksBothWays(one, other, link)) {
+        return !anyDrops(losses, one, other, link) && !anyDrops(losses, other, one, link);
+      }
+    }
+    return false;
+  }
+
+  boolean reachesPowerSwitch(String machine) {
+    return worksBothWays(machine, POWER_SWITCH, -1);
+  }
+
+  boolean canReplicate(String from, String to) {
+    if (cuts.isEmpty() && losses.isEmpty() && replicationBlocks.isEmpty()) {
+      failovers.clear();
+      return true;
+    }
+    if (anyDrops(replicationBlocks, from, to, 0)) {
+      return false;
+    }
+    if (worksBothWays(from, to, 0)) {
+      return delivers(from, to, 0);
+    }
+    long brokenSince = failovers.computeIfAbsent(List.of(from, to), first -> time.millis());
+    return links > 1
+        && worksBothWays(from, to, 1)
+        && time.millis() - brokenSince >= LINK_FAILOVER_MILLIS;
+  }
+
+  CompletableFuture<HostProbe.Result> probe(DaemonProcess from, Address address, Duration timeout) {
+    Endpoint target = endpoints.get(address.host());
+    boolean answers =
+        target == null
+            ? reachesPowerSwitch(from.machine.name)
+            : target.machine().isOn()
+                && worksBothWays(from.machine.name, target.machine().name, target.link());
+    HostProbe.Result result =
+        !answers
+            ? HostProbe.Result.NO_ANSWER
+            : target != null && target.machine().isPortOpen()
+                ? HostProbe.Result.ACCEPTED
+                : HostProbe.Result.REFUSED;
+    CompletableFuture<HostProbe.Result> done = new CompletableFuture<>();
+    from.networkThread.after(answers ? time.between(0, 2) : timeout, () -> done.complete(result));
+    return done;
+  }
+
+  /** Connects to an address until the process ends, and again after each end of the connection. */
+  void dial(
+      DaemonProcess from, InetSocketAddress address, ConnectionListener listener, Backoff backoff) {
+    Endpoint target = endpoints.get(address.getHostString());
+    Runnable again =
+        () ->
+            from.networkThread.after(
+                backoff.nextDelay(), () -> dial(from, address, listener, backoff));
+    DaemonProcess server = target.machine().process();
+    String client = from.machine.name;
+    if (!target.machine().isOn()
+        || !delivers(client, target.machine().name, target.link())
+        || !delivers(target.machine().name, client, target.link())) {
+      from.networkThread.after(Duration.ofSeconds(1), again);
+    } else if (server == null || server.acceptor == null || server.threads.isPaused()) {
+      again.run();
+    } else {
+      backoff.reset();
+      SimulatedConnection near =
+          new SimulatedConnection(
+              cluster, from, listener, "c" + connectionCount++, address, target.link(), again);
+      SimulatedConnection far =
+          new SimulatedConnection(
+              cluster,
+              server,
+              server.acceptor,
+              "c" + connectionCount++,
+              address,
+              target.link(),
+              () -> {});
+      SimulatedConnection.join(near, far);
+    }
+  }
+}

@@ -1,0 +1,250 @@
+package dev.drover.daemon.simulation;
+
+import dev.drover.executor.AgentCall;
+import dev.drover.executor.AgentResult;
+import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.tools.ToolRequestFolder;
+import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.status.ResourceHistory;
+import dev.drover.virtual.VirtualTime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The services of one machine, and their agents. An agent acts at one time and answers at another.
+ * It outlives its daemon, but no loss of power. The agent of {@code db} sets its promotion score.
+ */
+final class SimulatedServices {
+  /** The true state of a service. */
+  enum State {
+    STOPPED,
+    /** Ended without a stop, which the cluster may not know yet. */
+    DEAD,
+    STARTING,
+    STARTED,
+    PROMOTING,
+    PROMOTED,
+    DEMOTING,
+    STOPPING,
+    /** Left behind by an agent that has failed or was killed. */
+    BROKEN;
+
+    boolean isActive() {
+      return this != STOPPED && this != DEAD;
+    }
+
+    boolean mayBePromoted() {
+      return this == PROMOTING || this == PROMOTED || this == DEMOTING;
+    }
+  }
+
+  /** The tasks that fail at present, once for each fault. */
+  final List<String> failingTasks = new ArrayList<>();
+
+  final List<String> hangingTasks = new ArrayList<>();
+
+  /** Whether a stop has failed since the machine was booted. */
+  boolean hasFailedToStop;
+
+  private final SimulatedCluster cluster;
+  private final SimulatedMachine machine;
+  private final VirtualTime time;
+  private final Map<String, State> states = new TreeMap<>();
+  private final Map<String, Long> lastMonitors = new HashMap<>();
+  private final List<Agent> agents = new ArrayList<>();
+
+  SimulatedServices(SimulatedCluster cluster, SimulatedMachine machine) {
+    this.cluster = cluster;
+    this.machine = machine;
+    this.time = cluster.time;
+  }
+
+  State state(String service) {
+    return states.getOrDefault(service, State.STOPPED);
+  }
+
+  boolean isMonitored(String service) {
+    return time.millis() - lastMonitors.getOrDefault(service, 0L) < 30_000;
+  }
+
+  /** Ends a service without its agent. */
+  void kill(String service) {
+    if (state(service) == State.STARTED || state(service) == State.PROMOTED) {
+      cluster.log(machine.name, service + " dies");
+      cluster.failedServices.add(service);
+      states.put(service, State.DEAD);
+    }
+  }
+
+  void powerLost() {
+    agents.clear();
+    states.clear();
+    hasFailedToStop = false;
+  }
+
+  void killAgents() {
+    List.copyOf(agents).forEach(Agent::cancel);
+  }
+
+  ResourceAgent.RunningCall run(
+      DaemonProcess daemon, AgentCall call, Consumer<AgentResult> whenEnded) {
+    if (call.task().equals("meta-data")) {
+      return ResourceAgent.completeWithoutRunning(
+          AgentResult.notSupported("no metadata"), whenEnded);
+    }
+    Agent agent = new Agent(daemon, call, whenEnded);
+    agents.add(agent);
+    agent.begin();
+    return () -> time.after(time.between(0, 300), agent::cancel);
+  }
+
+  private final class Agent {
+    private final DaemonProcess daemon;
+    private final AgentCall call;
+    private final String service;
+    private final Consumer<AgentResult> whenEnded;
+    private final State before;
+
+    /** The state while this agent works; null if it changes nothing, or has done so. */
+    private @Nullable State during;
+
+    private Agent(DaemonProcess daemon, AgentCall call, Consumer<AgentResult> whenEnded) {
+      this.daemon = daemon;
+      this.call = call;
+      this.service = ResourceHistory.withoutInstanceNumber(call.resource());
+      this.whenEnded = whenEnded;
+      this.before = state(service);
+    }
+
+    private void begin() {
+      during =
+          switch (call.task()) {
+            case "start" ->
+                before == State.STARTED || before == State.PROMOTED ? null : State.STARTING;
+            case "promote" -> before == State.STARTED ? State.PROMOTING : null;
+            case "demote" -> before == State.PROMOTED ? State.DEMOTING : null;
+            case "stop" -> before.isActive() ? State.STOPPING : null;
+            default -> null;
+          };
+      if (during != null) {
+        cluster.agentCalled(machine.name, call.task(), service);
+        cluster.safety.check(machine, service, during);
+        states.put(service, during);
+        cluster.faults.triggered(Step.Trigger.OPERATION, machine.name);
+      }
+      boolean isSlow = during != null && cluster.setup.has(Setup.Feature.SLOW_AGENTS);
+      if (!hangingTasks.contains(call.task())) {
+        step(
+            during == null ? time.between(5, 50) : time.between(50, isSlow ? 12_000 : 1_500),
+            this::act);
+      }
+      step(
+          call.timeout(),
+          () -> {
+            fail();
+            end(AgentResult.timedOut("the agent hangs", call.timeout()));
+          });
+    }
+
+    private void step(Duration delay, Runnable task) {
+      time.after(
+          delay,
+          () -> {
+            if (agents.contains(this)) {
+              task.run();
+            }
+          });
+    }
+
+    private void act() {
+      int exitCode = failingTasks.contains(call.task()) ? fail() : succeed();
+      during = null;
+      Runnable exit =
+          () ->
+              step(
+                  time.between(0, 30),
+                  () -> end(AgentResult.completed(exitCode, "", Duration.ZERO)));
+      if (service.equals("db") && !call.task().equals("notify")) {
+        setPromotionScore(exit);
+      } else {
+        exit.run();
+      }
+    }
+
+    private int fail() {
+      cluster.failedServices.add(service);
+      hasFailedToStop |= call.task().equals("stop");
+      if (during != null) {
+        states.put(service, State.BROKEN);
+      }
+      return OcfExitCode.GENERIC_ERROR;
+    }
+
+    private int succeed() {
+      State now = state(service);
+      if (call.task().equals("monitor")) {
+        lastMonitors.put(service, time.millis());
+        return switch (now) {
+          case STOPPED, DEAD, STARTING -> OcfExitCode.NOT_RUNNING;
+          case STARTED, PROMOTING, STOPPING -> OcfExitCode.OK;
+          case PROMOTED, DEMOTING -> OcfExitCode.PROMOTED;
+          case BROKEN -> OcfExitCode.GENERIC_ERROR;
+        };
+      }
+      State after =
+          switch (call.task()) {
+            case "start", "demote" -> during == null ? now : State.STARTED;
+            case "promote" -> during == null ? now : State.PROMOTED;
+            case "stop" -> State.STOPPED;
+            default -> now;
+          };
+      if (after.isActive() && !now.isActive()) {
+        // Another agent has stopped the service meanwhile.
+        cluster.safety.check(machine, service, State.STARTING);
+      }
+      states.put(service, after);
+      boolean needsService = call.task().equals("promote") || call.task().equals("demote");
+      return !needsService || after == State.STARTED || after == State.PROMOTED
+          ? OcfExitCode.OK
+          : after.isActive() ? OcfExitCode.GENERIC_ERROR : OcfExitCode.NOT_RUNNING;
+    }
+
+    private void setPromotionScore(Runnable then) {
+      ToolRequestFolder.RequestHandler tools = daemon.toolHandler;
+      State now = state(service);
+      if (tools == null
+          || !daemon.threads.isAlive()
+          || (!now.isActive() && call.task().equals("monitor"))) {
+        then.run();
+        return;
+      }
+      Map<String, String> request =
+          new TreeMap<>(Map.of("do", "delete", "scope", "transient", "name", "master-db"));
+      if (now.isActive()) {
+        request.putAll(Map.of("do", "set", "value", now == State.PROMOTED ? "100" : "10"));
+      }
+      daemon.networkThread.execute(() -> tools.handleRequest(request, response -> then.run()));
+    }
+
+    private void cancel() {
+      if (agents.contains(this)) {
+        if (during != null) {
+          cluster.failedServices.add(service);
+          states.put(service, State.BROKEN);
+        }
+        end(AgentResult.cancelled(call, Duration.ZERO));
+      }
+    }
+
+    private void end(AgentResult result) {
+      agents.remove(this);
+      whenEnded.accept(result);
+    }
+  }
+}

@@ -1,0 +1,146 @@
+package dev.drover.daemon.simulation;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A fault, or something that an operator does.
+ *
+ * @param trigger what the step waits for after its time, for at most {@link #TRIGGER_WAIT}
+ * @param node a machine, {@link #LEADER} or {@link #SUBJECT}
+ * @param argument depends on the kind; empty if it has none
+ * @param durationMillis when the fault ends; 0 if it has no end
+ */
+record Step(
+    long atMillis, Trigger trigger, Kind kind, String node, String argument, long durationMillis) {
+  static final Duration TRIGGER_WAIT = Duration.ofSeconds(30);
+
+  /** The member that led last. */
+  static final String LEADER = "leader";
+
+  /** The node that the trigger concerns. */
+  static final String SUBJECT = "subject";
+
+  /** The moments at which faults do most harm. */
+  enum Trigger {
+    NOW,
+    /** A start, stop, promotion or demotion is about to be sent to the subject. */
+    ASSIGNMENT,
+    /** The subject runs such an operation. */
+    OPERATION,
+    /** The subject asks for votes. */
+    ELECTION,
+    /** The subject is to be fenced. */
+    FENCING,
+    /** The subject gains or loses its vote. */
+    VOTER_CHANGE,
+    /** The subject's daemon has opened its port. */
+    DAEMON_START,
+    /** The subject has just been disturbed by another step. */
+    FAULT
+  }
+
+  /** What happens to the node. */
+  enum Kind {
+    POWER_LOSS,
+    POWER_ON,
+    /** Agents continue, and systemd starts a new daemon. */
+    KILL_DAEMON,
+    /** The same, and the new daemon needs the duration to start. */
+    KILL_AND_START_SLOWLY,
+    PAUSE_DAEMON,
+    PAUSE_EVENT_LOOP,
+    /** Kills the daemon, and deletes its log. */
+    WIPE_DISK,
+    FILL_DISK,
+    /** Sets the wall clock ahead by the argument in seconds. */
+    JUMP_CLOCK,
+    /** Cuts all links of the node, and its path to the power switch. */
+    ISOLATE,
+    /** Separates the node and those in the argument from the others. All reach the power switch. */
+    PARTITION,
+    /** Cuts the link with the number in the argument. */
+    CUT_LINK,
+    /** Drops what the node sends on one link. */
+    DROP_SENT,
+    /** Drops what the node should receive on one link. */
+    DROP_RECEIVED,
+    /** Drops what the node sends on one link, and 0.3 s later all. */
+    FADE_LINK,
+    LOSE_PACKETS,
+    BLOCK_REPLICATION,
+    DEVICE_FAILS,
+    DEVICE_HANGS,
+    DEVICE_ACTS_SILENTLY,
+    /** Ends the service in the argument, wherever it runs. */
+    KILL_SERVICE,
+    /** The task in the argument fails on the node. */
+    AGENT_FAILS,
+    AGENT_HANGS,
+    APPLY,
+    /** Moves the resource in the argument to the node. */
+    MOVE,
+    STANDBY,
+    MAINTENANCE,
+    CLEANUP,
+    SET_ATTRIBUTE,
+    /** Sets a transient attribute of the node in the argument, as an agent on the node does. */
+    SET_TRANSIENT_ATTRIBUTE,
+    /** Confirms that a machine is off, if it is. */
+    CONFIRM_OFF,
+    RESTART,
+    SHUT_DOWN
+  }
+
+  private static final Pattern FORMAT =
+      Pattern.compile(
+          "([\\d.]+)s (?:on ([a-z-]+) )?([a-z-]+) (\\S+)(?: (?!for )(\\S+))?(?: for ([\\d.]+)s)?");
+
+  /** Reads a line such as {@code 12.5s on operation kill-daemon subject}. */
+  static Step parse(String line) {
+    Matcher words = FORMAT.matcher(line);
+    if (!words.matches()) {
+      throw new IllegalArgumentException(
+          "found `" + line + "`, expected `TIME [on TRIGGER] KIND NODE [ARGUMENT] [for TIME]`");
+    }
+    return new Step(
+        millis(words.group(1)),
+        words.group(2) == null ? Trigger.NOW : constant(Trigger.class, words.group(2)),
+        constant(Kind.class, words.group(3)),
+        words.group(4),
+        Objects.requireNonNullElse(words.group(5), ""),
+        words.group(6) == null ? 0 : millis(words.group(6)));
+  }
+
+  private static long millis(String seconds) {
+    return new BigDecimal(seconds).movePointRight(3).longValueExact();
+  }
+
+  private static String seconds(long millis) {
+    return BigDecimal.valueOf(millis, 3).stripTrailingZeros().toPlainString() + "s";
+  }
+
+  static <E extends Enum<E>> E constant(Class<E> type, String word) {
+    return Enum.valueOf(type, word.toUpperCase(Locale.ROOT).replace('-', '_'));
+  }
+
+  static String word(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  @Override
+  public String toString() {
+    return seconds(atMillis)
+        + (trigger == Trigger.NOW ? "" : " on " + word(trigger))
+        + " "
+        + word(kind)
+        + " "
+        + node
+        + (argument.isEmpty() ? "" : " " + argument)
+        + (durationMillis == 0 ? "" : " for " + seconds(durationMillis));
+  }
+}

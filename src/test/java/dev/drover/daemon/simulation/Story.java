@@ -1,0 +1,69 @@
+package dev.drover.daemon.simulation;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A cluster and all that happens to it. Its text is kept as a regression test. */
+record Story(Setup setup, List<Step> steps) {
+  private static final Pattern HEADER =
+      Pattern.compile("seed (\\d+), members (\\d+), workers (\\d+)((?:, [a-z-]+)*)");
+
+  /** Reads the result of {@link #toString}. Lines that begin with {@code #} are comments. */
+  static Story parse(String text) {
+    List<String> lines =
+        text.lines()
+            .map(String::strip)
+            .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+            .toList();
+    Matcher header = HEADER.matcher(lines.get(0));
+    if (!header.matches()) {
+      throw new IllegalArgumentException(
+          "found `" + lines.get(0) + "`, expected `seed N, members N, workers N[, FEATURE]…`");
+    }
+    Set<Setup.Feature> features =
+        Stream.of(header.group(4).split(", "))
+            .skip(1)
+            .map(word -> Step.constant(Setup.Feature.class, word))
+            .collect(Collectors.toSet());
+    return new Story(
+        new Setup(
+            Long.parseLong(header.group(1)),
+            Integer.parseInt(header.group(2)),
+            Integer.parseInt(header.group(3)),
+            features),
+        lines.stream().skip(1).map(Step::parse).toList());
+  }
+
+  /** Runs the story until the cluster has had time to recover from its last step. */
+  Optional<Violation> run(Consumer<String> trace) {
+    return run(Duration.ZERO, trace);
+  }
+
+  /** Runs the story for at least a duration. */
+  Optional<Violation> run(Duration minimum, Consumer<String> trace) {
+    try (SimulatedCluster cluster = new SimulatedCluster(setup, trace)) {
+      cluster.play(steps, minimum);
+      return Optional.empty();
+    } catch (Violation violation) {
+      return Optional.of(violation);
+    }
+  }
+
+  @Override
+  public String toString() {
+    return "seed %d, members %d, workers %d"
+            .formatted(setup.seed(), setup.members(), setup.workers())
+        + setup.features().stream()
+            .map(feature -> ", " + Step.word(feature))
+            .collect(Collectors.joining())
+        + steps.stream().map(step -> "\n" + step).collect(Collectors.joining())
+        + "\n";
+  }
+}

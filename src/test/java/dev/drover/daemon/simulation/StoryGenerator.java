@@ -1,0 +1,157 @@
+package dev.drover.daemon.simulation;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Draws a story from a seed: a cluster, a mix of faults, and three bursts of them with time to
+ * recover in between. Each seed uses only some kinds of faults, so that rare ones meet often.
+ */
+final class StoryGenerator {
+  static final Duration LENGTH = Duration.ofMinutes(10);
+
+  private static final List<Long> BURST_STARTS = List.of(60_000L, 270_000L, 480_000L);
+  private static final long BURST_MILLIS = 25_000;
+
+  /** A fault of this duration lasts until the next burst. */
+  private static final long LASTING_MILLIS = 215_000;
+
+  private static final List<Integer> MEMBER_COUNTS =
+      List.of(1, 2, 2, 2, 2, 2, 2, 2, 3, 3, 3, 3, 3, 3, 3, 4, 4, 5, 6, 7);
+
+  private final RandomGenerator random;
+  private final Setup setup;
+
+  private StoryGenerator(long seed) {
+    random = new SplittableRandom(seed).split();
+    int members = pick(MEMBER_COUNTS);
+    Set<Setup.Feature> features = EnumSet.noneOf(Setup.Feature.class);
+    for (Setup.Feature feature : Setup.Feature.values()) {
+      double probability =
+          switch (feature) {
+            case TWO_LINKS -> 0.7;
+            case WITNESS -> members % 2 == 0 ? 0.25 : 0;
+            case WATCHDOGS -> members >= 3 || features.contains(Setup.Feature.WITNESS) ? 0.15 : 0;
+            default -> 0.3;
+          };
+      if (chance(probability)) {
+        features.add(feature);
+      }
+    }
+    setup = new Setup(seed, members, chance(0.3) ? 1 + random.nextInt(2) : 0, features);
+  }
+
+  static Story generate(long seed) {
+    return new StoryGenerator(seed).generate();
+  }
+
+  private Story generate() {
+    List<Step.Kind> mix =
+        Stream.generate(() -> pick(List.of(Step.Kind.values())))
+            .limit(3 + random.nextInt(8))
+            .collect(Collectors.toCollection(ArrayList::new));
+    // Most faults do harm only together with one of these.
+    mix.add(
+        pick(
+            List.of(
+                Step.Kind.MOVE, Step.Kind.STANDBY, Step.Kind.KILL_SERVICE, Step.Kind.SHUT_DOWN)));
+    mix.add(
+        pick(
+            List.of(
+                Step.Kind.POWER_LOSS,
+                Step.Kind.ISOLATE,
+                Step.Kind.KILL_DAEMON,
+                Step.Kind.FADE_LINK)));
+    List<Step> steps = new ArrayList<>();
+    for (long start : BURST_STARTS) {
+      for (int count = 1 + random.nextInt(7); count > 0; count--) {
+        steps.add(step(pick(mix), start));
+      }
+      if (setup.has(Setup.Feature.FENCING_OFF) && chance(0.7)) {
+        setup
+            .nodeNames()
+            .forEach(
+                node ->
+                    steps.add(
+                        new Step(
+                            start + 40_000, Step.Trigger.NOW, Step.Kind.POWER_ON, node, "", 0)));
+      }
+    }
+    steps.sort(Comparator.comparingLong(Step::atMillis));
+    return new Story(setup, steps);
+  }
+
+  private Step step(Step.Kind kind, long burstStart) {
+    Step.Trigger trigger = chance(0.55) ? Step.Trigger.NOW : pick(List.of(Step.Trigger.values()));
+    boolean isAimed = trigger != Step.Trigger.NOW;
+    String node =
+        isAimed && chance(0.6)
+            ? Step.SUBJECT
+            : chance(0.3) ? Step.LEADER : pick(setup.machineNames());
+    long at = burstStart + (isAimed ? 0 : 100 * random.nextLong(BURST_MILLIS / 100));
+    return new Step(at, trigger, kind, node, argument(kind), duration(kind, burstStart));
+  }
+
+  private String argument(Step.Kind kind) {
+    return switch (kind) {
+      case JUMP_CLOCK -> pick(List.of("-86400", "-3600", "-30", "30", "3600", "86400"));
+      case PARTITION ->
+          pick(setup.machineNames()) + (chance(0.3) ? "," + pick(setup.machineNames()) : "");
+      case CUT_LINK, DROP_SENT, DROP_RECEIVED, FADE_LINK ->
+          setup.links() > 1 && chance(0.25) ? "1" : "0";
+      case KILL_SERVICE, CLEANUP -> pick(setup.services());
+      case MOVE -> setup.has(Setup.Feature.GROUP) && chance(0.4) ? "stack" : "web";
+      case AGENT_FAILS, AGENT_HANGS ->
+          pick(List.of("start", "stop", "monitor", "promote", "demote"));
+      case SET_TRANSIENT_ATTRIBUTE -> pick(setup.nodeNames());
+      default -> "";
+    };
+  }
+
+  private long duration(Step.Kind kind, long burstStart) {
+    long brief = 100 * (1 + random.nextLong(chance(0.5) ? 50 : 300));
+    return switch (kind) {
+      case POWER_LOSS,
+          ISOLATE,
+          PARTITION,
+          CUT_LINK,
+          DROP_SENT,
+          DROP_RECEIVED,
+          FADE_LINK,
+          STANDBY,
+          SHUT_DOWN ->
+          chance(0.7)
+              ? brief
+              : burstStart == BURST_STARTS.get(BURST_STARTS.size() - 1) ? 0 : LASTING_MILLIS;
+      case KILL_AND_START_SLOWLY -> 100 * random.nextLong(40, 160);
+      case PAUSE_DAEMON, PAUSE_EVENT_LOOP -> chance(0.1) ? 31_000 : brief;
+      case FILL_DISK,
+          LOSE_PACKETS,
+          BLOCK_REPLICATION,
+          DEVICE_FAILS,
+          DEVICE_HANGS,
+          DEVICE_ACTS_SILENTLY,
+          AGENT_FAILS,
+          AGENT_HANGS,
+          MAINTENANCE ->
+          100 * random.nextLong(30, 350);
+      default -> 0;
+    };
+  }
+
+  private boolean chance(double probability) {
+    return random.nextDouble() < probability;
+  }
+
+  private <T> T pick(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+}

@@ -1,0 +1,7 @@
+/**
+ * Runs real daemons on simulated machines, in one thread and in virtual time. See docs/testing.md.
+ */
+@NullMarked
+package dev.drover.daemon.simulation;
+
+import org.jspecify.annotations.NullMarked;

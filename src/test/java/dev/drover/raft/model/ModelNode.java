@@ -1,0 +1,481 @@
+package dev.drover.raft.model;
+
+import dev.drover.daemon.messaging.MissingAddressRetry.Listener;
+import dev.drover.raft.AppendException.NotLeaderAppendException;
+import dev.drover.raft.AppendResult;
+import dev.drover.raft.EpochAndTerm;
+import dev.drover.raft.RaftMember;
+import dev.drover.raft.RaftSettings;
+import dev.drover.raft.ReplicaDependencies;
+import dev.drover.raft.ReplicatedStateMachine;
+import dev.drover.raft.engine.GroupView;
+import dev.drover.raft.engine.RaftNode;
+import dev.drover.raft.log.LogFolder.LogOrigin;
+import dev.drover.raft.log.LogIdentity;
+import dev.drover.virtual.VirtualProcess;
+import dev.drover.virtual.VirtualThread;
+import dev.drover.virtual.VirtualTime;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** One open log of the model: a follower and candidate of Raft, with pre-vote. */
+final class ModelNode implements RaftNode, GroupView {
+  @FunctionalInterface
+  interface LogCopier {
+    ModelLog copy(LogOrigin origin) throws IOException;
+  }
+
+  private record VoteRequest(
+      RaftMember candidate, long term, long lastTerm, int lastIndex, Ballot ballot) {}
+
+  private enum Ballot {
+    PRE_VOTE,
+    VOTE,
+    TRANSFER
+  }
+
+  record AppendRequest(
+      String leader,
+      long term,
+      int previousIndex,
+      long previousTerm,
+      List<ModelLog.Entry> entries,
+      int commitIndex) {}
+
+  final ModelRaft raft;
+  final VirtualThread thread;
+  final String name;
+  final RaftMember self;
+  final RaftSettings settings;
+  ModelLog log;
+  int commitIndex;
+  int appliedIndex;
+
+  private final VirtualTime time;
+  private final ReplicatedStateMachine stateMachine;
+  private final LogCopier copier;
+  private final Listener listener;
+  private @Nullable ModelLeader leadership;
+  private @Nullable String leader;
+  private @Nullable VoteRequest election;
+  private long lastLeaderMillis;
+  private long electionMillis;
+  private int knownCommitIndex;
+  private boolean hasMajorityContact;
+  private boolean isOpen = true;
+  private boolean hasFailed;
+
+  ModelNode(
+      ModelRaft raft,
+      VirtualProcess process,
+      ReplicaDependencies dependencies,
+      ModelLog log,
+      LogCopier copier,
+      Listener listener) {
+    this.raft = raft;
+    this.time = raft.time;
+    this.thread = process.newThread("raft");
+    this.self = dependencies.self();
+    this.name = self.name();
+    this.settings = dependencies.settings();
+    this.stateMachine = dependencies.stateMachine();
+    this.log = log;
+    this.copier = copier;
+    this.listener = listener;
+    if (log.snapshotIndex > 0) {
+      stateMachine.restore(log.snapshot);
+    }
+    commitIndex = log.snapshotIndex;
+    appliedIndex = log.snapshotIndex;
+    postponeElection();
+    checkElectionTimeout();
+  }
+
+  private void postponeElection() {
+    electionMillis =
+        time.millis()
+            + time.random()
+                .nextLong(
+                    settings.minElectionTimeout().toMillis(),
+                    settings.maxElectionTimeout().toMillis());
+  }
+
+  private void checkElectionTimeout() {
+    if (!isAlive()) {
+      return;
+    }
+    if (time.millis() >= electionMillis) {
+      postponeElection();
+      if (leadership == null && log.voters().contains(name)) {
+        startElection(Ballot.PRE_VOTE);
+      }
+    }
+    thread.after(Duration.ofMillis(electionMillis - time.millis()), this::checkElectionTimeout);
+  }
+
+  private void startElection(Ballot ballot) {
+    setLeader(null);
+    if (ballot != Ballot.PRE_VOTE) {
+      if (!mayWrite()) {
+        return;
+      }
+      log.term++;
+      log.votedFor = name;
+      raft.machines.electionStarted(name);
+    }
+    VoteRequest request = new VoteRequest(self, log.term, log.lastTerm(), log.lastIndex(), ballot);
+    Set<String> votes = new HashSet<>();
+    election = request;
+    log.voters()
+        .all()
+        .map(RaftMember::name)
+        .distinct()
+        .filter(voter -> !voter.equals(name))
+        .forEach(
+            voter ->
+                raft.send(
+                    this,
+                    voter,
+                    other -> {
+                      boolean isGranted = other.vote(request);
+                      long term = other.log.term;
+                      raft.send(
+                          other,
+                          name,
+                          candidate -> {
+                            candidate.seeTerm(term);
+                            if (isGranted) {
+                              candidate.countVote(request, votes, voter);
+                            }
+                          });
+                    }));
+    countVote(request, votes, name);
+  }
+
+  @SuppressWarnings("ReferenceEquality") // two pre-votes may have equal requests
+  private void countVote(VoteRequest request, Set<String> votes, String voter) {
+    if (election == request && votes.add(voter) && log.voters().isMajority(votes::contains)) {
+      election = null;
+      if (request.ballot() == Ballot.PRE_VOTE) {
+        startElection(Ballot.VOTE);
+      } else {
+        leadership = new ModelLeader(this);
+        setLeader(name);
+        leadership.start();
+      }
+    }
+  }
+
+  private boolean vote(VoteRequest request) {
+    boolean hasLeader =
+        leadership != null
+            || (leader != null
+                && time.millis() - lastLeaderMillis < settings.minElectionTimeout().toMillis());
+    // A member that joined has no voters until it gets entries, so it does not vote.
+    if (!log.voters().contains(request.candidate().name())
+        || request.term() < log.term
+        || (hasLeader && request.ballot() != Ballot.TRANSFER)) {
+      return false;
+    }
+    int comparison = log.compareTo(request.lastTerm(), request.lastIndex());
+    boolean isSuitable =
+        comparison < 0
+            || (comparison == 0 && (self.isWitness() || !request.candidate().isWitness()));
+    if (request.ballot() == Ballot.PRE_VOTE) {
+      return isSuitable;
+    }
+    seeTerm(request.term());
+    if (!isSuitable || log.votedFor != null || !mayWrite()) {
+      return false;
+    }
+    log.votedFor = request.candidate().name();
+    postponeElection();
+    return true;
+  }
+
+  void takeOver() {
+    startElection(Ballot.TRANSFER);
+  }
+
+  void seeTerm(long term) {
+    if (term > log.term) {
+      log.term = term;
+      log.votedFor = null;
+      stepDown();
+    }
+  }
+
+  void stepDown() {
+    election = null;
+    ModelLeader ended = leadership;
+    leadership = null;
+    setLeader(null);
+    if (ended != null) {
+      postponeElection();
+      ended.end();
+    }
+  }
+
+  void stepDownWithoutMajority() {
+    stepDown();
+    electionMillis += settings.electionPauseAfterStepDown().toMillis();
+  }
+
+  private void setLeader(@Nullable String next) {
+    if (!Objects.equals(leader, next)) {
+      leader = next;
+      listener.leaderChanged();
+    }
+  }
+
+  void appendEntries(AppendRequest request) {
+    if (request.term() < log.term) {
+      respond(request, false, 0);
+      return;
+    }
+    seeTerm(request.term());
+    election = null;
+    hasMajorityContact = true;
+    lastLeaderMillis = time.millis();
+    knownCommitIndex = Math.max(knownCommitIndex, request.commitIndex());
+    postponeElection();
+    setLeader(request.leader());
+    int index = request.previousIndex();
+    if (index > log.lastIndex() || log.get(index).term() != request.previousTerm()) {
+      respond(request, false, Math.min(index - 1, log.lastIndex()));
+      return;
+    }
+    if (!request.entries().isEmpty() && !mayWrite()) {
+      return;
+    }
+    for (ModelLog.Entry entry : request.entries()) {
+      index++;
+      if (index <= log.lastIndex() && log.get(index).term() != entry.term()) {
+        if (index <= commitIndex) {
+          throw new AssertionError(name + " loses the committed entry " + index);
+        }
+        log.truncateAfter(index - 1);
+      }
+      if (index > log.lastIndex()) {
+        log.add(entry);
+      }
+    }
+    int matchIndex = index;
+    afterSync(
+        () -> {
+          if (log.term == request.term()) {
+            commit(Math.min(request.commitIndex(), matchIndex));
+            respond(request, true, matchIndex);
+          }
+        });
+  }
+
+  private void respond(AppendRequest request, boolean isSuccess, int index) {
+    long term = log.term;
+    raft.send(
+        this,
+        request.leader(),
+        other -> {
+          other.seeTerm(term);
+          if (other.leadership != null && other.log.term == request.term()) {
+            other.leadership.responseReceived(name, isSuccess, index);
+          }
+        });
+  }
+
+  /** Runs a task once all present entries are on disk. */
+  void afterSync(Runnable task) {
+    if (log.syncedIndex == log.lastIndex()) {
+      task.run();
+      return;
+    }
+    ModelLog written = log;
+    thread.after(
+        time.between(1, time.chance(0.02) ? 200 : 8),
+        () -> {
+          if (isAlive() && log == written) {
+            log.syncedIndex = log.lastIndex();
+            task.run();
+          }
+        });
+  }
+
+  boolean mayWrite() {
+    if (raft.machines.isDiskFull(name)) {
+      hasFailed = true;
+      stepDown();
+      listener.failed(new IOException("No space left on device"));
+    }
+    return !hasFailed;
+  }
+
+  void commit(int index) {
+    if (index > commitIndex) {
+      commitIndex = index;
+      thread.after(time.between(0, time.chance(0.02) ? 200 : 2), this::apply);
+    }
+  }
+
+  private void apply() {
+    while (isAlive() && appliedIndex < commitIndex) {
+      hasMajorityContact = true;
+      byte[] content = log.get(++appliedIndex).content();
+      byte[] reply = content == null ? new byte[0] : stateMachine.apply(appliedIndex, content);
+      if (leadership != null) {
+        leadership.applied(new AppendResult(appliedIndex, reply));
+      }
+      if (content == null) {
+        listener.leaderChanged();
+      }
+    }
+    if (appliedIndex - log.snapshotIndex >= raft.entriesPerSnapshot
+        && appliedIndex <= log.syncedIndex) {
+      log.snapshot = stateMachine.snapshot();
+      log.snapshotIndex = appliedIndex;
+    }
+  }
+
+  @Override
+  public @Nullable GroupView group() {
+    return isOpen ? this : null;
+  }
+
+  @Override
+  public CompletableFuture<AppendResult> append(byte[] entry) {
+    return leadership == null
+        ? CompletableFuture.failedFuture(new NotLeaderAppendException(leader))
+        : leadership.append(entry);
+  }
+
+  @Override
+  public CompletableFuture<Void> setVoters(List<RaftMember> voters) {
+    return leadership == null ? notLeader() : leadership.setVoters(voters);
+  }
+
+  @Override
+  public CompletableFuture<Void> transferLeadership(RaftMember successor) {
+    if (leadership == null) {
+      return notLeader();
+    }
+    leadership.transferTo(successor.name());
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    awaitLeader(successor.name(), time.millis() + settings.maxElectionTimeout().toMillis(), done);
+    return done;
+  }
+
+  private void awaitLeader(String successor, long deadline, CompletableFuture<Void> done) {
+    if (successor.equals(leader)) {
+      done.complete(null);
+    } else if (time.millis() >= deadline) {
+      done.completeExceptionally(new IOException(successor + " has not taken over"));
+    } else {
+      thread.after(Duration.ofMillis(10), () -> awaitLeader(successor, deadline, done));
+    }
+  }
+
+  private CompletableFuture<Void> notLeader() {
+    return CompletableFuture.failedFuture(new IOException(name + " is not the leader"));
+  }
+
+  @Override
+  public void continueAsCopy(LogOrigin origin) throws IOException {
+    stepDown();
+    log = copier.copy(origin);
+    hasMajorityContact = false;
+    thread.after(
+        time.between(50, 170),
+        () -> {
+          if (isAlive() && leadership == null) {
+            startElection(Ballot.VOTE);
+          }
+        });
+  }
+
+  @Override
+  public List<String> missingListenAddresses() {
+    return List.of();
+  }
+
+  @Override
+  public void close() {
+    isOpen = false;
+    stepDown();
+  }
+
+  @Override
+  public LogIdentity logIdentity() {
+    return log.identity;
+  }
+
+  @Override
+  public boolean isAlive() {
+    return isOpen && !hasFailed;
+  }
+
+  @Override
+  public Optional<EpochAndTerm> ownTerm() {
+    return leadership != null && log.get(appliedIndex).term() == log.term
+        ? Optional.of(new EpochAndTerm(log.identity.epoch(), log.term))
+        : Optional.empty();
+  }
+
+  @Override
+  public @Nullable String leader() {
+    for (RaftMember voter : voters()) {
+      if (voter.isWitness() && voter.name().equals(leader)) {
+        return null;
+      }
+    }
+    return leader;
+  }
+
+  @Override
+  public boolean isLeader(String member, long term) {
+    return isAlive() && member.equals(leader) && term == log.term;
+  }
+
+  @Override
+  public boolean hasResponded(String member, Duration within) {
+    return leadership != null && leadership.hasResponded(member, within);
+  }
+
+  @Override
+  public List<RaftMember> voters() {
+    return log.voters().current();
+  }
+
+  @Override
+  public List<RaftMember> previousVoters() {
+    return log.voters().previous();
+  }
+
+  @Override
+  public boolean hasAllCommittedEntries() {
+    return knownCommitIndex <= log.lastIndex();
+  }
+
+  @Override
+  public boolean hasMajorityContact() {
+    return hasMajorityContact;
+  }
+
+  @Override
+  public List<GroupView.Entry> entriesAfter(long index) {
+    List<GroupView.Entry> entries = new ArrayList<>();
+    for (int next = (int) index + 1; next <= log.lastIndex(); next++) {
+      byte[] content = log.get(next).content();
+      if (content != null) {
+        entries.add(new GroupView.Entry(next, content));
+      }
+    }
+    return entries;
+  }
+}

@@ -1,0 +1,196 @@
+package dev.drover.raft.model;
+
+import dev.drover.raft.ReplicaDependencies;
+import dev.drover.raft.engine.RaftEngine;
+import dev.drover.raft.engine.RaftNode;
+import dev.drover.raft.log.LogFolder;
+import dev.drover.raft.log.LogFolder.LogOrigin;
+import dev.drover.raft.log.LogIdentity;
+import dev.drover.virtual.VirtualProcess;
+import dev.drover.virtual.VirtualTime;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
+
+/**
+ * Holds the logs of all members, and carries their messages. {@code RaftContractTest} checks that
+ * this model behaves like Ratis.
+ */
+public final class ModelRaft {
+  /** Port: the machines on which the logs are. */
+  public interface Machines {
+    /** Returns whether a message gets from one member to another now. */
+    boolean canReplicate(String from, String to);
+
+    default boolean isDiskFull(String member) {
+      return false;
+    }
+
+    /** Reports an entry for the state machine when it is committed for the first time. */
+    default void committed(byte[] content) {}
+
+    default void electionStarted(String candidate) {}
+
+    /** Reports that a leader begins to add or remove a voter. */
+    default void voterChanging(String member) {}
+  }
+
+  final VirtualTime time;
+  final Machines machines;
+  final int entriesPerSnapshot;
+  private final Map<String, Map<UUID, ModelLog>> disks = new TreeMap<>();
+  private final Map<String, ModelNode> nodes = new HashMap<>();
+  private final Map<String, Long> lastArrivals = new HashMap<>();
+  private final Map<UUID, Integer> commitIndexes = new HashMap<>();
+
+  public ModelRaft(VirtualTime time, Machines machines, int entriesPerSnapshot) {
+    this.time = time;
+    this.machines = machines;
+    this.entriesPerSnapshot = entriesPerSnapshot;
+  }
+
+  /** Returns the engine of one process. */
+  public RaftEngine engine(String member, VirtualProcess process) {
+    return new Engine(member, process);
+  }
+
+  Map<UUID, ModelLog> disk(String member) {
+    return disks.computeIfAbsent(member, first -> new LinkedHashMap<>());
+  }
+
+  /** Deletes all logs of a member. */
+  public void wipe(String member) {
+    disk(member).clear();
+  }
+
+  /** Returns whether members are a majority of the latest voters, counting those with the log. */
+  public boolean isMajority(Set<String> members) {
+    return latestLog()
+        .map(
+            latest ->
+                latest.voters().isMajority(name -> members.contains(name) && hasLatestLog(name)))
+        .orElse(false);
+  }
+
+  /** Returns whether a member is a voter of the latest log, and has a copy of it. */
+  public boolean hasLatestLog(String member) {
+    return latestLog()
+        .filter(latest -> latest.voters().contains(member))
+        .map(latest -> disk(member).get(latest.identity.id()))
+        .filter(own -> own.lastIndex() > 0)
+        .isPresent();
+  }
+
+  private Optional<ModelLog> latestLog() {
+    return disks.values().stream()
+        .flatMap(disk -> disk.values().stream())
+        .max(
+            Comparator.<ModelLog>comparingLong(log -> log.identity.epoch())
+                .thenComparingLong(ModelLog::lastTerm)
+                .thenComparingInt(ModelLog::lastIndex));
+  }
+
+  /** Delivers a message to the open log of a member, in order, unless it is lost. */
+  void send(ModelNode sender, String to, Consumer<ModelNode> message) {
+    ModelNode receiver = nodes.get(to);
+    if (receiver == null || !machines.canReplicate(sender.name, to)) {
+      return;
+    }
+    long arrival = lastArrivals.merge(to, time.nanos() + time.between(0, 2).toNanos(), Math::max);
+    UUID group = sender.log.identity.id();
+    receiver.thread.after(
+        Duration.ofNanos(arrival - time.nanos()),
+        () -> {
+          if (receiver.isAlive() && receiver.log.identity.id().equals(group)) {
+            message.accept(receiver);
+          }
+        });
+  }
+
+  void committed(ModelLog log, int index) {
+    for (int next = commitIndexes.getOrDefault(log.identity.id(), 0) + 1; next <= index; next++) {
+      byte[] content = log.get(next).content();
+      if (content != null) {
+        machines.committed(content);
+      }
+    }
+    commitIndexes.merge(log.identity.id(), index, Math::max);
+  }
+
+  private final class Engine implements RaftEngine {
+    private final String member;
+    private final VirtualProcess process;
+
+    private Engine(String member, VirtualProcess process) {
+      this.member = member;
+      this.process = process;
+    }
+
+    @Override
+    public void initialize(LogFolder folder, LogOrigin origin) {
+      wipe(member);
+      disk(member)
+          .put(
+              origin.logIdentity().id(),
+              new ModelLog(origin.logIdentity(), origin.initialMembers()));
+    }
+
+    @Override
+    public RaftNode open(
+        ReplicaDependencies dependencies,
+        LogFolder folder,
+        LogOrigin origin,
+        RaftNode.Listener listener)
+        throws IOException {
+      ModelLog log =
+          origin.copiedFrom() == null
+              ? disk(member).get(origin.logIdentity().id())
+              : copy(folder, origin);
+      // Some of the entries that were not synced are lost.
+      log.truncateAfter(time.random().nextInt(log.syncedIndex, log.lastIndex() + 1));
+      log.syncedIndex = log.lastIndex();
+      Files.createDirectories(folder.groupFolder(log.identity.id()));
+      ModelNode node =
+          new ModelNode(
+              ModelRaft.this, process, dependencies, log, next -> copy(folder, next), listener);
+      nodes.put(member, node);
+      return node;
+    }
+
+    private ModelLog copy(LogFolder folder, LogOrigin origin) throws IOException {
+      UUID id = origin.logIdentity().id();
+      ModelLog copy = disk(member).get(origin.copiedFrom()).copyFor(origin);
+      Files.createDirectories(folder.groupFolder(id));
+      folder.writeOrigin(new LogOrigin(origin.logIdentity(), origin.initialMembers(), null));
+      wipe(member);
+      disk(member).put(id, copy);
+      folder.deleteOtherGroups(id);
+      return copy;
+    }
+
+    @Override
+    public boolean hasEntry(LogFolder folder, LogIdentity identity) {
+      return disk(member).get(identity.id()).lastIndex() > 0;
+    }
+
+    @Override
+    public Optional<Long> readTerm(LogFolder folder, LogIdentity identity) {
+      return Optional.ofNullable(disk(member).get(identity.id())).map(log -> log.term);
+    }
+
+    @Override
+    public ScheduledExecutorService newThread(String name) {
+      return process.newThread(name);
+    }
+  }
+}
