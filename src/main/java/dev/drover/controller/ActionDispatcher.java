@@ -17,10 +17,7 @@ public interface ActionDispatcher {
   /** Sends an operation to its node. */
   void startOperation(OperationAssignment assignment);
 
-  /**
-   * Sends an operation under a new decision, because another leader had assigned it or its node has
-   * not received it.
-   */
+  /** Sends an operation again, because its node has not received it yet. */
   default void reassignOperation(OperationAssignment assignment) {
     startOperation(assignment);
   }

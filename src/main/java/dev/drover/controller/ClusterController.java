@@ -294,16 +294,20 @@ public final class ClusterController {
     current.edit(
         status ->
             NodeStateUpdates.markOnline(
-                status, recorded, report, isNewStart, interruptedResources));
+                status, recorded, report, isNewStart, interruptedResources, now));
     stateChangedSince(before);
     for (OperationReport operationReport : report.unconfirmedResults()) {
       recordResult(operationReport, now);
     }
     List<UnfinishedOperation> expected = unfinishedOperations();
-    for (OperationAssignment assignment : operationTracker.reconcile(report, token)) {
-      current.messageQueued();
-      dispatcher.reassignOperation(assignment);
-    }
+    needsPlan |=
+        operationTracker.reconcile(
+            report,
+            token,
+            assignment -> {
+              current.messageQueued();
+              dispatcher.reassignOperation(assignment);
+            });
     ClusterState beforeReverts = state();
     current.set(
         recordedOperations.reconcile(
@@ -322,11 +326,22 @@ public final class ClusterController {
     if (recorded == null || !NodeStateUpdates.isInCluster(recorded)) {
       return;
     }
+    if (recorded.attributes().containsKey("shutdown") && hasWorkOn(node, now)) {
+      // Its history may be incomplete, or be erased later, so its shutdown must not excuse it.
+      current.edit(status -> status.node(node).attributes().remove("shutdown"));
+    }
     operationTracker.removeOperationsOf(node);
     current.addEvent(EventLine.problem(node + ": lost (does not answer)"));
     current.edit(status -> status.node(node).markLost());
     needsPlan = true;
     planAndDispatch(now);
+  }
+
+  /** Whether a resource must still be probed or stopped on a node. */
+  private boolean hasWorkOn(String node, Instant now) {
+    return transitionPlanner.plan(state(), now).decision().transition().executedActions().stream()
+        .anyMatch(
+            action -> action.kind() == Action.ExecutorKind.RESOURCE && node.equals(action.node()));
   }
 
   /** Handles the result of an operation, or a changed result of a recurring monitor. */
@@ -336,11 +351,12 @@ public final class ClusterController {
   }
 
   /**
-   * Handles an operation that can never be sent to its node: it has failed.
+   * Handles an operation whose result will not arrive. It counts as failed, so its resource may be
+   * active until it is stopped or its node is fenced.
    *
-   * @param reason why it cannot be sent, for the event text
+   * @param reason why there is no result, for the event text
    */
-  public void operationUndeliverable(OperationAssignment assignment, String reason, Instant now) {
+  public void operationUnanswered(OperationAssignment assignment, String reason, Instant now) {
     PendingOperation pending = operationTracker.remove(assignment);
     if (pending != null) {
       finishOperation(
@@ -351,6 +367,16 @@ public final class ClusterController {
           now);
       planAndDispatch(now);
     }
+  }
+
+  /** Returns the assignments of all operations that have no result yet. */
+  public List<OperationAssignment> pendingOperations() {
+    return operationTracker.assignments();
+  }
+
+  /** Whether a later result of the node has overtaken its report on another connection. */
+  public boolean isOutdated(NodeReport report) {
+    return NodeStateUpdates.isOutdated(state(), report);
   }
 
   /** Whether earlier results of the same node are missing, so that the node must report again. */
@@ -371,9 +397,7 @@ public final class ClusterController {
     }
     current.set(updated);
     PendingOperation pending =
-        operationReport.isMonitorChange() || !assignment.token().isSameTerm(token)
-            ? null
-            : operationTracker.remove(assignment);
+        operationReport.isMonitorChange() ? null : operationTracker.remove(assignment);
     finishOperation(
         pending, assignment, operationReport.operationToRecord(), operationReport.result(), now);
   }

@@ -4,9 +4,15 @@ import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.protocol.OperationReport;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
+import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.status.OperationRecord;
+import dev.drover.model.status.OperationResult;
+import dev.drover.model.status.ResourceHistory;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -42,12 +48,16 @@ final class NodeStateUpdates {
       @Nullable NodeState recorded,
       NodeReport report,
       boolean isNewStart,
-      Set<String> interruptedResources) {
+      Set<String> interruptedResources,
+      Instant now) {
     NodeDraft node = status.node(report.node());
     if (isNewStart && hasOnlyRestartedDaemon(recorded, report)) {
       node.daemonRestarted(interruptedResources);
     } else if (isNewStart || recorded != null && recorded.hasLeftWithRunningResources()) {
       node.clearExceptLocked();
+    }
+    if (isNewStart && recorded != null && isSameMachineStart(recorded, report)) {
+      recordInterruptions(node, recorded, now);
     }
     if (isNewStart) {
       node.flags().put(NodeReport.DAEMON_START_ID, report.daemonStartId());
@@ -66,14 +76,42 @@ final class NodeStateUpdates {
   }
 
   /**
+   * Records the starts and promotions without a result as failed, so that a stop follows. A probe
+   * cannot tell how far they got. They do not count as failures of the resource.
+   */
+  private static void recordInterruptions(NodeDraft node, NodeState recorded, Instant now) {
+    for (ResourceHistory history : recorded.history()) {
+      for (OperationRecord operation : history.operations()) {
+        String task = operation.operation();
+        if (operation.awaitsResult() && (task.equals("start") || task.equals("promote"))) {
+          OperationHistoryWriter.recordResult(
+              node,
+              OperationHistoryWriter.HistoryEntry.simple(
+                  operation.resource(),
+                  history.resource(),
+                  history.agent(),
+                  task,
+                  0,
+                  OcfExitCode.OK),
+              new OperationResult(
+                  OperationResult.ERROR, OcfExitCode.GENERIC_ERROR, NodeReport.INTERRUPTED),
+              now);
+        }
+      }
+    }
+  }
+
+  /**
    * Whether the node's services may still be running, because neither its machine was restarted nor
    * the node was lost. Without the recorded state, the leader would decide after the first probe
    * result, and stop a service because it does not know yet that another one runs.
    */
   private static boolean hasOnlyRestartedDaemon(@Nullable NodeState recorded, NodeReport report) {
-    return recorded != null
-        && isInCluster(recorded)
-        && report.machineStartId() != null
+    return recorded != null && isInCluster(recorded) && isSameMachineStart(recorded, report);
+  }
+
+  private static boolean isSameMachineStart(NodeState recorded, NodeReport report) {
+    return report.machineStartId() != null
         && report.machineStartId().equals(recorded.flags().get(NodeReport.MACHINE_START_ID));
   }
 
@@ -109,6 +147,16 @@ final class NodeStateUpdates {
     return reporter != null
         && isInCluster(reporter)
         && operationReport.serial() > lastRecordedSerial(reporter) + 1;
+  }
+
+  /** Whether a result is recorded that the node had after it created a report. */
+  static boolean isOutdated(ClusterState state, NodeReport report) {
+    NodeState reporter = findNode(state, report.node());
+    Long lastSerial = report.lastSerial();
+    return reporter != null
+        && lastSerial != null
+        && report.daemonStartId().equals(reporter.flags().get(NodeReport.DAEMON_START_ID))
+        && lastSerial < lastRecordedSerial(reporter);
   }
 
   /**

@@ -19,11 +19,13 @@ import dev.drover.model.status.NotificationRound.Instance;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,17 +50,21 @@ final class OperationTracker {
     return pending.isEmpty();
   }
 
-  /**
-   * Removes the operation that a result belongs to. A leader that was restarted within its term
-   * counts from 1 again, so the number alone does not identify an operation.
-   *
-   * @return null if no such operation is pending under that number
-   */
+  /** Removes the operation that a result belongs to; returns null if it is not pending. */
   @Nullable PendingOperation remove(OperationAssignment ended) {
-    PendingOperation entry = pending.get(ended.number());
-    return entry != null && entry.assignment != null && entry.assignment.isSameOperation(ended)
-        ? pending.remove(ended.number())
-        : null;
+    for (Iterator<PendingOperation> entries = pending.values().iterator(); entries.hasNext(); ) {
+      PendingOperation entry = entries.next();
+      if (entry.assignment != null && entry.assignment.isSameAssignment(ended)) {
+        entries.remove();
+        return entry;
+      }
+    }
+    return null;
+  }
+
+  /** Returns the assignments of all operations that have no result yet. */
+  List<OperationAssignment> assignments() {
+    return pending.values().stream().flatMap(entry -> Stream.ofNullable(entry.assignment)).toList();
   }
 
   /** Removes the fencing that a result belongs to; returns null if it is not pending. */
@@ -155,9 +161,7 @@ final class OperationTracker {
   }
 
   private Stream<PlannedOperation> plannedOperations() {
-    return pending.values().stream()
-        .flatMap(entry -> Stream.ofNullable(entry.assignment))
-        .map(OperationAssignment::operation);
+    return assignments().stream().map(OperationAssignment::operation);
   }
 
   /** Whether a node is being fenced, even if no transition needs that any more. */
@@ -191,9 +195,17 @@ final class OperationTracker {
     for (PendingOperation entry : pending.values()) {
       if (entry.action == null
           && entry.assignment != null
+          && !entry.isSuperseded
           && entry.assignment.isSameOperation(assignment)) {
         entry.action = action;
         return Optional.empty();
+      }
+    }
+    if (plannedOperation.entry().task().equals("stop")) {
+      for (PendingOperation earlier : pending.values()) {
+        earlier.isSuperseded |=
+            earlier.assignment != null
+                && earlier.assignment.operation().instance().equals(plannedOperation.instance());
       }
     }
     pending.put(++lastNumber, PendingOperation.of(assignment, action));
@@ -305,49 +317,41 @@ final class OperationTracker {
   }
 
   /**
-   * Compares the operations that a node reports as running with those that were assigned to it.
+   * Compares a node's report with the operations that were assigned to the node. Operations that
+   * another leader has assigned are awaited from now on.
    *
-   * @return the assignments to send: operations taken over from another leader, and operations that
-   *     the node has not received
+   * @param resend receives the assignments that may still be on their way, or may be lost
+   * @return whether any operation was lost, and will never run
    */
-  List<OperationAssignment> reconcile(NodeReport report, LeaderToken token) {
+  boolean reconcile(NodeReport report, LeaderToken token, Consumer<OperationAssignment> resend) {
     if (isFencing(report.node())) {
       removeOperationsOf(report.node());
     }
-    List<OperationAssignment> toSend = new ArrayList<>();
-    for (Map.Entry<Long, PendingOperation> entry : List.copyOf(pending.entrySet())) {
-      OperationAssignment own = entry.getValue().assignment;
-      if (own == null || !own.operation().node().equals(report.node())) {
+    List<OperationAssignment> unknown = new ArrayList<>(report.runningOperations());
+    boolean isAnyLost = false;
+    for (Iterator<PendingOperation> entries = pending.values().iterator(); entries.hasNext(); ) {
+      PendingOperation entry = entries.next();
+      OperationAssignment own = entry.assignment;
+      if (own == null
+          || !own.operation().node().equals(report.node())
+          || unknown.removeIf(own::isSameAssignment)) {
         continue;
       }
-      if (report.runningOperations().stream()
-          .noneMatch(reported -> reported.isSameOperation(own))) {
-        pending.remove(entry.getKey());
-        toSend.add(
-            addPending(
-                own.reassign(token, lastNumber + 1),
-                entry.getValue().action,
-                entry.getValue().isInherited));
+      LeaderToken accepted = report.latestToken();
+      if (accepted == null ? entry.isSuperseded : own.token().compareTo(accepted) < 0) {
+        entries.remove();
+        isAnyLost = true;
+      } else if (accepted == null || own.token().equals(token)) {
+        // An operation of an earlier plan may be obsolete. The next report shows that it is lost.
+        resend.accept(own.withToken(token));
       }
     }
-    for (OperationAssignment reported : report.runningOperations()) {
-      boolean isPending =
-          pending.values().stream()
-              .anyMatch(
-                  entry -> entry.assignment != null && entry.assignment.isSameOperation(reported));
-      if (!isPending) {
-        toSend.add(addPending(reported.reassign(token, lastNumber + 1), null, true));
-      }
+    for (OperationAssignment reported : unknown) {
+      PendingOperation entry = PendingOperation.of(reported, null);
+      entry.isInherited = true;
+      pending.put(++lastNumber, entry);
     }
-    return toSend;
-  }
-
-  private OperationAssignment addPending(
-      OperationAssignment assignment, @Nullable Action action, boolean isInherited) {
-    PendingOperation entry = PendingOperation.of(assignment, action);
-    entry.isInherited = isInherited;
-    pending.put(++lastNumber, entry);
-    return assignment;
+    return isAnyLost;
   }
 
   /** An operation or a fencing request that was sent out and has not ended. */
@@ -360,6 +364,9 @@ final class OperationTracker {
 
     /** Whether an earlier transition has started this operation. */
     boolean isInherited;
+
+    /** Whether a later stop cancels this operation. */
+    boolean isSuperseded;
 
     /** Whether fencing was cancelled. */
     boolean cancelled;

@@ -202,6 +202,7 @@ public final class ClusterMember implements NodeConnections.NodeListener, AutoCl
             context,
             replicatedState,
             rules,
+            logSelection,
             nodeWorker,
             failover,
             runtime::rebootOrPowerOff,
@@ -309,7 +310,13 @@ public final class ClusterMember implements NodeConnections.NodeListener, AutoCl
     @Override
     public void leadershipGained(EpochAndTerm term) {
       context.statistics().leaderElected();
-      context.loop().execute(() -> leadershipManager.leadershipGained(term));
+      context
+          .loop()
+          .execute(
+              () -> {
+                fencingMessageHandler.leaderChanged(null);
+                leadershipManager.leadershipGained(term);
+              });
     }
 
     @Override
@@ -317,7 +324,13 @@ public final class ClusterMember implements NodeConnections.NodeListener, AutoCl
       if (leader != null) {
         context.statistics().leaderElected();
       }
-      context.loop().execute(() -> leadershipManager.leaderChanged(leader));
+      context
+          .loop()
+          .execute(
+              () -> {
+                fencingMessageHandler.leaderChanged(leader);
+                leadershipManager.leaderChanged(leader);
+              });
     }
 
     @Override
@@ -369,7 +382,7 @@ public final class ClusterMember implements NodeConnections.NodeListener, AutoCl
 
   private void leaderAnnounced(String from, ClusterMessage.LeaderAnnouncement announcement) {
     leaderLossHandler.leaderAnnounced(from, announcement.token());
-    fencingMessageHandler.leaderAnnounced(from);
+    fencingMessageHandler.leaderAnnounced(from, announcement.token());
     leaseRequester.handleMessage(from, announcement);
     nodeWorker.handleMessage(from, announcement);
   }
@@ -509,6 +522,7 @@ public final class ClusterMember implements NodeConnections.NodeListener, AutoCl
     }
     // Messages that were lost with the connection are sent again over the remaining ones.
     announceLeadership(peer);
+    nodeWorker.disconnected(peer.name());
     if (!isConnected) {
       pendingRequests.disconnected(peer.name());
     }
@@ -539,10 +553,6 @@ public final class ClusterMember implements NodeConnections.NodeListener, AutoCl
     reachableNodes.add(peer);
     if (hasJoined && peer.role() != PeerRole.WITNESS) {
       context.loop().execute(() -> alerts.nodeChanged(peer.name(), true));
-    }
-    if (peer.name().equals(failover.memberBeingFenced())) {
-      failover.cancelFencing();
-      leadershipManager.resumeDeciding();
     }
   }
 

@@ -33,6 +33,9 @@ public interface DaemonEnvironment extends AutoCloseable {
 
   FenceAgent fenceAgent();
 
+  /** Ends the agents that a killed daemon has left behind, and waits for that. */
+  void endAgentsOfEarlierDaemon();
+
   /** Returns the agents that are installed on this machine; null if they are unknown. */
   @Nullable InstalledAgents installedAgents();
 

@@ -53,10 +53,11 @@ final class NodeRuntime implements AutoCloseable {
             parts.register(new NodeEventLoop(machine.newThread("drover"), logger)),
             machine,
             logger);
-    this.fencingService =
-        parts.register(new FencingService(environment.fenceAgent(), machine, logger));
+    this.fencingService = parts.register(new FencingService(environment.fenceAgent(), context));
+    // They would change services beside the probes and stops of this daemon.
+    environment.endAgentsOfEarlierDaemon();
     this.startRecords = StartRecords.of(context);
-    this.resourceAgent = fencingService.withDevices(environment.resourceAgent());
+    this.resourceAgent = fencingService.withDevices(environment.resourceAgent(), startRecords);
     this.agentQuestions =
         new AgentQuestionHandler(
             site.node(),

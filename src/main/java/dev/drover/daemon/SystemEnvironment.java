@@ -81,7 +81,7 @@ public class SystemEnvironment implements DaemonEnvironment {
               parts.register(new NetworkThreads()),
               ports);
       hostProbe = parts.register(new TcpHostProbe());
-      executor = parts.register(new MachineExecutor(site, logger));
+      executor = parts.register(new MachineExecutor(site, machine, logger));
     } catch (IOException | RuntimeException e) {
       parts.close();
       throw e;
@@ -116,6 +116,11 @@ public class SystemEnvironment implements DaemonEnvironment {
   @Override
   public FenceAgent fenceAgent() {
     return executor.fenceAgent();
+  }
+
+  @Override
+  public void endAgentsOfEarlierDaemon() {
+    executor.endAgentsOfEarlierDaemon();
   }
 
   @Override

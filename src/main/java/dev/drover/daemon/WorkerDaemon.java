@@ -229,7 +229,7 @@ public final class WorkerDaemon implements Daemon {
 
     @Override
     public void disconnected(PeerIdentity peer, boolean isClosedByPeer) {
-      // The leader announces itself again.
+      nodeWorker.disconnected(peer.name());
     }
 
     @Override

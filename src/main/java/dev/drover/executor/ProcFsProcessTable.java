@@ -86,6 +86,12 @@ public final class ProcFsProcessTable implements ProcessTable {
     return stat != null && stat.isRunning() && stat.started() == process.started();
   }
 
+  /** Returns a process with its start time; null if it has ended. */
+  public @Nullable ProcessId identify(long pid) {
+    ProcessStat stat = readStat(pid);
+    return stat == null ? null : new ProcessId(pid, stat.started());
+  }
+
   /**
    * Checks whether a program that this process started, and that still runs, started the process. A
    * daemon gets another parent when the program that started it ends.

@@ -1,5 +1,6 @@
 package dev.drover.executor;
 
+import dev.drover.executor.ResourceAgent.RunningCall;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,7 +13,8 @@ import java.util.function.Consumer;
  * <p>Agents rely on this, as under Pacemaker. PostgreSQL's agent recovers a crashed server during a
  * notification, which a concurrent monitor would report as another failure.
  *
- * <p>A cancelled call does not delay later ones, because it may hang in the kernel.
+ * <p>A cancelled monitor does not delay later calls, because it may hang in the kernel. Any other
+ * call does until its result, because it may still change the resource.
  */
 public final class SerialResourceAgent implements ResourceAgent {
   private static final CompletableFuture<Void> IDLE = CompletableFuture.completedFuture(null);
@@ -47,7 +49,13 @@ public final class SerialResourceAgent implements ResourceAgent {
         whenEnded.accept(AgentResult.cancelled(call, Duration.ZERO));
       } else {
         var alsoUnused =
-            running.thenAccept(RunningCall::cancel).thenRun(() -> finish(call.resource(), ended));
+            running.thenAccept(
+                started -> {
+                  started.cancel();
+                  if (call.task().equals("monitor")) {
+                    finish(call.resource(), ended);
+                  }
+                });
       }
     };
   }

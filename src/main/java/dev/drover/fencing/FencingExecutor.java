@@ -8,8 +8,8 @@ import dev.drover.fencing.device.DeviceRunner;
 import dev.drover.fencing.device.FencingDevice;
 import dev.drover.fencing.device.TargetCheck;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,13 @@ public final class FencingExecutor {
   private final TaskTimer timer;
   private final RandomGenerator random;
   private final Map<RequestKey, RunningRequest> runningRequests = new LinkedHashMap<>();
+
+  /**
+   * The requests that were cancelled too late. No other one joins them, because the node may have
+   * started again since the device acted.
+   */
+  private final Set<RunningRequest> abandonedRequests = new LinkedHashSet<>();
+
   private FencingConfiguration configuration =
       new FencingConfiguration(List.of(), FencingTopology.NONE);
 
@@ -101,7 +109,7 @@ public final class FencingExecutor {
       if (identicalRequest != null) {
         return identicalRequest.result().copy();
       }
-      if (runningRequests.size() >= MAX_REQUESTS) {
+      if (runningRequests.size() + abandonedRequests.size() >= MAX_REQUESTS) {
         return CompletableFuture.completedFuture(
             new FencingResult(
                 request,
@@ -183,25 +191,31 @@ public final class FencingExecutor {
     for (RunningRequest runningRequest : fencingRequestsFor(node)) {
       if (runningRequest.attempts().cancelBeforeStart()) {
         complete(runningRequest, createResult(runningRequest, Certainty.FAILED, reason));
+      } else {
+        abandon(runningRequest);
       }
     }
   }
 
+  private synchronized void abandon(RunningRequest runningRequest) {
+    if (runningRequests.remove(
+        RequestKey.of(runningRequest.attempts().request()), runningRequest)) {
+      abandonedRequests.add(runningRequest);
+    }
+  }
+
   private synchronized List<RunningRequest> fencingRequestsFor(String node) {
-    List<RunningRequest> found = new ArrayList<>();
-    runningRequests.forEach(
-        (key, runningRequest) -> {
-          if (key.node().equalsIgnoreCase(node) && key.action().isFencing()) {
-            found.add(runningRequest);
-          }
-        });
-    return found;
+    return Stream.concat(abandonedRequests.stream(), runningRequests.values().stream())
+        .filter(running -> running.attempts().request().node().equalsIgnoreCase(node))
+        .filter(running -> running.attempts().request().action().isFencing())
+        .toList();
   }
 
   private void complete(RunningRequest runningRequest, FencingResult result) {
     synchronized (this) {
-      if (!runningRequests.remove(
-          RequestKey.of(runningRequest.attempts().request()), runningRequest)) {
+      if (!abandonedRequests.remove(runningRequest)
+          && !runningRequests.remove(
+              RequestKey.of(runningRequest.attempts().request()), runningRequest)) {
         return;
       }
       history.requestEnded(runningRequest.id(), result);

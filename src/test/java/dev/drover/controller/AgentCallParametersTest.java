@@ -120,7 +120,11 @@ class AgentCallParametersTest {
   void operationSupersededUnderPreviousLeaderIsNoFailure() throws Exception {
     ControllerFixture fixture = startedCluster();
     OperationAssignment start =
-        fixture.lastAssignment("start web a").reassign(new LeaderToken(1, 0, 3), 5);
+        new OperationAssignment(
+            new LeaderToken(1, 0, 3),
+            5,
+            fixture.lastAssignment("start web a").operation(),
+            fixture.lastAssignment("start web a").call());
     fixture.sendResult(
         false, start, new OperationResult(OperationResult.CANCELLED, 1, "superseded"));
     assertFalse(

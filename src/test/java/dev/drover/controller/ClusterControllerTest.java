@@ -377,7 +377,7 @@ class ClusterControllerTest {
     ControllerFixture fixture = clusterStartingCtz();
     OperationAssignment start = fixture.lastAssignment("start ctzservice pcmk2");
     fixture.pendingOperations.remove(start.number());
-    fixture.controller.operationUndeliverable(
+    fixture.controller.operationUnanswered(
         start, "nothing connects to pcmk2", ControllerFixture.NOW);
     indexOfEvent(fixture, "ctzservice on pcmk2: start failed (exit 1, nothing connects to pcmk2)");
     assertTrue(

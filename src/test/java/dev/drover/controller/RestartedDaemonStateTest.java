@@ -61,13 +61,15 @@ class RestartedDaemonStateTest {
         new ControllerFixture("scenarios/validator-pair/cluster.yaml").finishOperations();
     for (String node : List.of("pcmk1", "pcmk2")) {
       running.controller.nodeReported(
-          new NodeReport(node, "first", List.of(), List.of(), "boot"), ControllerFixture.NOW);
+          new NodeReport(node, "first", List.of(), List.of(), "boot", null, null),
+          ControllerFixture.NOW);
     }
     running.controller.start(ControllerFixture.NOW);
     running.finishOperations();
     running.events.clear();
     running.controller.nodeReported(
-        new NodeReport("pcmk1", "second", List.of(), List.of(), "boot"), ControllerFixture.NOW);
+        new NodeReport("pcmk1", "second", List.of(), List.of(), "boot", null, null),
+        ControllerFixture.NOW);
     assertTrue(running.pendingOperationNames().contains("monitor peerservice pcmk1"));
     running.finishOperations();
     assertEquals(
@@ -77,7 +79,7 @@ class RestartedDaemonStateTest {
 
   private void report(String daemonStartId, @Nullable String machineStartId) {
     fixture.controller.nodeReported(
-        new NodeReport("pcmk1", daemonStartId, List.of(), List.of(), machineStartId),
+        new NodeReport("pcmk1", daemonStartId, List.of(), List.of(), machineStartId, null, null),
         ControllerFixture.NOW);
   }
 

@@ -13,13 +13,18 @@ import org.jspecify.annotations.Nullable;
  * @param unconfirmedResults in the order of their serial numbers
  * @param machineStartId a new id for each start of the node's machine; null if unknown, or from an
  *     older node
+ * @param latestToken the latest token that the node has accepted. It rejects assignments with an
+ *     earlier one from now on. Null from an older node
+ * @param lastSerial the serial number of the node's latest result; null from an older node
  */
 public record NodeReport(
     String node,
     @StoredName("boot") String daemonStartId,
     @StoredName("underWay") List<OperationAssignment> runningOperations,
     @StoredName("finished") List<OperationReport> unconfirmedResults,
-    @Nullable String machineStartId) {
+    @Nullable String machineStartId,
+    @Nullable LeaderToken latestToken,
+    @Nullable Long lastSerial) {
   /** The flag of a node that holds the latest {@link #daemonStartId}. */
   public static final String DAEMON_START_ID = "boot";
 
@@ -47,6 +52,18 @@ public record NodeReport(
       String daemonStartId,
       List<OperationAssignment> runningOperations,
       List<OperationReport> unconfirmedResults) {
-    this(node, daemonStartId, runningOperations, unconfirmedResults, null);
+    this(node, daemonStartId, runningOperations, unconfirmedResults, null, null, null);
+  }
+
+  /** Returns the report with the start of the node's machine, and with other results. */
+  public NodeReport with(@Nullable String newMachineStartId, List<OperationReport> results) {
+    return new NodeReport(
+        node,
+        daemonStartId,
+        runningOperations,
+        results,
+        newMachineStartId,
+        latestToken,
+        lastSerial);
   }
 }

@@ -18,9 +18,14 @@ public record OperationAssignment(
     long number,
     @StoredName("order") PlannedOperation operation,
     PlannedAgentCall call) {
-  /** Returns the same operation under another token and number. */
-  public OperationAssignment reassign(LeaderToken newToken, long newNumber) {
-    return new OperationAssignment(newToken, newNumber, operation, call);
+  /** Returns the same assignment under a later token of the same leader. */
+  public OperationAssignment withToken(LeaderToken newToken) {
+    return new OperationAssignment(newToken, number, operation, call);
+  }
+
+  /** Whether a result of one assignment answers the other. */
+  public boolean isSameAssignment(OperationAssignment other) {
+    return number == other.number && token.isSameTerm(other.token) && isSameOperation(other);
   }
 
   /** Whether one run of the agent is enough for both assignments. */

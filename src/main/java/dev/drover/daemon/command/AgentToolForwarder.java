@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * leads.
  *
  * <p>Agents must be able to monitor and stop their services without a leader. So if none is elected
- * soon, a member answers queries itself. It also confirms changes of node attributes, and sends
- * them to the next leader.
+ * soon, a member answers queries itself. A change of its own attributes fails at once then, because
+ * it is not committed, but is still sent to the next leader.
  */
 public final class AgentToolForwarder implements ToolRequestFolder.RequestHandler {
   /** Port: sends a request to the leader. Called on the event loop. */
@@ -39,7 +39,7 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
   /** A little less than the timeout of the tools, so that they receive the reason. */
   private static final Duration TIMEOUT = Duration.ofSeconds(29);
 
-  /** The limit for changes that were confirmed without a leader. */
+  /** The limit for changes that wait for a leader after their tools have ended. */
   private static final int MAX_DEFERRED_CHANGES = 100;
 
   private final String node;
@@ -106,7 +106,7 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
     private String lastProblem = "the cluster has no leader at present";
     private boolean isFinished;
 
-    /** Whether this change was confirmed to the tool, and must still reach a leader. */
+    /** Whether the tool has its response, and the change must still reach a leader. */
     private boolean isDeferred;
 
     private PendingToolRequest(Map<String, String> arguments, Consumer<AgentToolResponse> respond) {
@@ -185,7 +185,10 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
       }
       if (fallback != null && canBeDeferred()) {
         isDeferred = true;
-        respond.accept(new AgentToolResponse(AgentToolResponse.OK, ""));
+        respond.accept(
+            new AgentToolResponse(
+                AgentToolResponse.UNAVAILABLE,
+                "the change is not committed, because the cluster has no leader: the next leader gets it"));
       }
       // The change may have been made. Setting the same value twice does no harm.
       lastProblem = response.text();
@@ -195,6 +198,7 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
     private boolean canBeDeferred() {
       return !isDeferred
           && !isFinished
+          && node.equals(arguments.get("node"))
           && pendingChanges.size() <= MAX_DEFERRED_CHANGES
           && AgentToolRequests.concernsNodeAttribute(new CommandArguments(arguments));
     }

@@ -30,7 +30,7 @@ final class AttributeCommandHandler {
     this.attributeUpdates = new TransientAttributeUpdates(context.loop()::schedule);
   }
 
-  /** Sets or removes a transient attribute, and responds once the change applies. */
+  /** Sets or removes a transient attribute, and responds once the change is committed. */
   void set(SetAttribute command, LeaderCommandContext request) {
     if (command.dampening().compareTo(MAX_AWAITED_DAMPENING) > 0) {
       throw new IllegalArgumentException(
@@ -77,12 +77,13 @@ final class AttributeCommandHandler {
   }
 
   private void confirm(LeaderCommandContext request) {
-    request
-        .respond()
-        .accept(
-            leadershipManager.activeLeader() == request.leader()
-                ? CommandResponse.ok("")
-                : CommandResponse.unavailable("another member leads now: nothing was changed"));
+    if (leadershipManager.activeLeader() == request.leader()) {
+      request.respondOnceCommitted("");
+    } else {
+      request
+          .respond()
+          .accept(CommandResponse.unavailable("another member leads now: nothing was changed"));
+    }
   }
 
   private LeaderStatus statusOf(LeaderCommandContext request) {

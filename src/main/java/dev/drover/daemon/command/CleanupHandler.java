@@ -40,16 +40,16 @@ final class CleanupHandler {
       NameCheck.checkResource(configuration, resource);
     }
     // On these nodes only the history shows which resources still run.
-    Set<String> nodesLeftRunning =
+    Set<String> absentNodes =
         state.status().nodes().stream()
-            .filter(NodeState::hasLeftWithRunningResources)
+            .filter(node -> node.hasLeftWithRunningResources() || isLost(node))
             .map(NodeState::name)
             .collect(Collectors.toSet());
     List<String> nodes =
         configuration.nodes().stream()
             .map(NodeConfig::name)
             .filter(node -> onlyNode == null || node.equals(onlyNode))
-            .filter(node -> !nodesLeftRunning.contains(node))
+            .filter(node -> !absentNodes.contains(node))
             .toList();
     request
         .leader()
@@ -58,7 +58,11 @@ final class CleanupHandler {
             status -> nodes.forEach(node -> forget(status.node(node), historyNames)),
             "cleanup of " + resource + " by " + request.requestedBy(),
             clock.instant());
-    request.respondOk("");
+    request.respondOnceCommitted("");
+  }
+
+  private static boolean isLost(NodeState node) {
+    return "false".equals(node.membershipStatus()) && "member".equals(node.expected());
   }
 
   private static void forget(NodeDraft node, Set<String> historyNames) {

@@ -1,6 +1,7 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.TransitionPlanner;
+import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.controller.state.ClusterStateSnapshot.LastChange;
 import dev.drover.controller.state.ConfigurationOverride;
@@ -98,6 +99,8 @@ public final class ClusterObserver {
     Votes votes = votes();
     List<ConfigurationOverride> overrides = replicatedState.current().snapshot().overrides();
     List<FencingReportEntry> fencingHistory = fencing(leader, activeLeader);
+    List<OperationAssignment> overdue =
+        activeLeader == null ? List.of() : activeLeader.overdueOperations();
     List<OtherNode> otherNodes = otherNodes();
     Map<String, NodeCondition> otherConditions = conditions.others();
     Map<String, Set<String>> autostartedServices = autostartCollector.autostartedServices();
@@ -115,6 +118,7 @@ public final class ClusterObserver {
           decision,
           overrides,
           fencingHistory,
+          overdue,
           otherNodes,
           nodeConditions,
           autostartedServices,
@@ -139,7 +143,8 @@ public final class ClusterObserver {
             ? context.site().networkCheckAddresses()
             : List.of(),
         addresses,
-        replica == null || !isLeader ? List.of() : silentMembers(replica));
+        replica == null || !isLeader ? List.of() : silentMembers(replica),
+        dependencies.failover().memberWithoutLog());
   }
 
   /** Returns the voters whose heartbeats arrive here, but no answers to the log. */

@@ -167,10 +167,7 @@ public record CommandDependencies(
     commands.register(NodeStopHandler.VERB, StopNodes::read, new NodeStopHandler(this)::stop);
     commands.register("attribute-set", SetAttribute::read, attributes::set);
     commands.register("attribute-show", ShowAttributes::read, attributes::show);
-    commands.register(
-        "ticket-set",
-        SetTicket::read,
-        new TicketCommandHandler(context, replicatedState, leadershipManager)::set);
+    commands.register("ticket-set", SetTicket::read, new TicketCommandHandler(context)::set);
     commands.register(AgentToolHandler.VERB, AgentToolRequests::check, agentTools::handle);
     AgentCatalogueHandler agents = new AgentCatalogueHandler(survey);
     commands.register("agent-list", arguments -> new ListAgents(), agents::list);

@@ -47,6 +47,17 @@ public final class CommandRouter {
       respond.accept(CommandResponse.ok(text));
     }
 
+    /** Reports success once the changes of the command are committed. */
+    void respondOnceCommitted(String text) {
+      leader.whenCommitted(
+          isCommitted ->
+              respond.accept(
+                  isCommitted
+                      ? CommandResponse.ok(text)
+                      : CommandResponse.unavailable(
+                          "the change may not be committed, because the leader has changed: see `drover status`, then try again")));
+    }
+
     ClusterState state() {
       return leader.clusterController().state();
     }
@@ -227,7 +238,9 @@ public final class CommandRouter {
             ? confirmPoweredOff(command)
             : null;
     String leader = leadershipManager.reachableLeader();
-    if (confirmation != null) {
+    if (confirmation != null && confirmation.exitCode() == CommandResponse.OK) {
+      respondOnceLeading(command.requester(), respond, 0);
+    } else if (confirmation != null) {
       respond.accept(confirmation);
     } else if (leader != null && !leader.equals(context.node())) {
       forward(leader, command, respond);
@@ -253,6 +266,24 @@ public final class CommandRouter {
         ConfirmPoweredOff.read(new CommandArguments(command.arguments()));
     return powerOffConfirmation.confirm(
         confirmation.node(), command.requester(), confirmation.isLossAccepted());
+  }
+
+  /** Responds to a confirmation once this member has continued alone, and has committed that. */
+  private void respondOnceLeading(
+      String requestedBy, Consumer<CommandResponse> respond, int finishedLeaderPolls) {
+    ActiveLeader leader = leadershipManager.activeLeader();
+    if (leader != null) {
+      new LeaderCommandContext(leader, requestedBy, respond).respondOnceCommitted("");
+    } else if (finishedLeaderPolls < 2 * MAX_LEADER_POLLS) {
+      context
+          .loop()
+          .schedule(
+              LEADER_POLL_INTERVAL,
+              () -> respondOnceLeading(requestedBy, respond, finishedLeaderPolls + 1));
+    } else {
+      respond.accept(
+          CommandResponse.unavailable("this member does not lead yet: see `drover status`"));
+    }
   }
 
   private void forward(

@@ -54,7 +54,7 @@ final class FencingConfirmationHandler {
     if (isUnlistedVoter) {
       removeVote(node, request);
     } else {
-      request.respondOk("");
+      request.respondOnceCommitted("");
     }
   }
 

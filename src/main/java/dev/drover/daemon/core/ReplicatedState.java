@@ -6,9 +6,13 @@ import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.LogEntry;
 import dev.drover.model.status.ClusterState;
 import dev.drover.raft.ReplicatedStateMachine;
+import dev.drover.raft.engine.GroupView;
+import dev.drover.raft.replica.RaftReplica;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds this member's copy of the replicated state: the Raft log updates it, any thread reads it.
@@ -29,19 +33,53 @@ public final class ReplicatedState implements ReplicatedStateMachine {
   }
 
   private final ClusterStateMachine stateMachine;
+  private final ClusterStateMachine.ConfigurationReader reader;
   private final EntryListener listener;
   private volatile View current;
+
+  /** The state after entries that are not known to be committed; null if none are assumed. */
+  private volatile @Nullable View assumed;
 
   /** Creates an empty state. */
   public ReplicatedState(ClusterStateMachine.ConfigurationReader reader, EntryListener listener) {
     this.stateMachine = new ClusterStateMachine(reader);
+    this.reader = reader;
     this.listener = listener;
     this.current = new View(stateMachine.snapshot(), stateMachine.state());
   }
 
   /** Returns the latest state. */
   public View current() {
-    return current;
+    View tentative = assumed;
+    return tentative == null ? current : tentative;
+  }
+
+  /**
+   * Assumes that all entries of this member's log are committed, until another one is applied or a
+   * leader is found. Without a leader, a member cannot know that. After a restart it would know
+   * nothing beyond its snapshot.
+   *
+   * @throws IOException if the log cannot be read
+   */
+  public void assumeEntriesOf(RaftReplica replica) throws IOException {
+    if (assumed != null) {
+      return;
+    }
+    View applied = current;
+    List<GroupView.Entry> entries = replica.entriesAfter(applied.snapshot().index());
+    if (!entries.isEmpty()) {
+      ClusterStateMachine copy = new ClusterStateMachine(reader);
+      copy.restore(applied.snapshot());
+      for (GroupView.Entry entry : entries) {
+        copy.apply(entry.index(), MessageCodec.decodeEntry(entry.content()));
+      }
+      assumed = new View(copy.snapshot(), copy.state());
+    }
+  }
+
+  /** Returns to the state after the applied entries. */
+  public void dropAssumedEntries() {
+    assumed = null;
   }
 
   @Override
@@ -55,6 +93,7 @@ public final class ReplicatedState implements ReplicatedStateMachine {
     byte[] reply = MessageCodec.encode(stateMachine.apply(index, entry));
     ClusterState before = current.state();
     current = new View(stateMachine.snapshot(), stateMachine.state());
+    assumed = null;
     listener.entryApplied(entry, before);
     return reply;
   }

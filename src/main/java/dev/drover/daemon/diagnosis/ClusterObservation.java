@@ -1,5 +1,6 @@
 package dev.drover.daemon.diagnosis;
 
+import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.format.report.ClusterStatusData.LinkState;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param decision what the rules conclude from the state
  * @param overrides the changes that commands made beside the configuration file
  * @param fencingHistory the fencing requests, oldest first
+ * @param overdueOperations the operations without a result after their timeout
  * @param otherNodes all other members, witnesses and worker nodes
  * @param conditions what nodes reported about their machines, by node name
  * @param autostartedServices the services that nodes start at boot by themselves, by node name
@@ -36,6 +38,7 @@ public record ClusterObservation(
     Decision decision,
     List<ConfigurationOverride> overrides,
     List<FencingReportEntry> fencingHistory,
+    List<OperationAssignment> overdueOperations,
     List<OtherNode> otherNodes,
     Map<String, NodeCondition> conditions,
     Map<String, Set<String>> autostartedServices,

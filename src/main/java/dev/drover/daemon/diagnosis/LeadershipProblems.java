@@ -31,6 +31,11 @@ final class LeadershipProblems {
       replication.silentMembers().forEach(this::addSilentMember);
     } else if (unopenedLog != null) {
       addUnopenedLog(unopenedLog);
+    } else if (replication.memberWithoutLog() != null) {
+      addError(
+          "%1$s has lost its copy of the cluster's state, and cannot vote: %2$s until it is fenced. If that fails, turn it off and confirm that."
+              .formatted(replication.memberWithoutLog(), NOTHING_HAPPENS),
+          "drover fence confirm --it-is-off " + replication.memberWithoutLog());
     } else if (observation.votes().present() >= observation.votes().majority()) {
       addMissingLeader();
     } else {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *     empty
  * @param addresses the address for replication of each other member
  * @param silentMembers the reachable members that do not answer this leader's log
+ * @param memberWithoutLog the other of two members if it has lost its log; otherwise null
  */
 public record ReplicationState(
     String node,
@@ -24,4 +25,5 @@ public record ReplicationState(
     @Nullable String continueAloneProblem,
     List<Address> silentNetwork,
     Map<String, Address> addresses,
-    List<String> silentMembers) {}
+    List<String> silentMembers,
+    @Nullable String memberWithoutLog) {}

@@ -1,5 +1,8 @@
 package dev.drover.daemon.diagnosis;
 
+import dev.drover.controller.EventLine;
+import dev.drover.controller.protocol.OperationAssignment;
+import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.format.report.AssessmentReport;
 import dev.drover.format.report.FailedOperation;
 import dev.drover.model.AgentId;
@@ -15,6 +18,7 @@ import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -54,6 +58,7 @@ final class ResourceProblems {
                 ResourceProblems::failureKey, LinkedHashMap::new, Collectors.toList()))
         .values()
         .forEach(this::addFailure);
+    observation.overdueOperations().forEach(this::addOverdue);
     boolean isManaged = decision.assessment().management() == ManagementMode.NORMAL;
     for (ResourceAssessment root : decision.assessment().resources()) {
       root.primitives().filter(ResourceAssessment::blocked).forEach(this::addBlocked);
@@ -65,6 +70,18 @@ final class ResourceProblems {
       }
     }
     return problems;
+  }
+
+  private void addOverdue(OperationAssignment assignment) {
+    PlannedOperation operation = assignment.operation();
+    problems.add(
+        ClusterProblem.error(
+            ResourceHistory.withoutInstanceNumber(operation.entry().resource()),
+            "%s is overdue: there is no result after its timeout of %d s, and the actions that follow it wait."
+                .formatted(
+                    EventLine.subject(operation),
+                    Duration.ofMillis(assignment.call().timeoutMs()).toSeconds()),
+            "ssh %s journalctl -u drover".formatted(operation.node())));
   }
 
   /** Adds a failure that a resource had on one or more nodes. */

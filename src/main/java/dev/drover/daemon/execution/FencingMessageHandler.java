@@ -10,9 +10,12 @@ import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.messaging.MessageHandlers;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.fencing.FencingResult.Certainty;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +27,7 @@ public final class FencingMessageHandler {
   private final NodeWorker nodeWorker;
   private final FencingService fencingService;
   private final FencingAssignmentHandler assignmentHandler;
+  private final Set<FencingAssignment> cancelled = new HashSet<>();
 
   public FencingMessageHandler(
       NodeContext context,
@@ -50,9 +54,31 @@ public final class FencingMessageHandler {
         (from, connection, message) -> cancel(message.assignment()));
   }
 
-  /** Reports to a new leader which nodes were fenced from here. */
-  public void leaderAnnounced(String leader) {
+  /** Cancels the fencing of earlier leaders, and reports which nodes were fenced from here. */
+  public void leaderAnnounced(String leader, LeaderToken token) {
+    cancelIf(
+        (assignment, by) ->
+            !assignment.token().isSameTerm(token) && assignment.token().compareTo(token) < 0);
     assignmentHandler.leaderChanged(leader);
+  }
+
+  /**
+   * Cancels the fencing that other leaders have assigned, because none of them can do so any more.
+   *
+   * @param leader null if no other member leads
+   */
+  public void leaderChanged(@Nullable String leader) {
+    cancelIf((assignment, by) -> !by.equals(leader));
+  }
+
+  private void cancelIf(BiPredicate<FencingAssignment, String> isOutdated) {
+    cancelled.retainAll(assignmentHandler.running.keySet());
+    assignmentHandler.running.forEach(
+        (assignment, by) -> {
+          if (isOutdated.test(assignment, by) && cancelled.add(assignment)) {
+            fencingService.cancelFencing(assignment.target(), "the term of its leader has ended");
+          }
+        });
   }
 
   /** Whether this member is fencing a node at present. */

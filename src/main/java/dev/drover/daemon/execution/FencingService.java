@@ -3,6 +3,7 @@ package dev.drover.daemon.execution;
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.Machine;
+import dev.drover.daemon.core.NodeContext;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.process.SystemTimer;
@@ -64,17 +65,22 @@ public final class FencingService implements AutoCloseable {
   private final InstantSource clock;
   private final DaemonLogger daemonLogger;
 
-  public FencingService(FenceAgent agents, Machine machine, DaemonLogger daemonLogger) {
+  public FencingService(FenceAgent agents, NodeContext context) {
+    Machine machine = context.machine();
     this.clock = machine.clock();
     this.timer = machine.newTimer("fence-timer");
-    this.daemonLogger = daemonLogger;
+    this.daemonLogger = context.logger();
     history = new FencingHistory(MAX_HISTORY, clock);
     runner =
         new DeviceRunner(
             agents, new FenceAgentMetadataCache(agents, new XmlFenceAgentMetadataReader()), timer);
     fencingExecutor =
         new FencingExecutor(
-            runner, new TargetCheck(runner, timer), history, timer, machine.random());
+            runner,
+            new TargetCheck(runner, timer),
+            history,
+            new StallAwareTimer(context, timer),
+            machine.random());
   }
 
   /** Replaces the fencing devices and levels by those of a configuration. */
@@ -116,8 +122,9 @@ public final class FencingService implements AutoCloseable {
   }
 
   /** Returns an agent that runs fencing devices as resources, and passes all other calls on. */
-  public ResourceAgent withDevices(ResourceAgent others) {
-    ResourceAgent devices = new FencingDeviceResourceAgent(runner, FencingService::device);
+  public ResourceAgent withDevices(ResourceAgent others, StartRecords startRecords) {
+    ResourceAgent devices =
+        new FencingDeviceResourceAgent(runner, FencingService::device, startRecords.resources());
     return (call, whenEnded) ->
         (call.agent().isFenceDevice() ? devices : others).start(call, whenEnded);
   }

@@ -1,10 +1,12 @@
 package dev.drover.daemon.execution;
 
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.core.Machine;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.XmlReloadSupportReader;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.executor.local.LocalAgentRunner;
+import dev.drover.executor.local.RunningAgentFiles;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.tools.AgentTools;
@@ -33,6 +35,7 @@ public final class MachineExecutor implements AutoCloseable {
   private static final int MAX_FENCE_AGENTS = 16;
 
   private final DaemonLogger daemonLogger;
+  private final RunningAgentFiles runningAgents;
   private final LocalAgentRunner agentRunner;
   private final FenceAgent fenceAgent;
   private final LocalProgramRunner fenceAgentPrograms =
@@ -42,9 +45,14 @@ public final class MachineExecutor implements AutoCloseable {
   private final LocalProgramRunner autostartQueries = new LocalProgramRunner(AUTOSTART_LIMITS);
 
   /** Creates an executor with the folders and limits of a site file. */
-  public MachineExecutor(SiteConfiguration site, DaemonLogger daemonLogger) {
+  public MachineExecutor(SiteConfiguration site, Machine machine, DaemonLogger daemonLogger) {
     this.daemonLogger = daemonLogger;
     SiteConfiguration.ResourceAgents agents = site.resourceAgents();
+    runningAgents =
+        new RunningAgentFiles(
+            site.dataFolder().resolve("running"),
+            machine.kernelBootId() + " " + machine.bootId(),
+            daemonLogger::warn);
     agentRunner =
         new LocalAgentRunner(
             agents.ocfFolder(),
@@ -52,7 +60,8 @@ public final class MachineExecutor implements AutoCloseable {
             agents.initScriptFolder(),
             new XmlReloadSupportReader(),
             daemonLogger::warn,
-            ProcessLimits.defaults(agents.maxConcurrent()));
+            ProcessLimits.defaults(agents.maxConcurrent()),
+            runningAgents);
     fenceAgent = new FenceAgentProgram(agents.fenceAgentFolders(), fenceAgentPrograms);
   }
 
@@ -63,6 +72,11 @@ public final class MachineExecutor implements AutoCloseable {
 
   public FenceAgent fenceAgent() {
     return fenceAgent;
+  }
+
+  /** Ends the agents that a killed daemon has left behind, and waits for that. */
+  public void endAgentsOfEarlierDaemon() {
+    runningAgents.endAll();
   }
 
   /** Returns a finder for the services that this machine starts at boot. */

@@ -261,14 +261,14 @@ public final class NodeWorker implements AutoCloseable {
     NodeReport report = executor.createReport();
     messageSender.send(
         newLeader,
-        truncate(
-            new NodeReport(
-                node,
-                report.daemonStartId(),
-                report.runningOperations(),
-                report.unconfirmedResults(),
-                machineStartId),
-            MAX_REPORT_BYTES));
+        truncate(report.with(machineStartId, report.unconfirmedResults()), MAX_REPORT_BYTES));
+  }
+
+  /** Handles the end of a connection, with which a report or result may have been lost. */
+  public void disconnected(String other) {
+    if (other.equals(leader) && localListener == null) {
+      leaderAnnounced(other, executor.latestLeaderToken());
+    }
   }
 
   @Override
@@ -290,13 +290,6 @@ public final class NodeWorker implements AutoCloseable {
     }
     int remaining = results.size() * 3 / 4;
     List<OperationReport> newest = results.subList(results.size() - remaining, results.size());
-    return truncate(
-        new NodeReport(
-            report.node(),
-            report.daemonStartId(),
-            report.runningOperations(),
-            newest,
-            report.machineStartId()),
-        maxBytes);
+    return truncate(report.with(report.machineStartId(), newest), maxBytes);
   }
 }

@@ -12,6 +12,7 @@ import dev.drover.executor.ResourceAgent;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +70,9 @@ public final class OperationExecutor {
   private final Map<Long, OperationReport> unconfirmedResults = new LinkedHashMap<>();
   private LeaderToken latestLeaderToken = LeaderToken.NONE;
   private long lastSerial;
+
+  /** The assignments with the latest token by their numbers. The leader may repeat them. */
+  private final Map<Long, OperationAssignment> latestAssignments = new HashMap<>();
 
   /** Creates an executor that knows of no earlier starts, and logs nothing. */
   public OperationExecutor(
@@ -137,6 +141,9 @@ public final class OperationExecutor {
     if (token.compareTo(latestLeaderToken) < 0) {
       return false;
     }
+    if (!token.equals(latestLeaderToken)) {
+      latestAssignments.clear();
+    }
     latestLeaderToken = token;
     return true;
   }
@@ -156,7 +163,14 @@ public final class OperationExecutor {
     List<OperationAssignment> running = new ArrayList<>();
     queues.values().forEach(queue -> running.addAll(queue.assignments()));
     running.addAll(monitors.withoutResult());
-    return new NodeReport(node, daemonStartId, running, List.copyOf(unconfirmedResults.values()));
+    return new NodeReport(
+        node,
+        daemonStartId,
+        running,
+        List.copyOf(unconfirmedResults.values()),
+        null,
+        latestLeaderToken,
+        lastSerial);
   }
 
   /** Whether an operation that changes a resource is running or queued. */
@@ -179,6 +193,9 @@ public final class OperationExecutor {
   public boolean startOperation(OperationAssignment assignment) {
     if (!acceptLeader(assignment.token())) {
       return false;
+    }
+    if (assignment.equals(latestAssignments.put(assignment.number(), assignment))) {
+      return true;
     }
     OperationHistoryWriter.HistoryEntry entry = assignment.operation().entry();
     String resource = entry.resource();

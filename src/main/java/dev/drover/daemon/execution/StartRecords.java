@@ -49,6 +49,11 @@ public final class StartRecords {
     return records.get(resource);
   }
 
+  /** Returns the resources that were started, and not stopped since. */
+  synchronized Set<String> resources() {
+    return Set.copyOf(records.keySet());
+  }
+
   /**
    * Returns the agent call for an operation; a stop or demote uses the agent and parameters of the
    * start.

@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -46,6 +47,7 @@ public final class ActiveLeader
   /**
    * What a leader uses of its node.
    *
+   * @param memberCount the number of members and witnesses in the site file
    * @param reachableNodes the reachable nodes that can run resources
    * @param fencingMembers the reachable members, which can fence others
    * @param lossConfirmation decides whether an unreachable node is lost for the majority as well
@@ -59,6 +61,7 @@ public final class ActiveLeader
    */
   record Dependencies(
       String node,
+      int memberCount,
       NodeEventLoop loop,
       MessageSender messageSender,
       Supplier<Set<String>> reachableNodes,
@@ -95,6 +98,11 @@ public final class ActiveLeader
   private final RaftReplica replica;
   private final StateReplicator stateReplicator;
   private final Map<FencingAssignment, Instant> fencingStartTimes = new LinkedHashMap<>();
+  private final OperationDeadlines operationDeadlines = new OperationDeadlines();
+
+  /** The latest decision whose assignments were all sent. A later token makes nodes reject them. */
+  private LeaderToken sentToken;
+
   private boolean isClosed;
   private boolean isStarted;
   private boolean isDeciding;
@@ -107,6 +115,7 @@ public final class ActiveLeader
       ClusterState state) {
     this.dependencies = dependencies;
     this.replica = replica;
+    this.sentToken = token;
     this.reportCollector = new NodeReportCollector(dependencies, this);
     this.fencingDispatcher =
         new FencingDispatcher(
@@ -131,6 +140,7 @@ public final class ActiveLeader
     dependencies.reachableNodes().get().forEach(this::announceLeadership);
     watchdogFencing.start();
     scheduleRecheck();
+    checkDeadlines();
     reportCollector.expectAll();
     isStarted = true;
     handleQueuedEvents();
@@ -158,9 +168,10 @@ public final class ActiveLeader
   /** Announces to a node that this member leads, and repeats messages that may have been lost. */
   @Override
   public void announceLeadership(String node) {
-    dependencies
-        .messageSender()
-        .send(node, new ClusterMessage.LeaderAnnouncement(clusterController.token()));
+    if (stateReplicator.isIdle()) {
+      sentToken = clusterController.token();
+    }
+    dependencies.messageSender().send(node, new ClusterMessage.LeaderAnnouncement(sentToken));
     fencingDispatcher.resendAssignments(node);
   }
 
@@ -176,6 +187,40 @@ public final class ActiveLeader
                 scheduleRecheck();
               }
             });
+  }
+
+  private void checkDeadlines() {
+    if (isClosed) {
+      return;
+    }
+    dependencies.loop().schedule(OperationDeadlines.CHECK_INTERVAL, this::checkDeadlines);
+    OperationDeadlines.Outcome outcome =
+        operationDeadlines.check(
+            clusterController.pendingOperations(), dependencies.monotonicClock().instant());
+    outcome.nodesToAsk().forEach(this::announceLeadership);
+    for (OperationAssignment expired : outcome.expired()) {
+      operationUnanswered(
+          expired,
+          "%s has not answered for %d s"
+              .formatted(expired.operation().node(), OperationDeadlines.MAX_SILENCE.toSeconds()));
+    }
+  }
+
+  private void operationUnanswered(OperationAssignment assignment, String reason) {
+    enqueue(
+        () ->
+            clusterController.operationUnanswered(
+                assignment, reason, dependencies.clock().instant()));
+  }
+
+  /** Returns the operations whose results are missing although their timeouts have passed. */
+  public List<OperationAssignment> overdueOperations() {
+    return operationDeadlines.overdue(dependencies.monotonicClock().instant());
+  }
+
+  /** Reports whether all changes so far are committed, as soon as that is known. */
+  public void whenCommitted(Consumer<Boolean> callback) {
+    stateReplicator.whenCommitted(callback);
   }
 
   @Override
@@ -201,6 +246,11 @@ public final class ActiveLeader
   void reported(NodeReport report) {
     enqueue(
         () -> {
+          if (clusterController.isOutdated(report)) {
+            announceLeadership(report.node());
+            return;
+          }
+          operationDeadlines.reported(report.node(), dependencies.monotonicClock().instant());
           report
               .unconfirmedResults()
               .forEach(
@@ -283,7 +333,7 @@ public final class ActiveLeader
     stateReplicator.sendAfterCommit(() -> sendOperation(assignment));
   }
 
-  /** Logs the new decision, which the lines of the node and of the result name. */
+  /** Logs the repetition, which is no event of the cluster. */
   @Override
   public void reassignOperation(OperationAssignment assignment) {
     dependencies
@@ -306,11 +356,7 @@ public final class ActiveLeader
             .send(node, new ClusterMessage.OperationAssignmentMessage(assignment))
         && !dependencies.reachableNodes().get().contains(node)
         && !reportCollector.isAwaiting(node)) {
-      String reason = "no connection to " + node;
-      enqueue(
-          () ->
-              clusterController.operationUndeliverable(
-                  assignment, reason, dependencies.clock().instant()));
+      operationUnanswered(assignment, "no connection to " + node);
     }
   }
 
@@ -415,7 +461,7 @@ public final class ActiveLeader
 
   /** Returns the running fencing assignments with their start times. */
   public Map<FencingAssignment, Instant> runningFencing() {
-    return Map.copyOf(fencingStartTimes);
+    return new LinkedHashMap<>(fencingStartTimes);
   }
 
   @Override
@@ -435,6 +481,8 @@ public final class ActiveLeader
   @Override
   public void replicate(ClusterState state, List<EventLine> eventLines) {
     watchdogFencing.statusAppended(state.status());
+    LeaderToken token = clusterController.token();
+    stateReplicator.sendAfterCommit(() -> sentToken = token);
     stateReplicator.append(state, eventLines);
   }
 
@@ -461,6 +509,7 @@ public final class ActiveLeader
   /** Stops deciding, because this member does not lead any more. */
   void close() {
     isClosed = true;
+    fencingStartTimes.keySet().forEach(fencingDispatcher::cancel);
     stateReplicator.close();
     watchdogFencing.close();
     reportCollector.close();

@@ -98,7 +98,8 @@ public final class LeadershipManager implements PausableLeadership {
   }
 
   private void startActiveLeader(RaftReplica replica, EpochAndTerm term) {
-    failover.cancelFencing();
+    failover.leaderElected();
+    TwoMemberFailover.LostMember lostMember = failover.finish(term.epoch());
     leader = context.node();
     leaderLossHandler.leadershipGained();
     context
@@ -106,14 +107,19 @@ public final class LeadershipManager implements PausableLeadership {
         .log("%s leads, epoch %d term %d".formatted(context.node(), term.epoch(), term.term()));
     epochAndTerm = term;
     stopDeciding();
+    if (failover.isTakingOver()) {
+      // The log still works, but the other member gets no messages. This resumes if it returns.
+      return;
+    }
+    replicatedState.dropAssumedEntries();
     LeaderToken first = new LeaderToken(term.epoch(), term.term(), 0);
     ActiveLeader next =
         leaderFactory.create(
             replica,
-            latestToken.isSameTerm(first) ? latestToken : first,
+            latestToken.isSameTerm(first) ? latestToken.next() : first,
             () -> restartDeciding(term));
     activeLeader = next;
-    TwoMemberFailover.LostMember lostMember = failover.takeMemberKnownOff(term.epoch());
+
     if (lostMember != null) {
       recordLoss(next, lostMember);
     }
@@ -142,6 +148,10 @@ public final class LeadershipManager implements PausableLeadership {
   public void leaderChanged(@Nullable String name) {
     leader = name;
     epochAndTerm = null;
+    if (name != null) {
+      failover.leaderElected();
+      replicatedState.dropAssumedEntries();
+    }
     stopDeciding();
     leaderLossHandler.leaderChanged(name);
   }
@@ -175,7 +185,7 @@ public final class LeadershipManager implements PausableLeadership {
   }
 
   private void restartActiveLeader(EpochAndTerm term) {
-    if (term.equals(epochAndTerm) && activeLeader == null && failover.memberBeingFenced() == null) {
+    if (term.equals(epochAndTerm) && activeLeader == null && !failover.isTakingOver()) {
       leadershipGained(term);
     }
   }
@@ -234,6 +244,7 @@ public final class LeadershipManager implements PausableLeadership {
       ActiveLeader.Dependencies dependencies =
           new ActiveLeader.Dependencies(
               context.node(),
+              context.site().members().size(),
               context.loop(),
               messageSender,
               reachableNodes::names,

@@ -39,7 +39,7 @@ public final class MemberAdmission {
 
   /** Handles the status of another member's log. */
   public void statusReceived(String from, ClusterMessage.LogStatus status) {
-    if (status.asksToJoin() && failover.reportedWithoutLog(from)) {
+    if (failover.logStatusReceived(from, status.asksToJoin())) {
       return;
     }
     ActiveLeader activeLeader = leadershipManager.activeLeader();

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,9 @@ final class StateReplicator {
   private @Nullable Throwable appendError;
   private boolean isClosed;
 
+  /** Completes on the event loop with whether all appended states were committed. */
+  private CompletableFuture<Boolean> allCommitted = CompletableFuture.completedFuture(true);
+
   /**
    * Creates a replicator that has appended nothing.
    *
@@ -77,6 +81,23 @@ final class StateReplicator {
   /** Runs an action once the next appended state is committed. */
   void sendAfterCommit(Runnable action) {
     actionsAfterCommit.add(action);
+  }
+
+  /**
+   * Reports whether all states that were appended so far are committed, as soon as that is known.
+   */
+  void whenCommitted(Consumer<Boolean> callback) {
+    if (allCommitted.isDone()) {
+      callback.accept(allCommitted.join());
+    } else {
+      var unused =
+          allCommitted.thenAccept(isCommitted -> loop.execute(() -> callback.accept(isCommitted)));
+    }
+  }
+
+  /** Whether no message waits for a commit. */
+  boolean isIdle() {
+    return allCommitted.isDone() && actionsAfterCommit.isEmpty();
   }
 
   /** Notes that the next appended state contains the result of a node. */
@@ -112,12 +133,17 @@ final class StateReplicator {
     latestResults.clear();
     List<Runnable> actions = List.copyOf(actionsAfterCommit);
     actionsAfterCommit.clear();
+    CompletableFuture<Boolean> committed = new CompletableFuture<>();
+    allCommitted = allCommitted.thenCombine(committed, Boolean::logicalAnd);
     var unused =
         CompletableFuture.allOf(appends.toArray(new CompletableFuture<?>[0]))
             .whenComplete(
                 (done, problem) ->
                     loop.execute(
-                        () -> appendsEnded(state.status(), results, actions, eventLines, problem)));
+                        () -> {
+                          appendsEnded(state.status(), results, actions, eventLines, problem);
+                          committed.complete(problem == null);
+                        }));
   }
 
   private static List<byte[]> split(LogEntry.StatusChange whole) {
@@ -138,7 +164,11 @@ final class StateReplicator {
       return CompletableFuture.failedFuture(before);
     }
     try {
-      return log.apply(entry);
+      CompletableFuture<?> appended = log.apply(entry);
+      if (appended.isCompletedExceptionally()) {
+        appendError = appended.handle((result, problem) -> problem).join();
+      }
+      return appended;
     } catch (RuntimeException e) {
       appendError = e;
       return CompletableFuture.failedFuture(e);

@@ -15,8 +15,8 @@ import dev.drover.raft.EpochAndTerm;
 import dev.drover.raft.replica.RaftReplica;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,7 +46,7 @@ final class WatchdogFencing implements WatchdogLeaseGranter.Leader {
    * The assignments that wait for a watchdog, each with the boot of the node that promised to reset
    * itself.
    */
-  private final Map<FencingAssignment, String> awaitedResets = new HashMap<>();
+  private final Map<FencingAssignment, String> awaitedResets = new LinkedHashMap<>();
 
   /** The committed status, followed by those that are being appended. */
   private final List<ReportedClusterStatus> statuses = new ArrayList<>();
@@ -140,7 +140,8 @@ final class WatchdogFencing implements WatchdogLeaseGranter.Leader {
 
   /** Handles a node's report before any other class does. */
   void nodeReported(NodeReport report) {
-    for (Map.Entry<FencingAssignment, String> timeout : Map.copyOf(awaitedResets).entrySet()) {
+    for (Map.Entry<FencingAssignment, String> timeout :
+        new LinkedHashMap<>(awaitedResets).entrySet()) {
       FencingAssignment assignment = timeout.getKey();
       if (assignment.target().equals(report.node())
           && !report.daemonStartId().equals(timeout.getValue())) {
@@ -202,7 +203,7 @@ final class WatchdogFencing implements WatchdogLeaseGranter.Leader {
     if (isClosed) {
       return;
     }
-    String quorumProblem = WatchdogFencingTimeout.quorumProblem(voters().size());
+    String quorumProblem = WatchdogFencingTimeout.quorumProblem(voteCount());
     WatchdogFencingTimeout timeout =
         quorumProblem.isEmpty()
             ? WatchdogFencingTimeout.of(
@@ -249,6 +250,11 @@ final class WatchdogFencing implements WatchdogLeaseGranter.Leader {
         .orElse(Duration.ZERO);
   }
 
+  /** Counts also members that have lost their log, and get their vote back. */
+  private int voteCount() {
+    return Math.max(voters().size(), dependencies.memberCount());
+  }
+
   /** Returns whether leases are required. Until the first decision, that stays as it was. */
   @Override
   public boolean requiresLeases() {
@@ -258,7 +264,7 @@ final class WatchdogFencing implements WatchdogLeaseGranter.Leader {
     if (watchdogTime().isZero()) {
       return false;
     }
-    String quorumProblem = WatchdogFencingTimeout.quorumProblem(voters().size());
+    String quorumProblem = WatchdogFencingTimeout.quorumProblem(voteCount());
     if (!quorumProblem.isEmpty() && !quorumProblem.equals(lastQuorumProblem)) {
       dependencies.daemonLogger().warn(quorumProblem);
     }

@@ -163,6 +163,10 @@ public final class FailureDetector {
     UnreachableDaemonState daemon =
         UnreachableDaemonState.of(
             result, endedDaemons.contains(peer), site.member(peer.name()).isPresent());
+    if (previous == UnreachableDaemonState.STARTING && daemon == UnreachableDaemonState.ENDED) {
+      // Its port may be closed for a moment, or systemd may be starting the daemon once more.
+      daemon = previous;
+    }
     Duration waited = daemon.hasReplacedHungOne(previous) ? Duration.ZERO : waitedBefore;
     Duration returnTimeout = daemon.returnTimeout(site.timeouts());
     if (waited.compareTo(returnTimeout) >= 0) {
@@ -174,12 +178,13 @@ public final class FailureDetector {
           "%s: the machine answers, its daemon %s and has %d s to return"
               .formatted(peer.name(), daemon.description, returnTimeout.minus(waited).toSeconds()));
     }
+    UnreachableDaemonState latest = daemon;
     loop.schedule(
         RETRY_INTERVAL,
         () -> {
           if (absences.getOrDefault(peer, 0) == absence) {
             probes.remove(peer);
-            awaitReturn(peer, absence, waited.plus(RETRY_INTERVAL), daemon);
+            awaitReturn(peer, absence, waited.plus(RETRY_INTERVAL), latest);
           }
         });
   }

@@ -3,6 +3,7 @@ package dev.drover.daemon.membership;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.raft.LeadershipListener;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.RaftSettings;
@@ -54,6 +55,17 @@ public final class StartupLogSelection {
   /** Returns the open log; null before it is opened. */
   public @Nullable RaftReplica replica() {
     return replica;
+  }
+
+  /** Lets a state include the entries of the open log that no leader has confirmed. */
+  public void assumeOwnEntries(ReplicatedState state) {
+    try {
+      if (replica != null) {
+        state.assumeEntriesOf(replica);
+      }
+    } catch (IOException e) {
+      daemonLogger.warn("the log cannot be read: " + e.getMessage());
+    }
   }
 
   /** Returns why the log is not open; null if it is, or before the first attempt. */

@@ -4,6 +4,7 @@ import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.NodeWorker;
+import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.model.status.ClusterState;
 import dev.drover.transport.peer.PeerRole;
@@ -29,6 +30,7 @@ public final class LeaderLossHandler {
   private final NodeContext context;
   private final ReplicatedState replicatedState;
   private final ClusterRules rules;
+  private final StartupLogSelection logSelection;
   private final NodeWorker nodeWorker;
   private final TwoMemberFailover failover;
   private final Consumer<String> rebootOrPowerOff;
@@ -61,6 +63,7 @@ public final class LeaderLossHandler {
       NodeContext context,
       ReplicatedState replicatedState,
       ClusterRules rules,
+      StartupLogSelection logSelection,
       NodeWorker nodeWorker,
       TwoMemberFailover failover,
       Consumer<String> rebootOrPowerOff,
@@ -68,6 +71,7 @@ public final class LeaderLossHandler {
     this.context = context;
     this.replicatedState = replicatedState;
     this.rules = rules;
+    this.logSelection = logSelection;
     this.nodeWorker = nodeWorker;
     this.failover = failover;
     this.rebootOrPowerOff = rebootOrPowerOff;
@@ -148,6 +152,7 @@ public final class LeaderLossHandler {
       leaderWithoutLog = announcedLeader;
     } else {
       leaderWithoutLog = null;
+      logSelection.assumeOwnEntries(replicatedState);
       applyNoQuorumPolicy();
     }
     long announcements = announcementCount;

@@ -75,7 +75,7 @@ public final class PowerOffConfirmation {
               "`%s` was not reachable since this machine booted; maybe it continued alone before"
                   .formatted(node)));
     }
-    if (isLossAccepted && isOnlyVoter(replica)) {
+    if (isLossAccepted && replica.isOnlyVoter()) {
       return CommandResponse.ok(""); // the open log lets this member lead
     }
     if (!replica.isTwoMemberCluster()) {
@@ -104,11 +104,6 @@ public final class PowerOffConfirmation {
           "`%s` is reachable, so it is not down%nMaybe another node is meant, or this one is to be stopped first"
               .formatted(node));
     }
-  }
-
-  /** Returns whether the other member had left before this machine was powered off. */
-  private boolean isOnlyVoter(RaftReplica replica) {
-    return replica.members().size() == 1 && replica.members().get(0).name().equals(context.node());
   }
 
   private @Nullable RaftReplica openLogWithoutOthers() {

@@ -10,11 +10,15 @@ import dev.drover.daemon.membership.HostProbe;
 import dev.drover.daemon.membership.NodeLossConfirmation;
 import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.daemon.rules.ClusterRules;
+import dev.drover.model.status.ClusterState;
 import dev.drover.raft.replica.RaftReplica;
+import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BooleanSupplier;
@@ -46,25 +50,14 @@ public final class TwoMemberFailover {
   private final BooleanSupplier isClosed;
   private final HostProbe hostProbe;
   private final ExecutorService blockingTasks;
-  private @Nullable TwoMemberFencing peerFencing;
-  private @Nullable StopDuringPeerFencing localStops;
 
-  /** The other member if it was lost and has not been reachable since. */
-  private @Nullable String lostMember;
+  private PairState state = new PairState.Together();
 
   /** Whether this process has reached the other member, or has given it up. */
   private boolean isPeerDecided;
 
-  private boolean isShuttingDown;
-  private String lastLogLine = "";
-
-  /** Whether the last check found that this node has no network, which is logged once. */
-  private boolean isWithoutNetwork;
-
   private int noLogReports;
-
-  /** The other member if it is known to be off and this one does not lead alone yet. */
-  private @Nullable LostMember memberKnownOff;
+  private String lastContactProblem = "";
 
   /**
    * The other member, which is known to be off.
@@ -108,67 +101,101 @@ public final class TwoMemberFailover {
     this.isClosed = isClosed;
   }
 
-  /** Returns whether this member and one other are the only voters. */
+  /**
+   * Returns whether this member and one other are the only voters, and are meant to be. A larger
+   * cluster has two voters while a member that has lost its log is added again.
+   */
   public boolean isTwoMemberCluster() {
     RaftReplica replica = logSelection.replica();
-    return replica != null && replica.isTwoMemberCluster();
+    return replica != null && context.site().members().size() <= 2 && replica.isTwoMemberCluster();
   }
 
   /** Handles the loss of the other member. */
   public void memberLost(String peer) {
-    lostMember = peer;
-    fenceMember(peer);
+    giveUp(new PairState.Loss(peer, PairState.Cause.UNREACHABLE));
+  }
+
+  private void giveUp(PairState.Loss loss) {
+    if (state instanceof PairState.Together) {
+      tryToFence(new PairState.Waiting(loss, "", false));
+    }
   }
 
   /**
-   * Handles that the other member is reachable, but has lost its log. It still counts as a voter
-   * and cannot vote, so after a while it is treated as lost. Called once a second.
+   * Handles the status of the other member's log, which arrives once a second without a leader. A
+   * voter without its log cannot vote, so after a while it is treated as lost.
    *
-   * @return whether the other member still counts as a voter
+   * @return whether the other member has no log, and still counts as a voter
    */
-  public boolean reportedWithoutLog(String peer) {
+  public boolean logStatusReceived(String peer, boolean asksToJoin) {
     RaftReplica replica = logSelection.replica();
-    boolean isVoter =
-        replica != null
+    boolean isVoterWithoutLog =
+        asksToJoin
+            && replica != null
             && isTwoMemberCluster()
             && replica.members().stream().anyMatch(voter -> voter.name().equals(peer));
-    noLogReports = isVoter ? noLogReports + 1 : 0;
-    if (noLogReports == NO_LOG_REPORT_LIMIT) {
+    noLogReports = isVoterWithoutLog ? noLogReports + 1 : 0;
+    if (noLogReports >= NO_LOG_REPORT_LIMIT && state instanceof PairState.Together) {
       context.logger().warn("`%s` has lost its log and cannot vote".formatted(peer));
-      memberLost(peer);
+      giveUp(new PairState.Loss(peer, PairState.Cause.NO_LOG));
     }
-    return isVoter;
+    return isVoterWithoutLog;
   }
 
   /** Handles that heartbeats of a node arrive. */
   public void nodeReachable(String node) {
     isPeerDecided |= context.site().member(node).isPresent();
-    if (node.equals(lostMember)) {
-      lostMember = null;
+    if (new PairState.Loss(node, PairState.Cause.UNREACHABLE).equals(state.currentLoss())
+        && !(state instanceof PairState.SwitchingLog)) {
+      endFailover();
+      leadership.resumeDeciding();
+    }
+  }
+
+  /** Handles that the log has elected a leader, for which it needed the votes of both members. */
+  public void leaderElected() {
+    noLogReports = 0;
+    PairState.Loss loss = state.currentLoss();
+    if (loss != null
+        && loss.cause() == PairState.Cause.NO_LOG
+        && !(state instanceof PairState.SwitchingLog)) {
+      endFailover();
+    }
+  }
+
+  /** Cancels the fencing, unless a device was asked already. */
+  private void endFailover() {
+    if (state instanceof PairState.Fencing ended) {
+      ended.fencing().end();
+      fencingService.cancelFencing(ended.loss().member(), "it is reachable again");
+      endStops(ended.stops(), false);
+    }
+    state = new PairState.Together();
+  }
+
+  private static void endStops(@Nullable StopDuringPeerFencing stops, boolean continuesAlone) {
+    if (stops != null) {
+      stops.end(continuesAlone);
     }
   }
 
   /** Stores that this process was asked to stop, so that the next one fences no absent member. */
   public void shutdownRequested() {
-    isShuttingDown = true;
-    storePeerContact();
+    storeContact(true);
   }
 
-  private void storePeerContact() {
+  private void storeContact(boolean isShuttingDown) {
     RaftReplica replica = logSelection.replica();
     try {
-      if (replica != null) {
+      if (replica != null && context.site().members().size() <= 2) {
         replica.recordContact(isShuttingDown);
       }
     } catch (IOException e) {
-      logOnce("cannot store that the other member is reachable: " + e.getMessage());
-    }
-  }
-
-  private void logOnce(String line) {
-    if (!line.equals(lastLogLine)) {
-      lastLogLine = line;
-      context.logger().warn(line);
+      String problem = "cannot store that the other member is reachable: " + e.getMessage();
+      if (!problem.equals(lastContactProblem)) {
+        lastContactProblem = problem;
+        context.logger().warn(problem);
+      }
     }
   }
 
@@ -178,7 +205,7 @@ public final class TwoMemberFailover {
    */
   private void giveUpAbsentMember() {
     if (isPeerDecided
-        || isShuttingDown
+        || nodeWorker.isShutdownRequested()
         || leadership.leader() != null
         || !logSelection.continuesKilledProcess()) {
       return;
@@ -197,64 +224,89 @@ public final class TwoMemberFailover {
 
   /** Checks once a second whether a lost member can be fenced now, or leadership can resume. */
   public void check() {
-    if (!isTwoMemberCluster()
-        || peerFencing != null
-        || memberKnownOff != null
-        || isClosed.getAsBoolean()) {
+    if (isClosed.getAsBoolean()) {
       return;
     }
-    String peer = lostMember;
-    if (peer != null) {
-      fenceMember(peer);
-    } else {
-      storePeerContact();
-      giveUpAbsentMember();
+    if (state instanceof PairState.Waiting waiting) {
+      tryToFence(waiting);
+    } else if (state instanceof PairState.Together) {
+      storeContact(nodeWorker.isShutdownRequested());
+      if (isTwoMemberCluster()) {
+        giveUpAbsentMember();
+      }
       leadership.resumeDeciding();
     }
   }
 
-  private void fenceMember(String peer) {
+  private void tryToFence(PairState.Waiting waiting) {
     RaftReplica replica = logSelection.replica();
-    if (replica == null || peerFencing != null) {
+    PairState.Loss loss = waiting.loss();
+    if (replica == null || !isTwoMemberCluster()) {
+      state = new PairState.Together();
       return;
     }
     // After a request to shut down, the other member may have removed this one and continued.
+    // What only a member without a log knew is lost anyway.
     Optional<String> problem =
         nodeWorker.isShutdownRequested()
             ? Optional.of("it is shutting down")
-            : replica.continueAloneProblem();
+            : loss.cause() == PairState.Cause.NO_LOG
+                ? Optional.empty()
+                : replica.continueAloneProblem();
     if (problem.isPresent()) {
-      logOnce(
+      keepWaiting(
+          waiting,
           "`%s` is lost, and this member does not continue alone: %s"
-              .formatted(peer, problem.get()));
+              .formatted(loss.member(), problem.get()),
+          false);
       return;
     }
-    lastLogLine = "";
     leadership.stopDeciding();
-    TwoMemberFencing next =
-        new TwoMemberFencing(
-            context,
-            peer,
-            rules.planner(),
-            replicatedState.current().state(),
-            (assignment, state, ended) ->
-                fencingService.startFencing(assignment, state, context.node(), ended),
-            this::runWhenNetworkIsReachable,
-            reason -> continueAlone(peer, reason, false));
-    peerFencing = next;
-    if (context.site().networkCheckAddresses().isEmpty()) {
-      startFencing(next);
-    } else {
-      checkNetwork(isReachable -> networkChecked(next, isReachable));
+    List<Address> addresses = context.site().networkCheckAddresses();
+    if (addresses.isEmpty()) {
+      startFencing(loss);
+      return;
     }
+    PairState checking = new PairState.CheckingNetwork(waiting);
+    state = checking;
+    checkNetwork(
+        checking,
+        isReachable -> {
+          if (isReachable) {
+            startFencing(loss);
+          } else {
+            keepWaiting(
+                waiting,
+                "none of %s answers: this node has no network, and fences no member"
+                    .formatted(addresses),
+                true);
+          }
+        });
   }
 
-  /** Checks the network, and passes the result to the event loop. */
-  private void checkNetwork(Consumer<Boolean> whenChecked) {
+  private void keepWaiting(PairState.Waiting before, String obstacle, boolean isWithoutNetwork) {
+    if (!obstacle.equals(before.obstacle())) {
+      context.logger().warn(obstacle);
+    }
+    state = new PairState.Waiting(before.loss(), obstacle, isWithoutNetwork);
+  }
+
+  /** Checks the network, and passes the result to the event loop unless the state has changed. */
+  @SuppressWarnings("ReferenceEquality") // a later check has an equal state
+  private void checkNetwork(PairState during, Consumer<Boolean> whenChecked) {
     var unused =
         hostProbe
             .isAnyReachable(context.site().networkCheckAddresses())
-            .thenAcceptAsync(whenChecked, context.loop());
+            .thenAccept(
+                isReachable ->
+                    context
+                        .loop()
+                        .execute(
+                            () -> {
+                              if (state == during) {
+                                whenChecked.accept(isReachable);
+                              }
+                            }));
   }
 
   /**
@@ -264,50 +316,48 @@ public final class TwoMemberFailover {
   private void runWhenNetworkIsReachable(Runnable task) {
     if (context.site().networkCheckAddresses().isEmpty()) {
       task.run();
-    } else if (!isClosed.getAsBoolean()) {
+    } else if (state instanceof PairState.Fencing) {
       checkNetwork(
+          state,
           isReachable -> {
             if (isReachable) {
               task.run();
-            } else if (peerFencing != null) {
+            } else {
               context.loop().schedule(RETRY_INTERVAL, () -> runWhenNetworkIsReachable(task));
             }
           });
     }
   }
 
-  private void networkChecked(TwoMemberFencing next, boolean isReachable) {
-    if (peerFencing != next) {
-      return;
-    }
-    if (isReachable) {
-      isWithoutNetwork = false;
-      startFencing(next);
-      return;
-    }
-    peerFencing = null;
-    if (!isWithoutNetwork) {
-      isWithoutNetwork = true;
-      context
-          .logger()
-          .warn(
-              "none of %s answers: this node has no network, and fences no member"
-                  .formatted(context.site().networkCheckAddresses()));
-    }
-  }
-
-  private void startFencing(TwoMemberFencing next) {
-    next.start();
-    if (next.isFencing()) {
-      StopDuringPeerFencing stops =
-          new StopDuringPeerFencing(
-              context.node(),
-              nodeWorker,
-              rules.planner(),
-              LostNodeMarker.withMemberLost(replicatedState.current().state(), next.peer()),
-              context.clock(),
-              context.logger());
-      localStops = stops;
+  private void startFencing(PairState.Loss loss) {
+    String peer = loss.member();
+    logSelection.assumeOwnEntries(replicatedState);
+    ClusterState known = replicatedState.current().state();
+    TwoMemberFencing fencing =
+        new TwoMemberFencing(
+            context,
+            peer,
+            rules.planner(),
+            known,
+            (assignment, lost, ended) ->
+                fencingService.startFencing(assignment, lost, context.node(), ended),
+            this::runWhenNetworkIsReachable,
+            reason -> continueAlone(peer, reason, false));
+    // A fencing that a leader has assigned would be joined, and then cancelled with its term.
+    fencingService.cancelFencing(peer, "this member fences it without a leader");
+    fencing.start();
+    StopDuringPeerFencing stops =
+        fencing.isFencing()
+            ? new StopDuringPeerFencing(
+                context.node(),
+                nodeWorker,
+                rules.planner(),
+                LostNodeMarker.withMemberLost(known, peer),
+                context.clock(),
+                context.logger())
+            : null;
+    state = new PairState.Fencing(loss, fencing, stops);
+    if (stops != null) {
       stops.start();
     }
   }
@@ -323,53 +373,56 @@ public final class TwoMemberFailover {
     if (replica == null) {
       return;
     }
-    StopDuringPeerFencing stops = localStops;
-    memberKnownOff =
-        new LostMember(peer, reason, replica.epoch(), stops == null ? next -> {} : stops::replayTo);
+    PairState.Loss loss =
+        Objects.requireNonNullElse(
+            state.currentLoss(), new PairState.Loss(peer, PairState.Cause.UNREACHABLE));
+    boolean mayLose =
+        isLossAccepted
+            || (loss.cause() == PairState.Cause.NO_LOG
+                && replica.continueAloneProblem().isPresent());
+    StopDuringPeerFencing stops =
+        state instanceof PairState.Fencing fencing ? fencing.stops() : null;
+    state =
+        new PairState.SwitchingLog(
+            loss,
+            new LostMember(
+                peer, reason, replica.epoch(), stops == null ? next -> {} : stops::replayTo),
+            stops);
     blockingTasks.execute(
         () -> {
           try {
-            replica.continueAlone(peer, isLossAccepted);
+            replica.continueAlone(peer, mayLose);
           } catch (IOException | IllegalStateException e) {
-            context.loop().execute(() -> continueAloneFailed(String.valueOf(e.getMessage())));
+            context
+                .loop()
+                .execute(
+                    () -> {
+                      endStops(stops, false);
+                      keepWaiting(
+                          new PairState.Waiting(loss, "", false),
+                          "this member cannot continue alone: " + e.getMessage(),
+                          false);
+                    });
           }
         });
   }
 
-  private void continueAloneFailed(String problem) {
-    context.logger().warn("this member cannot continue alone: " + problem);
-    memberKnownOff = null;
-    peerFencing = null;
-    endLocalStops();
-  }
-
-  /** Cancels the fencing of the other member, because it is reachable again or this one leads. */
-  public void cancelFencing() {
-    TwoMemberFencing before = peerFencing;
-    if (before != null) {
-      before.end();
-      fencingService.cancelFencing(before.peer(), "it is reachable again");
-      peerFencing = null;
-      endLocalStops();
-    }
-  }
-
-  private void endLocalStops() {
-    StopDuringPeerFencing stops = localStops;
-    if (stops != null) {
-      localStops = null;
-      stops.end(memberKnownOff != null);
-    }
-  }
-
   /** Returns whether this node fences no other one because none of its network answers. */
   public boolean isWithoutNetwork() {
-    return isWithoutNetwork;
+    PairState last =
+        state instanceof PairState.CheckingNetwork checking ? checking.before() : state;
+    return last instanceof PairState.Waiting waiting && waiting.isWithoutNetwork();
   }
 
-  /** Returns the member that this one is fencing; null if there is none. */
-  public @Nullable String memberBeingFenced() {
-    return peerFencing == null ? null : peerFencing.peer();
+  /** Returns the other member if it was given up because it has no log; otherwise null. */
+  public @Nullable String memberWithoutLog() {
+    PairState.Loss loss = state.currentLoss();
+    return loss != null && loss.cause() == PairState.Cause.NO_LOG ? loss.member() : null;
+  }
+
+  /** Returns whether this member must not decide, because it is taking over from the other one. */
+  public boolean isTakingOver() {
+    return !(state instanceof PairState.Together || state instanceof PairState.Waiting);
   }
 
   /**
@@ -378,29 +431,29 @@ public final class TwoMemberFailover {
    * @return false if this member neither fences that member nor knows already that it is off
    */
   boolean confirmMemberOff(String node, String by) {
-    TwoMemberFencing fencing = peerFencing;
-    if (fencing != null && fencing.peer().equals(node)) {
+    if (state instanceof PairState.Fencing fencing && fencing.loss().member().equals(node)) {
       fencingService.confirmNodeOff(node, by);
-      fencing.confirmedByOperator(by);
+      fencing.fencing().confirmedByOperator(by);
       return true;
     }
-    return memberKnownOff != null && memberKnownOff.name().equals(node);
+    return state instanceof PairState.SwitchingLog switching
+        && switching.loss().member().equals(node);
   }
 
   /**
-   * Returns the other member if this one leads alone because that one is off. Each loss is returned
-   * once.
+   * Ends the failover, because this member leads.
    *
    * @param epoch the epoch in which this member leads now
-   * @return null if no loss led to this epoch
+   * @return the other member if its loss has led to this epoch; otherwise null
    */
-  public @Nullable LostMember takeMemberKnownOff(long epoch) {
-    LostMember before = memberKnownOff;
-    if (before == null || epoch <= before.epoch()) {
+  public @Nullable LostMember finish(long epoch) {
+    if (!(state instanceof PairState.SwitchingLog switching)
+        || epoch <= switching.member().epoch()) {
       return null;
     }
-    memberKnownOff = null;
-    return before;
+    state = new PairState.Together();
+    endStops(switching.stops(), true);
+    return switching.member();
   }
 
   public void close() {

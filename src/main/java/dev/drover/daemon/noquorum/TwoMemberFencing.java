@@ -76,10 +76,6 @@ final class TwoMemberFencing {
     return !isEnded && !fencingReason.isEmpty();
   }
 
-  String peer() {
-    return peer;
-  }
-
   /** Asks the rules whether the member is to be fenced, and does so. */
   void start() {
     if (isEnded) {

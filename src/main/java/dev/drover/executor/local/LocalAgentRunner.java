@@ -8,11 +8,13 @@ import dev.drover.executor.PacemakerToolCheck;
 import dev.drover.executor.ReloadSupportCache;
 import dev.drover.executor.ReloadSupportCache.ReloadSupportReader;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.ResourceAgent.RunningCall;
 import dev.drover.executor.SerialResourceAgent;
 import dev.drover.executor.ServiceAgent;
 import dev.drover.executor.compose.ComposeAgent;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
+import dev.drover.executor.process.ProgramRegistry;
 import dev.drover.executor.systemd.SystemdAgent;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,6 +57,24 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
   private final Map<String, ResourceAgent> otherAgents;
   private final ResourceAgent serialAgent = new SerialResourceAgent(this::startNow);
 
+  /** Creates agents that no later process needs to find. */
+  public LocalAgentRunner(
+      Path ocfRoot,
+      @Nullable Path toolFolder,
+      Path initScriptFolder,
+      @Nullable ReloadSupportReader metadataReader,
+      Consumer<String> logger,
+      ProcessLimits limits) {
+    this(
+        ocfRoot,
+        toolFolder,
+        initScriptFolder,
+        metadataReader,
+        logger,
+        limits,
+        ProgramRegistry.NONE);
+  }
+
   /**
    * Creates the agents, which are looked up in the given folders.
    *
@@ -65,6 +85,7 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
    * @param metadataReader reads how OCF agents reload; null if they are not to be asked
    * @param logger receives warnings about agents, one line each
    * @param limits apply separately to stops, monitors and all other tasks
+   * @param registry keeps track of the agents that change resources
    */
   public LocalAgentRunner(
       Path ocfRoot,
@@ -72,7 +93,8 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
       Path initScriptFolder,
       @Nullable ReloadSupportReader metadataReader,
       Consumer<String> logger,
-      ProcessLimits limits) {
+      ProcessLimits limits,
+      ProgramRegistry registry) {
     systemdAgent =
         new SystemdAgent(
             SystemdAgent.SYSTEM_BUS,
@@ -92,10 +114,10 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
               "service", new ServiceAgent(lsbAgent, systemdAgent),
               "compose", new ComposeAgent(ComposeAgent.DEFAULT_FOLDERS, supervisor));
         };
-    stopAgents = createAgents.apply(new LocalProgramRunner(limits));
+    stopAgents = createAgents.apply(new LocalProgramRunner(limits, registry));
     monitorAgents = createAgents.apply(new LocalProgramRunner(limits));
     metadataAgents = createAgents.apply(new LocalProgramRunner(metadataLimits(limits)));
-    otherAgents = createAgents.apply(new LocalProgramRunner(limits));
+    otherAgents = createAgents.apply(new LocalProgramRunner(limits, registry));
   }
 
   private ReloadSupportCache createReloadSupportCache(

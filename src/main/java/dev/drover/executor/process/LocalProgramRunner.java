@@ -3,6 +3,7 @@ package dev.drover.executor.process;
 import dev.drover.executor.process.ProgramRunner.Program;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
+import dev.drover.executor.process.ProgramRunner.RunningProgram;
 import dev.drover.format.DaemonThreads;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -58,11 +59,18 @@ public final class LocalProgramRunner implements ProgramRunner, AutoCloseable {
   }
 
   private final ProcessLimits limits;
+  private final ProgramRegistry registry;
   private final ThreadPoolExecutor threads;
   private final Set<SupervisedProgram> programs = ConcurrentHashMap.newKeySet();
 
   /** Creates a supervisor without programs. */
   public LocalProgramRunner(ProcessLimits limits) {
+    this(limits, ProgramRegistry.NONE);
+  }
+
+  /** Creates a supervisor that registers its programs while they run. */
+  public LocalProgramRunner(ProcessLimits limits, ProgramRegistry registry) {
+    this.registry = registry;
     this.limits = limits;
     this.threads =
         new ThreadPoolExecutor(
@@ -77,8 +85,7 @@ public final class LocalProgramRunner implements ProgramRunner, AutoCloseable {
 
   @Override
   public RunningProgram start(Program program, Consumer<ProgramResult> whenEnded) {
-    SupervisedProgram supervisedProgram =
-        new SupervisedProgram(program, limits, whenEnded, programs::remove);
+    SupervisedProgram supervisedProgram = new SupervisedProgram(program, whenEnded);
     programs.add(supervisedProgram);
     try {
       threads.execute(supervisedProgram);
@@ -126,28 +133,16 @@ public final class LocalProgramRunner implements ProgramRunner, AutoCloseable {
   }
 
   /** A program that waits or runs, and returns its result exactly once. */
-  private static final class SupervisedProgram implements Runnable {
+  private final class SupervisedProgram implements Runnable {
     private final Program program;
-    private final ProcessLimits limits;
     private final Consumer<ProgramResult> whenEnded;
-    private final Consumer<SupervisedProgram> removeProgram;
+
     private final AtomicBoolean hasResult = new AtomicBoolean();
     private volatile boolean cancelled;
 
-    /**
-     * Creates a program that waits.
-     *
-     * @param removeProgram is called once, before the result is reported
-     */
-    SupervisedProgram(
-        Program program,
-        ProcessLimits limits,
-        Consumer<ProgramResult> whenEnded,
-        Consumer<SupervisedProgram> removeProgram) {
+    SupervisedProgram(Program program, Consumer<ProgramResult> whenEnded) {
       this.program = program;
-      this.limits = limits;
       this.whenEnded = whenEnded;
-      this.removeProgram = removeProgram;
     }
 
     /** Runs the program. The supervisor calls this when the program's turn has come. */
@@ -157,19 +152,25 @@ public final class LocalProgramRunner implements ProgramRunner, AutoCloseable {
         completeWithoutRunning(EndKind.CANCELLED, "");
         return;
       }
+      ProgramRegistry.Registration registration = registry.register(program);
+      ProgramResult result = launchAndWait(registration);
+      registration.ended();
+      complete(result);
+    }
+
+    private ProgramResult launchAndWait(ProgramRegistry.Registration registration) {
       Process process;
       try {
         String problem = findProblem();
         if (problem != null) {
-          completeWithoutRunning(EndKind.NOT_STARTED, problem);
-          return;
+          return withoutRunning(EndKind.NOT_STARTED, problem);
         }
         process = ProcessGroup.launch(program);
       } catch (IOException | IllegalArgumentException e) {
-        completeWithoutRunning(EndKind.NOT_STARTED, String.valueOf(e.getMessage()));
-        return;
+        return withoutRunning(EndKind.NOT_STARTED, String.valueOf(e.getMessage()));
       }
-      complete(new ProcessWaiter(process, program, limits, () -> cancelled).awaitResult());
+      registration.started(process.pid());
+      return new ProcessWaiter(process, program, limits, () -> cancelled).awaitResult();
     }
 
     /** Terminates the program, or prevents its start. */
@@ -179,12 +180,16 @@ public final class LocalProgramRunner implements ProgramRunner, AutoCloseable {
 
     /** Reports the result of a program that did not run. */
     void completeWithoutRunning(EndKind endKind, String reason) {
-      complete(new ProgramResult(endKind, -1, "", reason, Duration.ZERO));
+      complete(withoutRunning(endKind, reason));
+    }
+
+    private static ProgramResult withoutRunning(EndKind endKind, String reason) {
+      return new ProgramResult(endKind, -1, "", reason, Duration.ZERO);
     }
 
     private void complete(ProgramResult programResult) {
       if (hasResult.compareAndSet(false, true)) {
-        removeProgram.accept(this);
+        programs.remove(this);
         whenEnded.accept(programResult);
       }
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Starts a program in its own session, and sends signals to all its processes. */
-final class ProcessGroup {
+public final class ProcessGroup {
   private static final String START_FAILURE = "setsid: failed to execute";
   private static final long SIGNAL_TIMEOUT_SECONDS = 5;
 
@@ -71,7 +71,7 @@ final class ProcessGroup {
    * ended.
    */
   static void sendSignal(Process process, String signalName) throws InterruptedException {
-    if (!signalGroup(Long.toString(process.pid()), signalName)) {
+    if (!signalGroup(process.pid(), signalName)) {
       // The program has just started and has no group yet, or all processes have ended.
       if (signalName.equals("KILL")) {
         process.destroyForcibly();
@@ -81,11 +81,18 @@ final class ProcessGroup {
     }
   }
 
-  private static boolean signalGroup(String group, String signalName) throws InterruptedException {
+  /** Sends a signal to all processes of a group, and returns false if it has none. */
+  public static boolean signalGroup(long group, String signalName) throws InterruptedException {
     // The JDK can signal single processes only. `kill` is built into each shell, but may be
     // missing as a program.
     ProcessBuilder killCommand =
-        new ProcessBuilder("/bin/sh", "-c", "kill -s \"$1\" -- \"-$2\"", "kill", signalName, group)
+        new ProcessBuilder(
+                "/bin/sh",
+                "-c",
+                "kill -s \"$1\" -- \"-$2\"",
+                "kill",
+                signalName,
+                Long.toString(group))
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD);
     try {

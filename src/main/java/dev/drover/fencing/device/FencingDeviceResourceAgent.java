@@ -3,6 +3,7 @@ package dev.drover.fencing.device;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.ResourceAgent.RunningCall;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
 import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.model.status.OcfExitCode;
@@ -25,12 +26,16 @@ public final class FencingDeviceResourceAgent implements ResourceAgent {
   private final Set<String> startedResources = ConcurrentHashMap.newKeySet();
 
   /**
-   * Creates an agent without started devices.
+   * Creates an agent.
    *
    * @param createDevice creates a device from the parameters of a call
+   * @param alreadyStarted the resources that an earlier daemon has started since the boot
    */
   public FencingDeviceResourceAgent(
-      DeviceRunner runner, Function<AgentCall, FencingDevice> createDevice) {
+      DeviceRunner runner,
+      Function<AgentCall, FencingDevice> createDevice,
+      Set<String> alreadyStarted) {
+    startedResources.addAll(alreadyStarted);
     this.runner = runner;
     this.createDevice = createDevice;
   }

@@ -82,7 +82,21 @@ public record LogFolder(Path folder) {
         }
       }
     }
-    return PeerContactSinceBoot.NONE;
+    boolean hasContinued =
+        !bootId.isEmpty()
+            && Files.exists(survivorFile())
+            && Files.size(survivorFile()) <= MAX_BYTES
+            && Files.readString(survivorFile()).equals(groupId + " " + bootId);
+    return hasContinued ? PeerContactSinceBoot.ESTABLISHED : PeerContactSinceBoot.NONE;
+  }
+
+  /** Writes that this member is about to continue alone with a log, which counts as contact. */
+  public void writeSurvivor(UUID groupId, String bootId) throws IOException {
+    DurableFiles.write(survivorFile(), (groupId + " " + bootId).getBytes(StandardCharsets.UTF_8));
+  }
+
+  private Path survivorFile() {
+    return folder.resolve("survivor");
   }
 
   /**
@@ -134,6 +148,7 @@ public record LogFolder(Path folder) {
     if (Files.exists(folder)) {
       DurableFiles.delete(originFile());
       DurableFiles.delete(groupsFolder());
+      DurableFiles.delete(survivorFile());
       DurableFiles.delete(droppedMarker());
     }
   }
@@ -163,6 +178,7 @@ public record LogFolder(Path folder) {
     if (Files.exists(groupsFolder())) {
       DurableFiles.replace(groupsFolder(), archive.resolve("log"));
     }
+    DurableFiles.delete(survivorFile());
     DurableFiles.syncFolder(folder);
     return archive;
   }

@@ -238,9 +238,20 @@ public final class RaftReplica implements AutoCloseable {
         && ContinueAloneCheck.isTwoMemberCluster(openGroup, replicaDependencies.self());
   }
 
+  /** Checks whether no other member has a vote. */
+  public boolean isOnlyVoter() {
+    return members().equals(List.of(replicaDependencies.self()));
+  }
+
+  /** Reads the entries after an index, whether they are committed or not. */
+  public List<GroupView.Entry> entriesAfter(long index) throws IOException {
+    GroupView openGroup = group();
+    return openGroup == null ? List.of() : openGroup.entriesAfter(index);
+  }
+
   /**
-   * Writes to disk that this member has contact with the other one of two. Then the next process
-   * may continue alone too, unless the machine is booted before.
+   * Writes to disk that this member has contact with the other one of two, or leads alone. Then the
+   * next process may continue alone too, unless the machine is booted before.
    *
    * @param isShuttingDown whether this process was asked to stop
    */
@@ -250,7 +261,8 @@ public final class RaftReplica implements AutoCloseable {
         isShuttingDown ? PeerContactSinceBoot.ENDED_BY_SHUTDOWN : PeerContactSinceBoot.ESTABLISHED;
     if (openGroup != null
         && !replicaDependencies.bootId().isEmpty()
-        && ContinueAloneCheck.isTwoMemberCluster(openGroup, replicaDependencies.self())
+        && (ContinueAloneCheck.isTwoMemberCluster(openGroup, replicaDependencies.self())
+            || isOnlyVoter())
         && (isShuttingDown ? hadContact(openGroup) : hasContact(openGroup))
         && logFolder.readContact(openGroup.logIdentity().id(), replicaDependencies.bootId())
             != contact) {
@@ -331,6 +343,7 @@ public final class RaftReplica implements AutoCloseable {
 
   private void switchToSurvivorLog(LogIdentity newIdentity) throws IOException {
     try {
+      logFolder.writeSurvivor(newIdentity.id(), replicaDependencies.bootId());
       // From here on, every step can be repeated after a power failure.
       LogOrigin origin =
           new LogOrigin(newIdentity, List.of(replicaDependencies.self()), logIdentity.id());

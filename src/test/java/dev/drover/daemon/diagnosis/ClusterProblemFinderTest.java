@@ -103,7 +103,8 @@ class ClusterProblemFinderTest {
         aloneProblem,
         List.of(),
         Map.of("b", new Address("10.0.0.2", 7801), "w", new Address("10.0.0.3", 7801)),
-        List.of());
+        List.of(),
+        null);
   }
 
   private static OtherNode node(String name, boolean isUp) {
@@ -167,6 +168,7 @@ class ClusterProblemFinderTest {
             decision,
             overrides,
             fencing,
+            List.of(),
             others.values().stream().sorted((a, b) -> a.name().compareTo(b.name())).toList(),
             conditions,
             autostartedServices,
@@ -267,7 +269,8 @@ class ClusterProblemFinderTest {
   @Test
   void memberWithoutCopyOfState() {
     replication =
-        new ReplicationState("a", null, null, List.of(), replication.addresses(), List.of("b"));
+        new ReplicationState(
+            "a", null, null, List.of(), replication.addresses(), List.of("b"), null);
     assertProblems(
         "WARNING b: b is reachable, but gets no copy of the cluster's state: its vote is missing, maybe because something blocks 10.0.0.2:7801. $ nc -zv 10.0.0.2 7801");
   }
@@ -341,7 +344,8 @@ class ClusterProblemFinderTest {
             null,
             List.of(new Address("10.0.0.254", 53)),
             replication.addresses(),
-            List.of());
+            List.of(),
+            null);
     assertEquals(
         "ERROR cluster: There is no quorum (1 of 2 votes): no service is started, moved or recovered until b is back, or this node has a network: it does not fence b, because none of 10.0.0.254:53 answers. $ ping 10.0.0.254",
         problems().get(0));

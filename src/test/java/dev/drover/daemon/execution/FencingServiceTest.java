@@ -8,6 +8,8 @@ import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.TestScripts;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.LocalMachine;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.fencing.agent.FenceAgentProgram;
@@ -15,6 +17,7 @@ import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.ClusterState;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.Writer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -27,6 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests which devices a member uses for an assignment. */
 class FencingServiceTest {
+  @AutoClose
+  private final NodeEventLoop loop =
+      new NodeEventLoop("test", new DaemonLogger(new PrintWriter(Writer.nullWriter())));
+
   @AutoClose
   private final LocalProgramRunner programs = new LocalProgramRunner(ProcessLimits.defaults(2));
 
@@ -49,7 +56,8 @@ class FencingServiceTest {
     DaemonLogger logger = new DaemonLogger(new PrintWriter(new StringWriter()));
     try (FencingService service =
         new FencingService(
-            new FenceAgentProgram(List.of(folder), programs), new LocalMachine(), logger)) {
+            new FenceAgentProgram(List.of(folder), programs),
+            new NodeContext(null, loop, new LocalMachine(), logger))) {
       assertTrue(fence(service, state, List.of(List.of("chosen"))).startsWith("by chosen in "));
       String reason = fence(service, state, null);
       assertTrue(reason.startsWith("by configured in "), reason);
@@ -64,7 +72,8 @@ class FencingServiceTest {
     DaemonLogger logger = new DaemonLogger(new PrintWriter(new StringWriter()));
     try (FencingService service =
         new FencingService(
-            new FenceAgentProgram(List.of(folder), programs), new LocalMachine(), logger)) {
+            new FenceAgentProgram(List.of(folder), programs),
+            new NodeContext(null, loop, new LocalMachine(), logger))) {
       String reason = fence(service, state, null, "configured");
       assertTrue(reason.contains("is disabled, or banned from this node"), reason);
       List<List<String>> levels = List.of(List.of("chosen", "configured"), List.of("chosen"));

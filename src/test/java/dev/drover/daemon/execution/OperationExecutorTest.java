@@ -123,7 +123,8 @@ class OperationExecutorTest {
     OperationAssignment first = monitor("d1");
     operationExecutor.startOperation(first);
     agents.endOperation("monitor web", 0);
-    OperationAssignment again = first.reassign(new LeaderToken(1, 2, 0), 9);
+    OperationAssignment again =
+        new OperationAssignment(new LeaderToken(1, 2, 0), 9, first.operation(), first.call());
     operationExecutor.startOperation(again);
     assertEquals(1, agents.startedOperations.size());
     assertEquals(List.of("1 monitor 0", "2 monitor 0"), reportSummaries());

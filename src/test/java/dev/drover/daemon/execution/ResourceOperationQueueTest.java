@@ -62,7 +62,8 @@ class ResourceOperationQueueTest {
   @Test
   void repeatedAssignmentRunsOnce() {
     OperationAssignment first = FakeResourceAgent.createAssignment("start", "web");
-    OperationAssignment second = first.reassign(new LeaderToken(1, 2, 0), 7);
+    OperationAssignment second =
+        new OperationAssignment(new LeaderToken(1, 2, 0), 7, first.operation(), first.call());
     List<OperationAssignment> assignments = new ArrayList<>();
     ResourceOperationQueue queue2 =
         new ResourceOperationQueue(

@@ -161,9 +161,10 @@ final class SampleMetrics implements AutoCloseable {
                         NOW,
                         "a",
                         new Votes(2, 3),
-                        new ReplicationState("a", null, null, List.of(), Map.of(), List.of()),
+                        new ReplicationState("a", null, null, List.of(), Map.of(), List.of(), null),
                         state,
                         decision,
+                        List.of(),
                         List.of(),
                         List.of(),
                         List.of(

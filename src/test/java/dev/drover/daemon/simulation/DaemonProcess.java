@@ -168,6 +168,11 @@ final class DaemonProcess implements DaemonEnvironment {
   }
 
   @Override
+  public void endAgentsOfEarlierDaemon() {
+    machine.services.killAgents();
+  }
+
+  @Override
   public @Nullable InstalledAgents installedAgents() {
     return null;
   }

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests fencing devices as resources. */
@@ -19,7 +20,7 @@ class FencingDeviceResourceAgentTest {
   private final FencingTestSetup setup = new FencingTestSetup();
   private final FencingDeviceResourceAgent agent =
       new FencingDeviceResourceAgent(
-          setup.deviceRunner, call -> FencingTestSetup.createDevice("a"));
+          setup.deviceRunner, call -> FencingTestSetup.createDevice("a"), Set.of());
   private final List<OperationResult> results = new ArrayList<>();
 
   private RunningCall start(String task) {

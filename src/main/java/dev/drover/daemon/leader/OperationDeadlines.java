@@ -1,0 +1,99 @@
+package dev.drover.daemon.leader;
+
+import dev.drover.controller.protocol.LeaderToken;
+import dev.drover.controller.protocol.OperationAssignment;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Gives each assigned operation a deadline, and asks its node about it meanwhile.
+ *
+ * <p>An operation is overdue if its result is missing after its timeout. It may wait behind others
+ * on its node, so it expires only if the node does not report either. The time never jumps.
+ */
+final class OperationDeadlines {
+  static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+
+  /** The first pause between two questions about an operation. Each next one is twice as long. */
+  private static final Duration FIRST_PAUSE = Duration.ofSeconds(3);
+
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(20);
+
+  /** The time to kill an agent after its timeout, and to send the result. */
+  private static final Duration RESULT_TIME = Duration.ofSeconds(10);
+
+  /** Longer than systemd needs to replace a daemon that hangs. */
+  static final Duration MAX_SILENCE = Duration.ofMinutes(1);
+
+  /** What the leader must do after a check. */
+  record Outcome(Set<String> nodesToAsk, List<OperationAssignment> expired) {}
+
+  private static final class Wait {
+    private final OperationAssignment assignment;
+    private final Instant deadline;
+    private Instant lastReport;
+    private Instant nextQuestion;
+    private Duration pause = FIRST_PAUSE;
+
+    private Wait(OperationAssignment assignment, Instant now) {
+      this.assignment = assignment;
+      this.deadline =
+          now.plusMillis(assignment.call().delayMs())
+              .plusMillis(assignment.call().timeoutMs())
+              .plus(RESULT_TIME);
+      this.lastReport = now;
+      this.nextQuestion = now.plus(pause);
+    }
+  }
+
+  private record Key(LeaderToken token, long number) {}
+
+  /** The operations of each node. */
+  private Map<String, Map<Key, Wait>> waits = Map.of();
+
+  /** Compares the deadlines with the operations that have no result now. */
+  Outcome check(List<OperationAssignment> pending, Instant now) {
+    Map<String, Map<Key, Wait>> next = new TreeMap<>();
+    Outcome outcome = new Outcome(new TreeSet<>(), new ArrayList<>());
+    for (OperationAssignment assignment : pending) {
+      String node = assignment.operation().node();
+      Key key = new Key(assignment.token(), assignment.number());
+      Wait wait =
+          Objects.requireNonNullElseGet(
+              waits.getOrDefault(node, Map.of()).get(key), () -> new Wait(assignment, now));
+      next.computeIfAbsent(node, first -> new LinkedHashMap<>()).put(key, wait);
+      if (now.isAfter(wait.deadline) && now.isAfter(wait.lastReport.plus(MAX_SILENCE))) {
+        outcome.expired().add(assignment);
+      } else if (!now.isBefore(wait.nextQuestion)) {
+        outcome.nodesToAsk().add(node);
+        wait.pause = Collections.min(List.of(wait.pause.multipliedBy(2), MAX_PAUSE));
+        wait.nextQuestion = now.plus(wait.pause);
+      }
+    }
+    waits = next;
+    return outcome;
+  }
+
+  /** Handles the report of a node, which shows that its operations are not forgotten. */
+  void reported(String node, Instant now) {
+    waits.getOrDefault(node, Map.of()).values().forEach(wait -> wait.lastReport = now);
+  }
+
+  /** Returns the operations that were overdue at the last check. */
+  List<OperationAssignment> overdue(Instant now) {
+    return waits.values().stream()
+        .flatMap(ofNode -> ofNode.values().stream())
+        .filter(wait -> now.isAfter(wait.deadline))
+        .map(wait -> wait.assignment)
+        .toList();
+  }
+}
