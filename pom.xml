@@ -26,8 +26,9 @@
     <drools.version>10.2.0</drools.version>
     <jackson.version>2.22.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
-    <!-- of the tests: as the daemon runs, since most of them end before better code would pay -->
-    <argLine>-XX:TieredStopAtLevel=1</argLine>
+    <!-- The tests use the quick compiler, as the daemon does. Its default code cache of 48 MB fills up
+         within minutes, and all later tests would then be interpreted. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=512m</argLine>
     <slf4j.version>2.0.18</slf4j.version>
     <netty.version>4.2.20.Final</netty.version>
     <micrometer.version>1.18.1</micrometer.version>
