@@ -482,7 +482,8 @@ public final class ClusterController {
       return;
     }
     // As in Pacemaker, an agent cannot stop a transition by failing a notification.
-    boolean isAsExpected = operation.isExpectedResult(result) || action.isWithoutEffect();
+    boolean isAsExpected =
+        assignment.operation().isExpectedResult(result) || action.isWithoutEffect();
     activeTransition.finish(action, isAsExpected);
     needsPlan |=
         !isAsExpected || activeTransition.releasesHeldActions(action, operation.instance());

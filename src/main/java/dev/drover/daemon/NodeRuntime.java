@@ -11,6 +11,7 @@ import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.daemon.execution.OperationLog;
 import dev.drover.daemon.execution.StartRecords;
+import dev.drover.daemon.execution.StopRequestHandler;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.watchdog.LeaseClock;
 import dev.drover.daemon.watchdog.WatchdogFeeder;
@@ -31,6 +32,7 @@ final class NodeRuntime implements AutoCloseable {
   final LeaseClock leaseClock;
   final WatchdogFeeder watchdogFeeder;
   final AgentQuestionHandler agentQuestions;
+  final StopRequestHandler stopRequests;
   private final StartRecords startRecords;
   private final ResourceAgent resourceAgent;
 
@@ -65,6 +67,7 @@ final class NodeRuntime implements AutoCloseable {
             environment.installedAgents(),
             resourceAgent,
             environment.autostartFinder());
+    this.stopRequests = new StopRequestHandler(site.node(), logger);
     this.leaseClock = new LeaseClock(machine.monotonicClock(), machine.random());
     this.watchdogFeeder =
         new WatchdogFeeder(

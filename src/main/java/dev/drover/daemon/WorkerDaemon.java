@@ -8,16 +8,14 @@ import dev.drover.daemon.command.AgentToolHandler;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeContext;
-import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.execution.LatestLeaderFile;
 import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.daemon.execution.OperationLog;
-import dev.drover.daemon.execution.StopRequestHandler;
 import dev.drover.daemon.membership.LastContactFile;
-import dev.drover.daemon.messaging.LinkStates;
 import dev.drover.daemon.messaging.MessageHandlers;
 import dev.drover.daemon.messaging.MessageSender;
+import dev.drover.daemon.messaging.Messaging;
 import dev.drover.daemon.messaging.NodeConnections;
 import dev.drover.daemon.messaging.NodeTransport;
 import dev.drover.daemon.messaging.PendingRequests;
@@ -75,8 +73,6 @@ public final class WorkerDaemon implements Daemon {
   private final MessageSender messageSender;
   private final PendingRequests pendingRequests;
 
-  private final StopRequestHandler stopRequests;
-
   private final String node;
 
   private final Set<PeerIdentity> reachableMembers = new HashSet<>();
@@ -115,18 +111,12 @@ public final class WorkerDaemon implements Daemon {
     this.node = site.node();
     this.runtime = new NodeRuntime(site, environment, daemonLogger, this::hasShutDown);
     this.context = runtime.context;
-    NodeEventLoop loop = context.loop();
+
     Machine machine = context.machine();
-    MemberListener memberListener = new MemberListener();
-    NodeConnections nodeConnections =
-        new NodeConnections(
-            loop,
-            daemonLogger,
-            new LinkStates(site, context.clock(), daemonLogger),
-            memberListener);
-    messageSender = new MessageSender(site.identity(), loop, nodeConnections, memberListener);
-    pendingRequests = new PendingRequests(loop, messageSender, RESPONSE_TIMEOUT);
-    stopRequests = new StopRequestHandler(node, daemonLogger);
+    Messaging messaging = Messaging.create(context, new MemberListener(), RESPONSE_TIMEOUT);
+    messageSender = messaging.sender();
+    pendingRequests = messaging.pendingRequests();
+
     nodeWorker = runtime.parts.register(runtime.createWorker(messageSender, OperationLog.NONE));
     latestLeaderFile = new LatestLeaderFile(site.dataFolder(), daemonLogger);
     lastContactFile =
@@ -154,7 +144,10 @@ public final class WorkerDaemon implements Daemon {
     NodeTransport transport =
         runtime.parts.register(
             new NodeTransport(
-                context, environment.connector(), nodeConnections, this::reachabilityChanged));
+                context,
+                environment.connector(),
+                messaging.connections(),
+                this::reachabilityChanged));
     site.members().stream()
         .filter(member -> !member.isWitness())
         .forEach(member -> transport.connectTo(member, MAX_RETRY_INTERVAL));
@@ -216,7 +209,7 @@ public final class WorkerDaemon implements Daemon {
               messageSender.send(
                   from.name(),
                   new CommandResponse(command.requestId(), response.exitCode(), response.text()));
-      if (!stopRequests.handle(command, respond)
+      if (!runtime.stopRequests.handle(command, respond)
           && !runtime.agentQuestions.handle(command, respond)) {
         logRejected(from, command);
       }
@@ -316,7 +309,7 @@ public final class WorkerDaemon implements Daemon {
 
   @Override
   public CompletableFuture<Void> stopRequested() {
-    return stopRequests.stopRequested();
+    return runtime.stopRequests.stopRequested();
   }
 
   @Override

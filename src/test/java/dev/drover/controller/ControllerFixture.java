@@ -104,7 +104,7 @@ public class ControllerFixture implements ActionDispatcher {
   }
 
   /** Finishes all operations except one. */
-  ControllerFixture finishOperationsExcept(String name) {
+  public ControllerFixture finishOperationsExcept(String name) {
     while (true) {
       Optional<Long> next =
           pendingOperations.entrySet().stream()

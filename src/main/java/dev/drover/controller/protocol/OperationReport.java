@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *     cannot reload, or if the operation does not need them
  * @param startRecord what the service was started with, if a probe found it running with another
  *     agent or other parameters than assigned; otherwise null
+ * @param wasStopped true if a probe found the service stopped, and a stop on this node had ended
+ *     it, of which the leader may not know; otherwise null
  */
 public record OperationReport(
     long serial,
@@ -25,7 +27,8 @@ public record OperationReport(
     OperationAssignment assignment,
     OperationResult result,
     @StoredName("unreloadable") @Nullable NonReloadableParameters nonReloadable,
-    @Nullable StartRecord startRecord) {
+    @Nullable StartRecord startRecord,
+    @Nullable Boolean wasStopped) {
   /** The serial number of a result that was determined without the node. */
   public static final long NO_SERIAL = 0;
 
@@ -35,7 +38,7 @@ public record OperationReport(
       boolean isMonitorChange,
       OperationAssignment assignment,
       OperationResult result) {
-    this(serial, isMonitorChange, assignment, result, null, null);
+    this(serial, isMonitorChange, assignment, result, null, null, null);
   }
 
   /** Creates a report of a service that runs with the assigned agent and parameters. */
@@ -45,7 +48,7 @@ public record OperationReport(
       OperationAssignment assignment,
       OperationResult result,
       @Nullable NonReloadableParameters reloadableParameters) {
-    this(serial, isMonitorChange, assignment, result, reloadableParameters, null);
+    this(serial, isMonitorChange, assignment, result, reloadableParameters, null, null);
   }
 
   /**
@@ -53,6 +56,9 @@ public record OperationReport(
    * used.
    */
   public PlannedOperation operationToRecord() {
+    if (Boolean.TRUE.equals(wasStopped)) {
+      return assignment.operation().expectingStopped();
+    }
     StartRecord started = startRecord;
     PlannedOperation plannedOperation =
         started == null

@@ -4,6 +4,7 @@ import dev.drover.executor.NonReloadableParameters;
 import dev.drover.model.AgentId;
 import dev.drover.model.StoredName;
 import dev.drover.model.status.NotificationRound.Instance;
+import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.scheduler.digest.ParameterDigests;
 import java.util.LinkedHashMap;
@@ -56,6 +57,24 @@ public record PlannedOperation(
         lockedSince,
         oneFailureIsFinal,
         Map.of("op-digest", digest));
+  }
+
+  /** Returns a probe for which a stopped service is no failure. */
+  public PlannedOperation expectingStopped() {
+    return new PlannedOperation(
+        node,
+        remoteNode,
+        OperationHistoryWriter.HistoryEntry.simple(
+            entry.resource(),
+            entry.historyName(),
+            entry.agent(),
+            entry.task(),
+            0,
+            OcfExitCode.NOT_RUNNING),
+        isRemoteConnection,
+        lockedSince,
+        oneFailureIsFinal,
+        digests);
   }
 
   /**

@@ -14,6 +14,7 @@ import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.diagnosis.ReplicationState;
 import dev.drover.daemon.leader.ActiveLeader;
+import dev.drover.daemon.messaging.Messaging;
 import dev.drover.fencing.FencingHistory.FencingHistoryEntry;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.format.report.ClusterStatusData.LinkState;
@@ -61,15 +62,23 @@ public final class ClusterObserver {
   private final NodeConditionCollector conditions;
   private final AutostartCollector autostartCollector;
 
-  ClusterObserver(
-      CommandDependencies dependencies,
-      NodeConditionCollector conditions,
-      AutostartCollector autostartCollector) {
+  /** Creates an observer, which asks the other nodes regularly from now on. */
+  public ClusterObserver(CommandDependencies dependencies) {
+    Messaging messaging = dependencies.messaging();
     this.dependencies = dependencies;
     this.context = dependencies.context();
     this.replicatedState = dependencies.replicatedState();
-    this.conditions = conditions;
-    this.autostartCollector = autostartCollector;
+    this.conditions =
+        new NodeConditionCollector(
+            context,
+            dependencies.localNode().condition(),
+            messaging.protocolVersions(),
+            messaging.pendingRequests(),
+            () -> dependencies.leadershipManager().activeLeader() != null);
+    this.autostartCollector =
+        new AutostartCollector(context, replicatedState, new NodeSurvey(dependencies));
+    conditions.start();
+    autostartCollector.start();
   }
 
   /** Returns what this member knows now, whether it leads or not. */
@@ -127,7 +136,7 @@ public final class ClusterObserver {
   }
 
   private ReplicationState replication(boolean isLeader) {
-    RaftReplica replica = dependencies.logSelection().replica();
+    RaftReplica replica = dependencies.membership().log().replica();
     boolean isOneOfTwo = dependencies.failover().isTwoMemberCluster();
     Map<String, Address> addresses =
         context.site().members().stream()
@@ -137,7 +146,7 @@ public final class ClusterObserver {
                     SiteConfiguration.Member::name, SiteConfiguration.Member::replicationAddress));
     return new ReplicationState(
         context.node(),
-        dependencies.logSelection().unopenedLog(),
+        dependencies.membership().log().unopenedLog(),
         replica == null || !isOneOfTwo ? null : replica.continueAloneProblem().orElse(null),
         dependencies.failover().isWithoutNetwork()
             ? context.site().networkCheckAddresses()
@@ -149,21 +158,18 @@ public final class ClusterObserver {
 
   /** Returns the voters whose heartbeats arrive here, but no answers to the log. */
   private List<String> silentMembers(RaftReplica replica) {
-    return dependencies.voters().names().stream()
+    return dependencies.membership().voters().names().stream()
         .filter(voter -> !voter.equals(context.node()) && context.site().member(voter).isPresent())
         .filter(
             voter ->
                 dependencies
+                        .membership()
                         .voters()
                         .reachableTime(voter)
                         .compareTo(MAX_REPLICATION_SILENCE.multipliedBy(2))
                     > 0)
         .filter(voter -> !replica.hasResponded(voter, MAX_REPLICATION_SILENCE))
         .toList();
-  }
-
-  NodeConditionCollector conditions() {
-    return conditions;
   }
 
   AutostartCollector autostartCollector() {
@@ -188,7 +194,7 @@ public final class ClusterObserver {
 
   /** Returns the links to another node. */
   List<LinkState> linksTo(String node) {
-    return dependencies.linkStates().linksTo(node).stream()
+    return dependencies.messaging().linkStates().linksTo(node).stream()
         .map(link -> new LinkState(link.address().toString(), link.isUp(), link.since()))
         .toList();
   }
@@ -197,7 +203,7 @@ public final class ClusterObserver {
   ClusterState stateWithoutLeader() {
     StatusDraft draft = new StatusDraft(replicatedState.current().state());
     draft.setQuorum(false);
-    Set<String> reachable = dependencies.reachableNodes().names();
+    Set<String> reachable = dependencies.membership().reachableNodes().names();
     context.site().members().stream()
         .map(SiteConfiguration.Member::name)
         .filter(name -> !reachable.contains(name) && isInCluster(name))
@@ -217,12 +223,14 @@ public final class ClusterObserver {
   public Votes votes() {
     List<String> listed =
         context.site().members().stream().map(SiteConfiguration.Member::name).toList();
-    List<String> loggedVoters = dependencies.voters().names();
+    List<String> loggedVoters = dependencies.membership().voters().names();
     List<String> voters = loggedVoters.isEmpty() ? listed : loggedVoters;
     long reachable =
         voters.stream()
             .filter(
-                voter -> voter.equals(context.node()) || dependencies.linkStates().isAnyUp(voter))
+                voter ->
+                    voter.equals(context.node())
+                        || dependencies.messaging().linkStates().isAnyUp(voter))
             .count();
     return new Votes(
         (int) reachable, voters.size(), without(voters, listed), without(listed, voters));
@@ -252,7 +260,7 @@ public final class ClusterObserver {
     if (leader == null) {
       // Without a leader, the fencing attempts of this member are not replicated.
       List<FencingHistoryEntry> localEntries =
-          new ArrayList<>(dependencies.fencingService().history());
+          new ArrayList<>(dependencies.localNode().fencingService().history());
       Collections.reverse(localEntries);
       localEntries.forEach(entry -> entries.add(localEntry(entry)));
     } else if (activeLeader != null) {

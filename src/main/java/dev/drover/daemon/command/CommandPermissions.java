@@ -2,7 +2,6 @@ package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
 import dev.drover.controller.state.ConfigurationOverride;
-import dev.drover.daemon.command.check.LocationRequest;
 import dev.drover.daemon.command.check.ResourceStateComparison;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerIdentity;
@@ -11,8 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which role an operator needs for which command. The member that an operator is connected
- * to checks this, before it forwards a command to the leader.
+ * Checks the role of an operator against the {@link CommandTable}. The member that an operator is
+ * connected to checks this, before it forwards a command to the leader.
  */
 final class CommandPermissions {
   /** Shows the configuration without passwords. */
@@ -23,28 +22,6 @@ final class CommandPermissions {
 
   /** Node attributes by which a node is fenced, or is not fenced when it is lost. */
   private static final Set<String> FENCING_ATTRIBUTES = Set.of("terminate", "shutdown");
-
-  /** The role for each command. All others are for administrators. */
-  private static final Map<String, OperatorRole> REQUIRED_ROLES =
-      Map.ofEntries(
-          Map.entry(StatusReporter.VERB, OperatorRole.READ),
-          Map.entry(ExplanationHandler.VERB, OperatorRole.READ),
-          Map.entry("events", OperatorRole.READ),
-          Map.entry("config-show", OperatorRole.READ),
-          Map.entry("config-index", OperatorRole.READ),
-          Map.entry("attribute-show", OperatorRole.READ),
-          Map.entry("agent-list", OperatorRole.READ),
-          Map.entry("agent-metadata", OperatorRole.READ),
-          Map.entry(SHOW_MASKED_CONFIGURATION, OperatorRole.READ),
-          Map.entry("clear", OperatorRole.OPERATE),
-          Map.entry(LocationRequest.VERB, OperatorRole.OPERATE),
-          Map.entry("cleanup", OperatorRole.OPERATE),
-          Map.entry(FencingDeviceTester.VERB, OperatorRole.OPERATE),
-          // With masked passwords, a preview would contain restarts because of them.
-          Map.entry("config-plan", OperatorRole.OPERATE),
-          Map.entry("config-plan-without", OperatorRole.OPERATE),
-          Map.entry("config-apply", OperatorRole.OPERATE),
-          Map.entry(APPLY_RESOURCE_STATES, OperatorRole.OPERATE));
 
   /**
    * What stands in for a command of operators with fewer rights. Leaders of older releases do not
@@ -60,7 +37,7 @@ final class CommandPermissions {
   /** Returns why an operator may not send a command; null if that is allowed. */
   static @Nullable String rejectionReason(PeerIdentity from, CommandRequest command) {
     OperatorRole role = OperatorRole.of(from.role()).orElseThrow();
-    OperatorRole requiredRole = requiredRole(command);
+    OperatorRole requiredRole = CommandTable.requiredRole(command);
     return role.includes(requiredRole) ? null : rejection(from.name(), role, requiredRole);
   }
 
@@ -70,14 +47,8 @@ final class CommandPermissions {
         .formatted(requiredRole, operator, role);
   }
 
-  static OperatorRole requiredRole(CommandRequest command) {
-    Map<String, String> arguments = command.arguments();
-    return switch (command.command()) {
-      case "amend", "amend-for" -> requiredRoleForOverride(arguments);
-      case "attribute-set" ->
-          isAboutFencing(arguments) ? OperatorRole.ADMINISTER : OperatorRole.OPERATE;
-      default -> REQUIRED_ROLES.getOrDefault(command.command(), OperatorRole.ADMINISTER);
-    };
+  static OperatorRole roleForAttribute(Map<String, String> arguments) {
+    return isAboutFencing(arguments) ? OperatorRole.ADMINISTER : OperatorRole.OPERATE;
   }
 
   /** Returns whether a node attribute could fence a node, or keep it from being fenced. */
@@ -87,7 +58,7 @@ final class CommandPermissions {
   }
 
   /** Other options of resources and the cluster could, for example, switch fencing off. */
-  private static OperatorRole requiredRoleForOverride(Map<String, String> arguments) {
+  static OperatorRole roleForOverride(Map<String, String> arguments) {
     String kind = arguments.getOrDefault("kind", "");
     boolean isAboutPlacement =
         kind.equals("PLACE")

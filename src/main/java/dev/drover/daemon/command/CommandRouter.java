@@ -9,15 +9,11 @@ import dev.drover.daemon.command.ParsedOperatorCommands.ConfirmPoweredOff;
 import dev.drover.daemon.command.ParsedOperatorCommands.ShowStatus;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
-import dev.drover.daemon.diagnosis.NodeCondition;
-import dev.drover.daemon.execution.AgentQuestionHandler;
-import dev.drover.daemon.execution.StopRequestHandler;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.messaging.NodeConnections;
 import dev.drover.daemon.messaging.PendingRequests;
-import dev.drover.daemon.noquorum.PowerOffConfirmation;
 import dev.drover.model.status.ClusterState;
 import dev.drover.transport.Connection;
 import dev.drover.transport.peer.PeerIdentity;
@@ -73,46 +69,16 @@ public final class CommandRouter {
   private final MessageSender messageSender;
   private final PendingRequests pendingRequests;
   private final LeadershipManager leadershipManager;
-  private final PowerOffConfirmation powerOffConfirmation;
-  private final StatusReporter statusReporter;
-  private final RulesUpdateHandler rulesUpdate;
-  private final AgentQuestionHandler agentQuestions;
-  private final AgentToolHandler agentTools;
-  private final StopRequestHandler stopRequests;
-  private final NodeConditionCollector conditions;
-  private final FencingDeviceTester fencingDeviceTester;
   private final ReplicatedState replicatedState;
-  private final LeaderCommandDispatcher commandDispatcher;
+  private final CommandHandlers handlers;
 
-  CommandRouter(
-      NodeContext context,
-      MessageSender messageSender,
-      PendingRequests pendingRequests,
-      LeadershipManager leadershipManager,
-      PowerOffConfirmation powerOffConfirmation,
-      StatusReporter statusReporter,
-      RulesUpdateHandler rulesUpdate,
-      AgentQuestionHandler agentQuestions,
-      AgentToolHandler agentTools,
-      StopRequestHandler stopRequests,
-      NodeConditionCollector conditions,
-      FencingDeviceTester fencingDeviceTester,
-      ReplicatedState replicatedState,
-      LeaderCommandDispatcher commandDispatcher) {
-    this.context = context;
-    this.messageSender = messageSender;
-    this.pendingRequests = pendingRequests;
-    this.leadershipManager = leadershipManager;
-    this.powerOffConfirmation = powerOffConfirmation;
-    this.statusReporter = statusReporter;
-    this.rulesUpdate = rulesUpdate;
-    this.agentQuestions = agentQuestions;
-    this.agentTools = agentTools;
-    this.stopRequests = stopRequests;
-    this.conditions = conditions;
-    this.fencingDeviceTester = fencingDeviceTester;
-    this.replicatedState = replicatedState;
-    this.commandDispatcher = commandDispatcher;
+  public CommandRouter(CommandDependencies dependencies, ClusterObserver observer) {
+    this.context = dependencies.context();
+    this.messageSender = dependencies.messaging().sender();
+    this.pendingRequests = dependencies.messaging().pendingRequests();
+    this.leadershipManager = dependencies.leadershipManager();
+    this.replicatedState = dependencies.replicatedState();
+    this.handlers = new CommandHandlers(dependencies, observer);
   }
 
   /**
@@ -180,7 +146,7 @@ public final class CommandRouter {
   public void answerToolWithoutLeader(
       Map<String, String> arguments, Consumer<CommandResponse> respond) {
     try {
-      agentTools.answerWithoutLeader(new CommandArguments(arguments), respond);
+      handlers.agentTools.answerWithoutLeader(new CommandArguments(arguments), respond);
     } catch (IllegalArgumentException invalid) {
       respond.accept(CommandResponse.invalid(String.valueOf(invalid.getMessage())));
     }
@@ -205,26 +171,21 @@ public final class CommandRouter {
       ClusterMessage.CommandRequest command,
       Consumer<CommandResponse> respond,
       int finishedLeaderPolls) {
-    if (command.command().equals(RulesUpdateHandler.CHECK_VERB)) {
-      rulesUpdate.compile(
-          command.arguments(),
-          problem ->
-              respond.accept(
-                  problem == null ? CommandResponse.ok("") : CommandResponse.invalid(problem)));
-    } else if (command.command().equals(NodeCondition.COMMAND)) {
-      respond.accept(CommandResponse.ok(conditions.own().toText()));
-    } else if (command.command().equals(FencingDeviceTester.VERB)) {
-      fencingDeviceTester.run(new CommandArguments(command.arguments()), respond);
-    } else if (!stopRequests.handle(command, respond) && !agentQuestions.handle(command, respond)) {
-      ActiveLeader activeLeader = leadershipManager.activeLeader();
-      if (activeLeader == null) {
-        routeToLeader(command, respond, finishedLeaderPolls);
-      } else {
-        commandDispatcher.execute(
-            command.command(),
-            new CommandArguments(command.arguments()),
-            new LeaderCommandContext(activeLeader, command.requester(), respond));
-      }
+    CommandTable.Command known = CommandTable.find(command.command());
+    ActiveLeader activeLeader = leadershipManager.activeLeader();
+    if (known instanceof CommandTable.LocalCommand local) {
+      local.handler().apply(handlers).accept(command, respond);
+    } else if (activeLeader == null) {
+      routeToLeader(command, respond, finishedLeaderPolls);
+    } else if (known instanceof CommandTable.LeaderCommand forLeader) {
+      forLeader
+          .handler()
+          .apply(handlers)
+          .handle(
+              new CommandArguments(command.arguments()),
+              new LeaderCommandContext(activeLeader, command.requester(), respond));
+    } else {
+      respond.accept(CommandResponse.rejected("unknown command `" + command.command() + "`"));
     }
   }
 
@@ -264,7 +225,7 @@ public final class CommandRouter {
       ClusterMessage.CommandRequest command) {
     ConfirmPoweredOff confirmation =
         ConfirmPoweredOff.read(new CommandArguments(command.arguments()));
-    return powerOffConfirmation.confirm(
+    return handlers.leaderlessConfirmation.confirm(
         confirmation.node(), command.requester(), confirmation.isLossAccepted());
   }
 
@@ -305,7 +266,7 @@ public final class CommandRouter {
 
   private void showLastKnownStatus(
       ClusterMessage.CommandRequest command, Consumer<CommandResponse> respond) {
-    statusReporter.respond(
+    handlers.status.respond(
         ShowStatus.read(new CommandArguments(command.arguments())), null, respond);
   }
 

@@ -9,8 +9,8 @@ import dev.drover.daemon.command.ParsedOperatorCommands.ConfirmPoweredOff;
 import dev.drover.daemon.command.check.NameCheck;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.execution.FencingService;
+import dev.drover.daemon.membership.OpenLog;
 import dev.drover.daemon.membership.ReachableNodes;
-import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.daemon.membership.VoterReachability;
 import dev.drover.daemon.noquorum.PowerOffConfirmation;
 import java.util.Objects;
@@ -24,19 +24,19 @@ final class FencingConfirmationHandler {
   static final String VERB = "fence-confirm";
 
   private final NodeContext context;
-  private final StartupLogSelection logSelection;
+  private final OpenLog log;
   private final VoterReachability voters;
   private final ReachableNodes reachableNodes;
   private final FencingService fencingService;
 
   FencingConfirmationHandler(
       NodeContext context,
-      StartupLogSelection logSelection,
+      OpenLog log,
       VoterReachability voters,
       ReachableNodes reachableNodes,
       FencingService fencingService) {
     this.context = context;
-    this.logSelection = logSelection;
+    this.log = log;
     this.voters = voters;
     this.reachableNodes = reachableNodes;
     this.fencingService = fencingService;
@@ -80,7 +80,7 @@ final class FencingConfirmationHandler {
 
   private void removeVote(String node, LeaderCommandContext request) {
     var unused =
-        Objects.requireNonNull(logSelection.replica())
+        Objects.requireNonNull(log.replica())
             .remove(node)
             .whenComplete(
                 (done, problem) ->

@@ -5,7 +5,7 @@ import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.state.ClusterStateMachine.EntryResult;
 import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.core.NodeEventLoop;
-import dev.drover.daemon.membership.StartupLogSelection;
+import dev.drover.daemon.membership.OpenLog;
 import dev.drover.raft.AppendResult;
 import dev.drover.raft.replica.RaftReplica;
 import java.io.IOException;
@@ -16,16 +16,16 @@ import org.jspecify.annotations.Nullable;
 /** Appends the changes of commands to the replicated log. On the event loop only. */
 final class LogEntryAppender {
   private final NodeEventLoop loop;
-  private final StartupLogSelection logSelection;
+  private final OpenLog log;
 
-  LogEntryAppender(NodeEventLoop loop, StartupLogSelection logSelection) {
+  LogEntryAppender(NodeEventLoop loop, OpenLog log) {
     this.loop = loop;
-    this.logSelection = logSelection;
+    this.log = log;
   }
 
   /** Appends an entry, and responds once it is applied. The response contains its log index. */
   void append(LogEntry entry, Consumer<CommandResponse> respond) {
-    RaftReplica replica = logSelection.replica();
+    RaftReplica replica = log.replica();
     if (replica == null) {
       respond.accept(CommandResponse.unavailable("the log is not open"));
       return;

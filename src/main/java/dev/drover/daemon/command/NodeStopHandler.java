@@ -44,7 +44,7 @@ final class NodeStopHandler {
 
   void stop(StopNodes command, LeaderCommandContext request) {
     Set<String> leaving = leavingNodes(request);
-    Set<String> reachable = dependencies.reachableNodes().names();
+    Set<String> reachable = dependencies.membership().reachableNodes().names();
     reachable.removeIf(node -> leaving.contains(node) || !isConnected(node));
     List<String> nodes = command.isAll() ? reachable.stream().sorted().toList() : command.nodes();
     checkNames(nodes);
@@ -89,18 +89,19 @@ final class NodeStopHandler {
 
   private boolean hasQuorumWithout(List<String> nodes, Set<String> leaving) {
     Set<String> voters =
-        dependencies.voters().names().stream()
+        dependencies.membership().voters().names().stream()
             .filter(voter -> isConnected(voter) && !leaving.contains(voter))
             .collect(Collectors.toSet());
     boolean areBothPresent = voters.size() == 2;
     nodes.forEach(voters::remove);
     // One of two members gives its vote back when it leaves.
-    return dependencies.voters().isMajority(voters)
+    return dependencies.membership().voters().isMajority(voters)
         || (dependencies.failover().isTwoMemberCluster() && areBothPresent && !voters.isEmpty());
   }
 
   private boolean isConnected(String node) {
-    return node.equals(dependencies.context().node()) || dependencies.linkStates().isAnyUp(node);
+    return node.equals(dependencies.context().node())
+        || dependencies.messaging().linkStates().isAnyUp(node);
   }
 
   /** Sends the requests one after the other, and responds when all nodes have answered. */
@@ -121,7 +122,10 @@ final class NodeStopHandler {
     }
     String node = nodes.get(0);
     List<String> others = nodes.subList(1, nodes.size());
-    if (!dependencies.protocolVersions().isUnderstoodBy(node, REQUIRED_PROTOCOL_VERSION)) {
+    if (!dependencies
+        .messaging()
+        .protocolVersions()
+        .isUnderstoodBy(node, REQUIRED_PROTOCOL_VERSION)) {
       problems.put(
           node,
           "it is unreachable or runs an older release; `systemctl stop drover` there stops it");
@@ -129,6 +133,7 @@ final class NodeStopHandler {
       return;
     }
     dependencies
+        .messaging()
         .pendingRequests()
         .send(
             node,

@@ -35,15 +35,11 @@ final class NodeSurvey {
   private final NodeProtocolVersions protocolVersions;
   private final PendingRequests pendingRequests;
 
-  NodeSurvey(
-      NodeEventLoop loop,
-      ReachableNodes reachableNodes,
-      NodeProtocolVersions protocolVersions,
-      PendingRequests pendingRequests) {
-    this.loop = loop;
-    this.reachableNodes = reachableNodes;
-    this.protocolVersions = protocolVersions;
-    this.pendingRequests = pendingRequests;
+  NodeSurvey(CommandDependencies dependencies) {
+    this.loop = dependencies.context().loop();
+    this.reachableNodes = dependencies.membership().reachableNodes();
+    this.protocolVersions = dependencies.messaging().protocolVersions();
+    this.pendingRequests = dependencies.messaging().pendingRequests();
   }
 
   /** Returns the nodes that can answer now, sorted by name. */

@@ -54,17 +54,26 @@ public final class ReplicatedState implements ReplicatedStateMachine {
     return tentative == null ? current : tentative;
   }
 
+  public ClusterStateMachine.ConfigurationReader configurationReader() {
+    return reader;
+  }
+
   /**
    * Assumes that all entries of this member's log are committed, until another one is applied or a
    * leader is found. Without a leader, a member cannot know that. After a restart it would know
    * nothing beyond its snapshot.
-   *
-   * @throws IOException if the log cannot be read
    */
-  public void assumeEntriesOf(RaftReplica replica) throws IOException {
-    if (assumed != null) {
-      return;
+  public void assumeEntriesOf(@Nullable RaftReplica replica, DaemonLogger logger) {
+    try {
+      if (replica != null && assumed == null) {
+        assumeEntriesOf(replica);
+      }
+    } catch (IOException e) {
+      logger.warn("the log cannot be read: " + e.getMessage());
     }
+  }
+
+  private void assumeEntriesOf(RaftReplica replica) throws IOException {
     View applied = current;
     List<GroupView.Entry> entries = replica.entriesAfter(applied.snapshot().index());
     if (!entries.isEmpty()) {

@@ -13,6 +13,7 @@ import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -31,6 +32,10 @@ public final class AgentQuestionHandler {
    * #NODE}.
    */
   public static final String AUTOSTART_COMMAND = "member-autostart";
+
+  /** All questions. */
+  public static final List<String> COMMANDS =
+      List.of(InstalledAgentInventory.COMMAND, LIST_COMMAND, METADATA_COMMAND, AUTOSTART_COMMAND);
 
   /** The argument with the name of an agent. */
   public static final String AGENT = "agent";

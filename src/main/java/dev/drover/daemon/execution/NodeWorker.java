@@ -170,12 +170,16 @@ public final class NodeWorker implements AutoCloseable {
 
   /** Sends a report to a new leader, unless its token is outdated. */
   private void leaderAnnounced(String sender, LeaderToken token) {
-    if (!executor.acceptLeader(token)) {
-      return;
+    if (executor.acceptLeader(token)) {
+      reportTo(sender);
     }
-    sendReport(sender);
+  }
+
+  /** Sends a leader all that it must know of this node. */
+  public void reportTo(String newLeader) {
+    sendReport(newLeader);
     if (isShutdownRequested) {
-      messageSender.send(sender, new ClusterMessage.ShutdownRequest(node));
+      messageSender.send(newLeader, new ClusterMessage.ShutdownRequest(node));
     }
   }
 
@@ -258,16 +262,19 @@ public final class NodeWorker implements AutoCloseable {
   /** Sends a leader the running operations and unconfirmed results of this node. */
   public void sendReport(String newLeader) {
     leader = newLeader;
+    messageSender.send(newLeader, truncate(createReport(), MAX_REPORT_BYTES));
+  }
+
+  /** Returns the running operations and unconfirmed results of this node. */
+  public NodeReport createReport() {
     NodeReport report = executor.createReport();
-    messageSender.send(
-        newLeader,
-        truncate(report.with(machineStartId, report.unconfirmedResults()), MAX_REPORT_BYTES));
+    return report.with(machineStartId, report.unconfirmedResults());
   }
 
   /** Handles the end of a connection, with which a report or result may have been lost. */
   public void disconnected(String other) {
     if (other.equals(leader) && localListener == null) {
-      leaderAnnounced(other, executor.latestLeaderToken());
+      reportTo(other);
     }
   }
 

@@ -251,7 +251,10 @@ public final class OperationExecutor {
             assignment,
             FailureReason.addTo(assignment, agentResult),
             agentResult.nonReloadableParameters(),
-            agentResult.startRecord()));
+            agentResult.startRecord(),
+            runner.takeFoundStopped(resource) && !assignment.operation().isExpectedResult(result)
+                ? true
+                : null));
     if (changesState(assignment) && !isStillChanging) {
       monitors.resume(
           resource,

@@ -8,6 +8,8 @@ import dev.drover.executor.StartRecord;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 final class OperationRunner {
   private final ResourceAgent agents;
   private final StartRecords startRecords;
+
+  /** The resources whose latest probe found them stopped, as the records say. */
+  private final Set<String> foundStopped = ConcurrentHashMap.newKeySet();
 
   OperationRunner(ResourceAgent agents, StartRecords startRecords) {
     this.agents = agents;
@@ -43,6 +48,11 @@ final class OperationRunner {
           startRecords.operationEnded(assignment, result.operationResult());
           whenEnded.accept(result);
         });
+  }
+
+  /** Returns once whether a probe that has just ended found a service stopped that did not die. */
+  boolean takeFoundStopped(String resource) {
+    return foundStopped.remove(resource);
   }
 
   /** A monitor that runs once, and asks a second agent if necessary. */
@@ -82,6 +92,10 @@ final class OperationRunner {
 
     private void monitorEnded(AgentResult result) {
       StartRecord startRecord = startRecords.find(resource);
+      if (startRecord == null
+          && result.operationResult().isAsExpected("monitor", OcfExitCode.NOT_RUNNING)) {
+        foundStopped.add(resource);
+      }
       if (AgentResult.isRunning(result.operationResult())) {
         startRecords.recordRunning(assignment);
         whenEnded.accept(result);

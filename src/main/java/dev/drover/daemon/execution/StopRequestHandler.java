@@ -9,7 +9,9 @@ import java.util.function.Consumer;
 
 /** Receives the leader's requests to stop this daemon for an operator. On the event loop only. */
 public final class StopRequestHandler {
-  private static final String COMMAND = "member-stop-daemon";
+  /** The command by which a leader asks. */
+  public static final String COMMAND = "member-stop-daemon";
+
   private static final String NODE = "node";
 
   private final String node;

@@ -10,9 +10,10 @@ import dev.drover.controller.transition.FencingEffects;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.FencingService;
+import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.membership.NodeLossConfirmation;
+import dev.drover.daemon.membership.OpenLog;
 import dev.drover.daemon.membership.ReachableNodes;
-import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.noquorum.LeaderLossHandler;
 import dev.drover.daemon.noquorum.PausableLeadership;
@@ -34,7 +35,7 @@ public final class LeadershipManager implements PausableLeadership {
 
   private final NodeContext context;
   private final ReplicatedState replicatedState;
-  private final StartupLogSelection logSelection;
+  private final OpenLog log;
   private final ActiveLeaderFactory leaderFactory;
   private final TwoMemberFailover failover;
   private final LeaderLossHandler leaderLossHandler;
@@ -51,14 +52,14 @@ public final class LeadershipManager implements PausableLeadership {
   public LeadershipManager(
       NodeContext context,
       ReplicatedState replicatedState,
-      StartupLogSelection logSelection,
+      OpenLog log,
       ActiveLeaderFactory leaderFactory,
       TwoMemberFailover failover,
       LeaderLossHandler leaderLossHandler,
       BooleanSupplier isClosed) {
     this.context = context;
     this.replicatedState = replicatedState;
-    this.logSelection = logSelection;
+    this.log = log;
     this.leaderFactory = leaderFactory;
     this.failover = failover;
     this.leaderLossHandler = leaderLossHandler;
@@ -86,7 +87,7 @@ public final class LeadershipManager implements PausableLeadership {
 
   /** Handles that the replication elected this member. */
   public void leadershipGained(EpochAndTerm term) {
-    RaftReplica replica = logSelection.replica();
+    RaftReplica replica = log.replica();
     if (replica == null) {
       // The election ended before the call returned that opens the log.
       context.loop().schedule(REPLICA_POLL_INTERVAL, () -> leadershipGained(term));
@@ -163,7 +164,7 @@ public final class LeadershipManager implements PausableLeadership {
   @Override
   public void resumeDeciding() {
     EpochAndTerm term = epochAndTerm;
-    RaftReplica replica = logSelection.replica();
+    RaftReplica replica = log.replica();
     if (term == null || activeLeader != null || replica == null) {
       return;
     }
@@ -219,16 +220,15 @@ public final class LeadershipManager implements PausableLeadership {
         ReplicatedState replicatedState,
         ClusterRules rules,
         MessageSender messageSender,
-        ReachableNodes reachableNodes,
-        NodeLossConfirmation lossConfirmation,
+        Membership membership,
         LeaseClock leaseClock,
         FencingService fencingService) {
       this.context = context;
       this.replicatedState = replicatedState;
       this.rules = rules;
       this.messageSender = messageSender;
-      this.reachableNodes = reachableNodes;
-      this.lossConfirmation = lossConfirmation;
+      this.reachableNodes = membership.reachableNodes();
+      this.lossConfirmation = membership.lossConfirmation();
       this.leaseClock = leaseClock;
       this.fencingService = fencingService;
     }

@@ -2,8 +2,8 @@ package dev.drover.daemon.leader;
 
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.membership.OpenLog;
 import dev.drover.daemon.membership.ReachableNodes;
-import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus;
@@ -28,7 +28,7 @@ public final class LeadershipTransfer {
 
   private final NodeContext context;
   private final ReplicatedState replicatedState;
-  private final StartupLogSelection logSelection;
+  private final OpenLog log;
   private final ReachableNodes reachableNodes;
   private final LeadershipManager leadershipManager;
 
@@ -38,12 +38,12 @@ public final class LeadershipTransfer {
   public LeadershipTransfer(
       NodeContext context,
       ReplicatedState replicatedState,
-      StartupLogSelection logSelection,
+      OpenLog log,
       ReachableNodes reachableNodes,
       LeadershipManager leadershipManager) {
     this.context = context;
     this.replicatedState = replicatedState;
-    this.logSelection = logSelection;
+    this.log = log;
     this.reachableNodes = reachableNodes;
     this.leadershipManager = leadershipManager;
   }
@@ -84,7 +84,7 @@ public final class LeadershipTransfer {
 
   /** Transfers leadership once per term, after it is replicated that this node shuts down. */
   private void transferOnceCommitted(ActiveLeader leader) {
-    RaftReplica replica = logSelection.replica();
+    RaftReplica replica = log.replica();
     EpochAndTerm term = leadershipManager.epochAndTerm();
     if (leadershipManager.activeLeader() != leader
         || replica == null
@@ -121,7 +121,7 @@ public final class LeadershipTransfer {
    */
   public CompletableFuture<Void> transferBeforeRestart() {
     ActiveLeader leader = leadershipManager.activeLeader();
-    RaftReplica replica = logSelection.replica();
+    RaftReplica replica = log.replica();
     Set<String> successors = successors();
     if (leader == null || replica == null || successors.isEmpty()) {
       return CompletableFuture.completedFuture(null);
@@ -149,7 +149,7 @@ public final class LeadershipTransfer {
   }
 
   private Set<String> successors() {
-    RaftReplica replica = logSelection.replica();
+    RaftReplica replica = log.replica();
     return replica == null
         ? Set.of()
         : successors(

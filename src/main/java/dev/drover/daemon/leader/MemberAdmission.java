@@ -2,6 +2,7 @@ package dev.drover.daemon.leader;
 
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.membership.OpenLog;
 import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.noquorum.TwoMemberFailover;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemberAdmission {
   private final NodeContext context;
-  private final StartupLogSelection logSelection;
+  private final OpenLog log;
   private final MessageSender messageSender;
   private final LeadershipManager leadershipManager;
   private final TwoMemberFailover failover;
@@ -26,12 +27,12 @@ public final class MemberAdmission {
 
   public MemberAdmission(
       NodeContext context,
-      StartupLogSelection logSelection,
+      OpenLog log,
       MessageSender messageSender,
       LeadershipManager leadershipManager,
       TwoMemberFailover failover) {
     this.context = context;
-    this.logSelection = logSelection;
+    this.log = log;
     this.messageSender = messageSender;
     this.leadershipManager = leadershipManager;
     this.failover = failover;
@@ -43,7 +44,7 @@ public final class MemberAdmission {
       return;
     }
     ActiveLeader activeLeader = leadershipManager.activeLeader();
-    RaftReplica replica = logSelection.replica();
+    RaftReplica replica = log.replica();
     if (activeLeader == null || replica == null) {
       return;
     }

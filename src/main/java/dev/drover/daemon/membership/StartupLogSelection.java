@@ -3,7 +3,6 @@ package dev.drover.daemon.membership;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.core.DaemonLogger;
-import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.raft.LeadershipListener;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.RaftSettings;
@@ -30,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Compares log epochs with the other members at startup, then opens, joins or creates a log. The
  * log with the highest epoch wins. A member that reaches no other one waits.
  */
-public final class StartupLogSelection {
+public final class StartupLogSelection implements OpenLog {
   private final SiteConfiguration site;
   private final LogStore store;
   private final DaemonLogger daemonLogger;
@@ -52,20 +51,9 @@ public final class StartupLogSelection {
     this.daemonLogger = daemonLogger;
   }
 
-  /** Returns the open log; null before it is opened. */
+  @Override
   public @Nullable RaftReplica replica() {
     return replica;
-  }
-
-  /** Lets a state include the entries of the open log that no leader has confirmed. */
-  public void assumeOwnEntries(ReplicatedState state) {
-    try {
-      if (replica != null) {
-        state.assumeEntriesOf(replica);
-      }
-    } catch (IOException e) {
-      daemonLogger.warn("the log cannot be read: " + e.getMessage());
-    }
   }
 
   /** Returns why the log is not open; null if it is, or before the first attempt. */

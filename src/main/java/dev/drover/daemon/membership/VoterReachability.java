@@ -7,19 +7,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Lists the voters in this member's log, and how long each of them has been reachable. */
 public final class VoterReachability implements NodeLossConfirmation.Voters {
   private final SiteConfiguration site;
-  private final Supplier<@Nullable RaftReplica> replica;
+  private final OpenLog log;
   private Function<PeerIdentity, Duration> reachableTimes = peer -> Duration.ZERO;
 
   /** Creates an instance for which no voter is reachable yet. */
-  public VoterReachability(SiteConfiguration site, Supplier<@Nullable RaftReplica> replica) {
+  public VoterReachability(SiteConfiguration site, OpenLog log) {
     this.site = site;
-    this.replica = replica;
+    this.log = log;
   }
 
   /**
@@ -38,7 +36,7 @@ public final class VoterReachability implements NodeLossConfirmation.Voters {
 
   @Override
   public List<String> names() {
-    RaftReplica openReplica = replica.get();
+    RaftReplica openReplica = log.replica();
     return openReplica == null
         ? List.of()
         : openReplica.members().stream().map(voter -> voter.name()).toList();
@@ -46,7 +44,7 @@ public final class VoterReachability implements NodeLossConfirmation.Voters {
 
   @Override
   public boolean isMajority(Set<String> names) {
-    RaftReplica openReplica = replica.get();
+    RaftReplica openReplica = log.replica();
     return openReplica != null && openReplica.isMajority(names);
   }
 

@@ -4,7 +4,7 @@ import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.NodeWorker;
-import dev.drover.daemon.membership.StartupLogSelection;
+import dev.drover.daemon.membership.OpenLog;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.model.status.ClusterState;
 import dev.drover.transport.peer.PeerRole;
@@ -30,28 +30,23 @@ public final class LeaderLossHandler {
   private final NodeContext context;
   private final ReplicatedState replicatedState;
   private final ClusterRules rules;
-  private final StartupLogSelection logSelection;
+  private final OpenLog log;
   private final NodeWorker nodeWorker;
   private final TwoMemberFailover failover;
   private final Consumer<String> rebootOrPowerOff;
   private final BooleanSupplier isClosed;
-  private @Nullable NoQuorumController noQuorumController;
-  private @Nullable LeaderlessShutdown leaderlessShutdown;
-  private boolean hasElectedLeader;
+  private FollowerState state = new FollowerState.Leaderless();
 
   /** Counts the changes of leadership, so that a delayed check notices them. */
   private long changeCount;
 
   /** The other member that announced last that it leads. */
-  private @Nullable String announcedLeader;
+  private String announcedLeader = "";
 
   private long announcementCount;
 
   /** The time when the leader was lost; without meaning while there is one. */
   private Instant leaderlessSince = Instant.MAX;
-
-  /** The reachable leader whose log does not arrive here; null if there is none. */
-  private @Nullable String leaderWithoutLog;
 
   /**
    * Creates a handler for a member that knows no leader yet.
@@ -63,7 +58,7 @@ public final class LeaderLossHandler {
       NodeContext context,
       ReplicatedState replicatedState,
       ClusterRules rules,
-      StartupLogSelection logSelection,
+      OpenLog log,
       NodeWorker nodeWorker,
       TwoMemberFailover failover,
       Consumer<String> rebootOrPowerOff,
@@ -71,7 +66,7 @@ public final class LeaderLossHandler {
     this.context = context;
     this.replicatedState = replicatedState;
     this.rules = rules;
-    this.logSelection = logSelection;
+    this.log = log;
     this.nodeWorker = nodeWorker;
     this.failover = failover;
     this.rebootOrPowerOff = rebootOrPowerOff;
@@ -80,27 +75,36 @@ public final class LeaderLossHandler {
 
   /** Handles that this member was elected. */
   public void leadershipGained() {
-    hasElectedLeader = true;
     changeCount++;
-    leaderWithoutLog = null;
+    enter(new FollowerState.Led());
+  }
+
+  /** Changes the state, and ends the controller that has decided for this member alone. */
+  private void enter(FollowerState next) {
+    LocalController local = state.localController();
+    if (local != null) {
+      local.end();
+    }
+    state = next;
   }
 
   /** Handles that the replication follows another leader, or none if the name is null. */
   public void leaderChanged(@Nullable String name) {
-    hasElectedLeader = name != null;
-    leaderWithoutLog = null;
     long count = ++changeCount;
+    boolean hasDecidedAlone = state.localController() != null;
     if (name != null) {
       context.logger().log(context.node() + " follows " + name);
-      if (noQuorumController != null && !name.equals(context.node())) {
+      enter(new FollowerState.Led());
+      if (hasDecidedAlone) {
         // The leader may have led all the time, and not know that this node was cut off.
-        noQuorumController.end();
-        noQuorumController = null;
-        nodeWorker.sendReport(name);
+        nodeWorker.reportTo(name);
       }
       return;
     }
     context.logger().log("the cluster has no leader");
+    if (!hasDecidedAlone) {
+      state = new FollowerState.Leaderless();
+    }
     leaderlessSince = context.monotonicClock().instant();
     long before = announcementCount;
     context
@@ -118,15 +122,9 @@ public final class LeaderLossHandler {
       announcedLeader = by;
       announcementCount++;
     }
-    if (noQuorumController != null
-        && token.compareTo(noQuorumController.latestLeaderToken()) >= 0) {
-      noQuorumController.end();
-      noQuorumController = null;
-    }
-    if (leaderlessShutdown != null
-        && token.compareTo(leaderlessShutdown.latestLeaderToken()) >= 0) {
-      leaderlessShutdown.end();
-      leaderlessShutdown = null;
+    LocalController local = state.localController();
+    if (local != null && local.yieldsTo(token)) {
+      enter(new FollowerState.Leaderless());
     }
   }
 
@@ -141,18 +139,18 @@ public final class LeaderLossHandler {
     if (count != changeCount || isClosed.getAsBoolean()) {
       return;
     }
-    if (announcementCount > before) {
-      if (leaderWithoutLog == null) {
+    if (announcementCount > before && state.localController() == null) {
+      if (state instanceof FollowerState.Leaderless) {
         context
             .logger()
             .warn(
                 "`%s` leads and is reachable, but its log does not arrive: this node works for it without a vote%nMaybe something blocks port %d"
                     .formatted(announcedLeader, replicationPort()));
       }
-      leaderWithoutLog = announcedLeader;
-    } else {
-      leaderWithoutLog = null;
-      logSelection.assumeOwnEntries(replicatedState);
+      state = new FollowerState.LedWithoutLog(announcedLeader);
+    } else if (state.localController() == null) {
+      state = new FollowerState.Leaderless();
+      replicatedState.assumeEntriesOf(log.replica(), context.logger());
       applyNoQuorumPolicy();
     }
     long announcements = announcementCount;
@@ -161,7 +159,7 @@ public final class LeaderLossHandler {
 
   /** Returns the reachable leader whose log does not arrive here; null if there is none. */
   public @Nullable String leaderWithoutLog() {
-    return leaderWithoutLog;
+    return state instanceof FollowerState.LedWithoutLog led ? led.leader() : null;
   }
 
   private int replicationPort() {
@@ -174,24 +172,25 @@ public final class LeaderLossHandler {
    */
   private void applyNoQuorumPolicy() {
     boolean hasNoEntry = replicatedState.current().snapshot().index() == 0;
-    if (failover.isTwoMemberCluster()
-        || hasNoEntry
-        || noQuorumController != null
-        || leaderlessShutdown != null
-        || context.site().role() == PeerRole.WITNESS) {
+    if (failover.isTwoMemberCluster() || hasNoEntry || context.site().role() == PeerRole.WITNESS) {
+
       return;
     }
-    NoQuorumController next =
-        new NoQuorumController(
-            context,
-            nodeWorker,
-            rules.planner(),
-            replicatedState.current().state(),
-            rebootOrPowerOff);
-    Duration leaderless = Duration.between(leaderlessSince, context.monotonicClock().instant());
-    if (next.quorumGracePeriod().compareTo(leaderless) <= 0) {
-      noQuorumController = next;
-      next.start();
+    ClusterState alone =
+        LocalController.withoutQuorum(replicatedState.current().state(), context.node());
+    Duration gracePeriod =
+        rules
+            .planner()
+            .plan(alone, context.clock().instant())
+            .decision()
+            .executionPolicy()
+            .quorumGrace()
+            .getOrDefault(context.node(), Duration.ZERO);
+    if (!context.monotonicClock().instant().isBefore(leaderlessSince.plus(gracePeriod))) {
+      state =
+          new FollowerState.WithoutQuorum(
+              LocalController.applyNoQuorumPolicy(
+                  context, nodeWorker, rules.planner(), alone, rebootOrPowerOff));
     }
   }
 
@@ -204,9 +203,11 @@ public final class LeaderLossHandler {
     if (isClosed.getAsBoolean() || nodeWorker.isShutDown()) {
       return;
     }
-    boolean hasLeader = hasElectedLeader || leaderWithoutLog != null;
+    boolean hasLeader =
+        state instanceof FollowerState.Led || state instanceof FollowerState.LedWithoutLog;
     Duration waited = hasLeader ? Duration.ZERO : leaderlessTime;
-    if (leaderlessShutdown == null && waited.compareTo(SHUTDOWN_WAIT) >= 0) {
+    if (!(state instanceof FollowerState.ShuttingDownAlone)
+        && waited.compareTo(SHUTDOWN_WAIT) >= 0) {
       startLeaderlessShutdown();
     }
     context
@@ -215,9 +216,9 @@ public final class LeaderLossHandler {
   }
 
   private void startLeaderlessShutdown() {
-    ClusterState state =
-        noQuorumController == null ? replicatedState.current().state() : noQuorumController.state();
-    if (state.status().nodes().stream().noneMatch(known -> known.name().equals(context.node()))) {
+    LocalController before = state.localController();
+    ClusterState known = before == null ? replicatedState.current().state() : before.state();
+    if (known.status().nodes().stream().noneMatch(node -> node.name().equals(context.node()))) {
       context
           .logger()
           .warn(
@@ -226,13 +227,13 @@ public final class LeaderLossHandler {
       nodeWorker.allowShutdown();
       return;
     }
-    if (noQuorumController != null) {
-      noQuorumController.handOverToShutdown();
-      noQuorumController = null;
+    if (before != null) {
+      before.handOver();
     }
-    leaderlessShutdown =
-        new LeaderlessShutdown(
-            context, nodeWorker, rules.planner(), state, nodeWorker::allowShutdown);
-    leaderlessShutdown.start();
+    LocalController next = LocalController.shutDown(context, nodeWorker, rules.planner(), known);
+    if (before != null) {
+      next.succeed(before);
+    }
+    state = new FollowerState.ShuttingDownAlone(next);
   }
 }

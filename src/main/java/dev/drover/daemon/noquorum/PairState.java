@@ -36,12 +36,12 @@ sealed interface PairState {
    *
    * @param stops null if the rules do not have it fenced
    */
-  record Fencing(Loss loss, TwoMemberFencing fencing, @Nullable StopDuringPeerFencing stops)
+  record Fencing(Loss loss, TwoMemberFencing fencing, @Nullable LocalController stops)
       implements PairState {}
 
   /** The other member is off, and this one begins a new log. */
   record SwitchingLog(
-      Loss loss, TwoMemberFailover.LostMember member, @Nullable StopDuringPeerFencing stops)
+      Loss loss, TwoMemberFailover.LostMember member, @Nullable LocalController stops)
       implements PairState {}
 
   /** Returns the loss that this member deals with; null if there is none. */

@@ -4,6 +4,7 @@ import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.execution.FencingService;
+import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.membership.ReachableNodes;
 import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.daemon.membership.VoterReachability;
@@ -28,16 +29,14 @@ public final class PowerOffConfirmation {
 
   public PowerOffConfirmation(
       NodeContext context,
-      StartupLogSelection logSelection,
-      VoterReachability voters,
-      ReachableNodes reachableNodes,
+      Membership membership,
       FencingService fencingService,
       TwoMemberFailover failover,
       PausableLeadership leadership) {
     this.context = context;
-    this.logSelection = logSelection;
-    this.voters = voters;
-    this.reachableNodes = reachableNodes;
+    this.logSelection = membership.log();
+    this.voters = membership.voters();
+    this.reachableNodes = membership.reachableNodes();
     this.fencingService = fencingService;
     this.failover = failover;
     this.leadership = leadership;

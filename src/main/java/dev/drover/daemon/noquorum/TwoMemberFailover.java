@@ -7,6 +7,7 @@ import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.daemon.membership.HostProbe;
+import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.membership.NodeLossConfirmation;
 import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.daemon.rules.ClusterRules;
@@ -79,8 +80,7 @@ public final class TwoMemberFailover {
       NodeContext context,
       ReplicatedState replicatedState,
       ClusterRules rules,
-      StartupLogSelection logSelection,
-      NodeLossConfirmation lossConfirmation,
+      Membership membership,
       NodeWorker nodeWorker,
       FencingService fencingService,
       HostProbe hostProbe,
@@ -92,8 +92,8 @@ public final class TwoMemberFailover {
     this.blockingTasks = context.machine().newThread("replication");
     this.replicatedState = replicatedState;
     this.rules = rules;
-    this.logSelection = logSelection;
-    this.lossConfirmation = lossConfirmation;
+    this.logSelection = membership.log();
+    this.lossConfirmation = membership.lossConfirmation();
     this.nodeWorker = nodeWorker;
     this.fencingService = fencingService;
     this.leadership = leadership;
@@ -173,25 +173,32 @@ public final class TwoMemberFailover {
     state = new PairState.Together();
   }
 
-  private static void endStops(@Nullable StopDuringPeerFencing stops, boolean continuesAlone) {
-    if (stops != null) {
-      stops.end(continuesAlone);
+  private static void endStops(@Nullable LocalController stops, boolean continuesAlone) {
+    if (stops != null && continuesAlone) {
+      stops.handOver();
+    } else if (stops != null) {
+      stops.end();
     }
   }
 
   /** Stores that this process was asked to stop, so that the next one fences no absent member. */
   public void shutdownRequested() {
     storeContact(true);
+    if (state instanceof PairState.Fencing fencing && fencing.stops() != null) {
+      // A node that shuts down needs no room, and stops its resources itself if no leader comes.
+      fencing.stops().end();
+      state = new PairState.Fencing(fencing.loss(), fencing.fencing(), null);
+    }
   }
 
   private void storeContact(boolean isShuttingDown) {
     RaftReplica replica = logSelection.replica();
     try {
-      if (replica != null && context.site().members().size() <= 2) {
+      if (replica != null) {
         replica.recordContact(isShuttingDown);
       }
     } catch (IOException e) {
-      String problem = "cannot store that the other member is reachable: " + e.getMessage();
+      String problem = "cannot store that the majority is reachable: " + e.getMessage();
       if (!problem.equals(lastContactProblem)) {
         lastContactProblem = problem;
         context.logger().warn(problem);
@@ -270,8 +277,10 @@ public final class TwoMemberFailover {
     PairState checking = new PairState.CheckingNetwork(waiting);
     state = checking;
     checkNetwork(
-        checking,
         isReachable -> {
+          if (state != checking) {
+            return;
+          }
           if (isReachable) {
             startFencing(loss);
           } else {
@@ -291,22 +300,13 @@ public final class TwoMemberFailover {
     state = new PairState.Waiting(before.loss(), obstacle, isWithoutNetwork);
   }
 
-  /** Checks the network, and passes the result to the event loop unless the state has changed. */
-  @SuppressWarnings("ReferenceEquality") // a later check has an equal state
-  private void checkNetwork(PairState during, Consumer<Boolean> whenChecked) {
+  /** Checks the network, and passes the result to the event loop. */
+  private void checkNetwork(Consumer<Boolean> whenChecked) {
     var unused =
         hostProbe
             .isAnyReachable(context.site().networkCheckAddresses())
             .thenAccept(
-                isReachable ->
-                    context
-                        .loop()
-                        .execute(
-                            () -> {
-                              if (state == during) {
-                                whenChecked.accept(isReachable);
-                              }
-                            }));
+                isReachable -> context.loop().execute(() -> whenChecked.accept(isReachable)));
   }
 
   /**
@@ -318,7 +318,6 @@ public final class TwoMemberFailover {
       task.run();
     } else if (state instanceof PairState.Fencing) {
       checkNetwork(
-          state,
           isReachable -> {
             if (isReachable) {
               task.run();
@@ -331,7 +330,7 @@ public final class TwoMemberFailover {
 
   private void startFencing(PairState.Loss loss) {
     String peer = loss.member();
-    logSelection.assumeOwnEntries(replicatedState);
+    replicatedState.assumeEntriesOf(logSelection.replica(), context.logger());
     ClusterState known = replicatedState.current().state();
     TwoMemberFencing fencing =
         new TwoMemberFencing(
@@ -346,20 +345,12 @@ public final class TwoMemberFailover {
     // A fencing that a leader has assigned would be joined, and then cancelled with its term.
     fencingService.cancelFencing(peer, "this member fences it without a leader");
     fencing.start();
-    StopDuringPeerFencing stops =
+    LocalController stops =
         fencing.isFencing()
-            ? new StopDuringPeerFencing(
-                context.node(),
-                nodeWorker,
-                rules.planner(),
-                LostNodeMarker.withMemberLost(known, peer),
-                context.clock(),
-                context.logger())
+            ? LocalController.stopDuringFencing(
+                context, nodeWorker, rules.planner(), LostNodeMarker.withMemberLost(known, peer))
             : null;
     state = new PairState.Fencing(loss, fencing, stops);
-    if (stops != null) {
-      stops.start();
-    }
   }
 
   /**
@@ -380,8 +371,7 @@ public final class TwoMemberFailover {
         isLossAccepted
             || (loss.cause() == PairState.Cause.NO_LOG
                 && replica.continueAloneProblem().isPresent());
-    StopDuringPeerFencing stops =
-        state instanceof PairState.Fencing fencing ? fencing.stops() : null;
+    LocalController stops = state instanceof PairState.Fencing fencing ? fencing.stops() : null;
     state =
         new PairState.SwitchingLog(
             loss,

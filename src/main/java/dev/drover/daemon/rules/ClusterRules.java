@@ -50,6 +50,10 @@ public final class ClusterRules {
     return rules;
   }
 
+  public PlannerLoader loader() {
+    return plannerLoader;
+  }
+
   /**
    * Returns a planner for decisions that have no effect, such as those for metrics. It can be used
    * on any thread.

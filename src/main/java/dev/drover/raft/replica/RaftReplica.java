@@ -54,6 +54,10 @@ public final class RaftReplica implements AutoCloseable {
 
   private volatile LogIdentity logIdentity;
 
+  private record RecordedContact(LogIdentity log, PeerContactSinceBoot contact) {}
+
+  private @Nullable RecordedContact recordedContact;
+
   RaftReplica(LogStore store, LogOrigin origin) throws IOException {
     this.replicaDependencies = store.dependencies();
     this.logFolder = store.folder();
@@ -250,8 +254,8 @@ public final class RaftReplica implements AutoCloseable {
   }
 
   /**
-   * Writes to disk that this member has contact with the other one of two, or leads alone. Then the
-   * next process may continue alone too, unless the machine is booted before.
+   * Writes to disk that this member has contact with a majority. Until the machine is booted, the
+   * next process may then open the log at once, and may continue alone if it is one of two members.
    *
    * @param isShuttingDown whether this process was asked to stop
    */
@@ -259,14 +263,14 @@ public final class RaftReplica implements AutoCloseable {
     GroupView openGroup = group();
     PeerContactSinceBoot contact =
         isShuttingDown ? PeerContactSinceBoot.ENDED_BY_SHUTDOWN : PeerContactSinceBoot.ESTABLISHED;
-    if (openGroup != null
-        && !replicaDependencies.bootId().isEmpty()
-        && (ContinueAloneCheck.isTwoMemberCluster(openGroup, replicaDependencies.self())
-            || isOnlyVoter())
-        && (isShuttingDown ? hadContact(openGroup) : hasContact(openGroup))
-        && logFolder.readContact(openGroup.logIdentity().id(), replicaDependencies.bootId())
-            != contact) {
+    if (openGroup == null || replicaDependencies.bootId().isEmpty()) {
+      return;
+    }
+    RecordedContact next = new RecordedContact(openGroup.logIdentity(), contact);
+    if (!next.equals(recordedContact)
+        && (isShuttingDown ? hadContact(openGroup) : hasContact(openGroup))) {
       logFolder.writeContact(contact, openGroup.logIdentity().id(), replicaDependencies.bootId());
+      recordedContact = next;
     }
   }
 

@@ -55,7 +55,7 @@ class CommandPermissionsTest {
       String kind, String name, OperatorRole required) {
     assertEquals(
         required,
-        CommandPermissions.requiredRole(
+        CommandTable.requiredRole(
             new CommandRequest(1, "ann", "amend", Map.of("kind", kind, "name", name))));
   }
 
@@ -69,7 +69,7 @@ class CommandPermissionsTest {
   void transientAttributesThatFenceAreForAdministrators(String name, OperatorRole required) {
     assertEquals(
         required,
-        CommandPermissions.requiredRole(
+        CommandTable.requiredRole(
             new CommandRequest(1, "ann", "attribute-set", Map.of("name", name))));
   }
 

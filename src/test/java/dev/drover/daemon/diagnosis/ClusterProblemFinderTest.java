@@ -1,8 +1,14 @@
 package dev.drover.daemon.diagnosis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.cli.common.SchedulerLoader;
+import dev.drover.controller.ControllerFixture;
+import dev.drover.controller.EventLine;
+import dev.drover.controller.protocol.LeaderToken;
+import dev.drover.controller.protocol.OperationAssignment;
+import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.controller.state.ConfigurationOverride.Overrides;
@@ -72,6 +78,8 @@ class ClusterProblemFinderTest {
   static void loadRules() {
     scheduler = SchedulerLoader.create(Path.of("rules"));
   }
+
+  private final List<OperationAssignment> overdue = new ArrayList<>();
 
   @BeforeEach
   void startCluster() throws InputException {
@@ -168,7 +176,7 @@ class ClusterProblemFinderTest {
             decision,
             overrides,
             fencing,
-            List.of(),
+            overdue,
             others.values().stream().sorted((a, b) -> a.name().compareTo(b.name())).toList(),
             conditions,
             autostartedServices,
@@ -564,5 +572,32 @@ class ClusterProblemFinderTest {
                 OperationResult.exited(0),
                 EARLIER));
     assertProblems();
+  }
+
+  @Test
+  void overdueOperation() {
+    ControllerFixture leader =
+        new ControllerFixture(
+            new ClusterState(state.configuration(), ClusterStateSnapshot.empty().status()),
+            new LeaderToken(1, 1, 0));
+    leader.startNodes("a", "b");
+    leader.controller.pendingOperations().stream()
+        .filter(probe -> EventLine.subject(probe.operation()).equals("web on a: probe"))
+        .forEach(overdue::add);
+
+    assertEquals(
+        List.of(
+            "ERROR web: web on a: probe is overdue: there is no result after its timeout of 20 s, and the actions that follow it wait. $ ssh a journalctl -u drover"),
+        problems());
+  }
+
+  @Test
+  void memberOfPairHasNoLog() {
+    leader = null;
+    replication = new ReplicationState("a", null, null, List.of(), Map.of(), List.of(), "b");
+
+    assertTrue(
+        problems().get(0).contains("b has lost its copy of the cluster's state"),
+        problems()::toString);
   }
 }

@@ -19,7 +19,7 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.messaging.NodeConnections;
-import dev.drover.daemon.noquorum.LeaderlessShutdown;
+import dev.drover.daemon.noquorum.LocalController;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
@@ -196,13 +196,11 @@ class NodeWorkerTest {
       SiteConfiguration site = cluster.site("a", PeerRole.MEMBER);
       loop.execute(
           () ->
-              new LeaderlessShutdown(
-                      new NodeContext(site, loop, new FixedClockMachine(clock), daemonLogger),
-                      worker,
-                      SchedulerLoader.create(Path.of("rules"))::decideWithAgentCalls,
-                      state,
-                      worker::allowShutdown)
-                  .start());
+              LocalController.shutDown(
+                  new NodeContext(site, loop, new FixedClockMachine(clock), daemonLogger),
+                  worker,
+                  SchedulerLoader.create(Path.of("rules"))::decideWithAgentCalls,
+                  state));
       worker.requestShutdown().get(60, TimeUnit.SECONDS);
     }
     assertTrue(

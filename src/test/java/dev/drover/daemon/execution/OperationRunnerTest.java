@@ -158,7 +158,8 @@ class OperationRunnerTest {
                 assignment("monitor", NEW, Map.of(), null),
                 result.operationResult(),
                 null,
-                result.startRecord())
+                result.startRecord(),
+                null)
             .operationToRecord();
     assertEquals(OLD, plannedOperation.entry().agent());
     assertEquals(Map.of("op-digest", "digest of {port=80}"), plannedOperation.digests());

@@ -155,6 +155,14 @@ final class FaultInjector {
             network.cuts,
             (from, to, link) -> link >= 0 && side.contains(from) != side.contains(to));
       }
+      case SEPARATE ->
+          add(
+              network.cuts,
+              (from, to, link) ->
+                  (from.equals(node) && to.equals(argument))
+                      || (from.equals(argument) && to.equals(node)));
+      case LOSE_POWER_SWITCH ->
+          add(network.cuts, (from, to, link) -> link < 0 && from.equals(node));
       case CUT_LINK -> both(dropSent(node, argument), dropReceived(node, argument));
       case DROP_SENT -> dropSent(node, argument);
       case DROP_RECEIVED -> dropReceived(node, argument);

@@ -213,6 +213,10 @@ final class Operator {
     return "true".equals(attributes(state, node).get("standby"));
   }
 
+  static boolean isInMaintenance(ClusterState state, String node) {
+    return "true".equals(attributes(state, node).get("maintenance"));
+  }
+
   private static Map<String, String> attributes(ClusterState state, String node) {
     return state.configuration().nodes().stream()
         .filter(each -> each.name().equals(node))

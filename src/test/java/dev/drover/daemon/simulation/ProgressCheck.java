@@ -88,9 +88,7 @@ final class ProgressCheck {
       return;
     }
     Optional<String> problem =
-        cluster.faults.isHinderingRecovery()
-            ? Optional.empty()
-            : survivors().flatMap(this::findProblem);
+        cluster.faults.isHinderingRecovery() ? Optional.empty() : findProblem();
     boolean isWorking =
         time.millis() - lastActivityMillis < RECOVERY_TIME.toMillis()
             && calmMillis < RECOVERY_TIME.plus(MAX_EXTENSION).toMillis();
@@ -120,8 +118,7 @@ final class ProgressCheck {
     bootsWithContact.remove(name);
   }
 
-  /** Returns the nodes that must carry the services; empty if the cluster may wait. */
-  private Optional<List<SimulatedMachine>> survivors() {
+  private Optional<String> findProblem() {
     List<SimulatedMachine> running =
         cluster.machines().stream().filter(SimulatedMachine::isRunning).toList();
     Set<List<SimulatedMachine>> groups = new LinkedHashSet<>();
@@ -138,9 +135,46 @@ final class ProgressCheck {
       // Some machines reach only a part of their neighbours, so the leader may fence them for ever.
       return Optional.empty();
     }
-    return groups.stream()
-        .filter(this::mustLead)
-        .max(Comparator.comparing(group -> leaderIn(group).isPresent()));
+    Optional<List<SimulatedMachine>> survivors =
+        groups.stream()
+            .filter(this::mustLead)
+            .max(Comparator.comparing(group -> leaderIn(group).isPresent()));
+    return survivors
+        .flatMap(this::findProblem)
+        .or(
+            () ->
+                groups.stream()
+                    .flatMap(group -> findServiceWithoutQuorum(group).stream())
+                    .findFirst());
+  }
+
+  /** Finds a service that a member has not stopped although it knows that it has no quorum. */
+  private Optional<String> findServiceWithoutQuorum(List<SimulatedMachine> group) {
+    return setup.isPair() || cluster.raft.isMajority(namesOf(group))
+        ? Optional.empty()
+        : group.stream()
+            .filter(
+                machine ->
+                    cluster.raft.hasLatestLog(machine.name) && !machine.services.hasFailedToStop)
+            .filter(
+                machine ->
+                    !machine
+                        .member()
+                        .map(
+                            member ->
+                                Operator.isInMaintenance(
+                                    member.replicatedState().current().state(), machine.name))
+                        .orElse(false))
+            .flatMap(
+                machine ->
+                    setup.services().stream()
+                        .filter(service -> machine.services.state(service).isActive())
+                        .map(service -> service + " runs on " + machine.name + " without quorum"))
+            .findFirst();
+  }
+
+  private static Set<String> namesOf(List<SimulatedMachine> group) {
+    return group.stream().map(machine -> machine.name).collect(Collectors.toSet());
   }
 
   private boolean mustLead(List<SimulatedMachine> group) {
@@ -156,8 +190,7 @@ final class ProgressCheck {
           || (cluster.raft.hasLatestLog(first.name)
               && Objects.equals(bootsWithContact.get(first.name), first.boot));
     }
-    return cluster.raft.isMajority(
-            group.stream().map(machine -> machine.name).collect(Collectors.toSet()))
+    return cluster.raft.isMajority(namesOf(group))
         && (group.size() > 1 || setup.voterNames().size() == 1);
   }
 

@@ -63,6 +63,10 @@ record Step(
     ISOLATE,
     /** Separates the node and those in the argument from the others. All reach the power switch. */
     PARTITION,
+    /** Cuts all links between the node and the one in the argument. */
+    SEPARATE,
+    /** Cuts the path from the node to the power switch. */
+    LOSE_POWER_SWITCH,
     /** Cuts the link with the number in the argument. */
     CUT_LINK,
     /** Drops what the node sends on one link. */

@@ -107,6 +107,7 @@ final class StoryGenerator {
           pick(setup.machineNames()) + (chance(0.3) ? "," + pick(setup.machineNames()) : "");
       case CUT_LINK, DROP_SENT, DROP_RECEIVED, FADE_LINK ->
           setup.links() > 1 && chance(0.25) ? "1" : "0";
+      case SEPARATE -> pick(setup.machineNames());
       case KILL_SERVICE, CLEANUP -> pick(setup.services());
       case MOVE -> setup.has(Setup.Feature.GROUP) && chance(0.4) ? "stack" : "web";
       case AGENT_FAILS, AGENT_HANGS ->
@@ -122,6 +123,7 @@ final class StoryGenerator {
       case POWER_LOSS,
           ISOLATE,
           PARTITION,
+          LOSE_POWER_SWITCH,
           CUT_LINK,
           DROP_SENT,
           DROP_RECEIVED,
@@ -133,7 +135,8 @@ final class StoryGenerator {
               : burstStart == BURST_STARTS.get(BURST_STARTS.size() - 1) ? 0 : LASTING_MILLIS;
       case KILL_AND_START_SLOWLY -> 100 * random.nextLong(40, 160);
       case PAUSE_DAEMON, PAUSE_EVENT_LOOP -> chance(0.1) ? 31_000 : brief;
-      case FILL_DISK,
+      case SEPARATE,
+          FILL_DISK,
           LOSE_PACKETS,
           BLOCK_REPLICATION,
           DEVICE_FAILS,

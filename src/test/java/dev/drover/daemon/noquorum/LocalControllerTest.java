@@ -15,6 +15,7 @@ import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.protocol.OperationReport;
 import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.core.FixedClockMachine;
 import dev.drover.daemon.core.LocalMachine;
 import dev.drover.daemon.core.LostNodeMarker;
 import dev.drover.daemon.core.NodeContext;
@@ -43,7 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stops resources on node b while node a is being fenced. */
-class StopDuringPeerFencingTest {
+class LocalControllerTest {
   private static final TransitionPlanner PLANNER =
       SchedulerLoader.create(Path.of("rules"))::decideWithAgentCalls;
   private static final Instant NOW = Instant.parse("2026-05-04T10:00:00Z");
@@ -166,16 +167,17 @@ class StopDuringPeerFencingTest {
       loop.execute(
           () -> {
             work.executor().acceptLeader(LEADER);
-            StopDuringPeerFencing stopDuringFencing =
-                new StopDuringPeerFencing(
-                    "b",
+            LocalController stopDuringFencing =
+                LocalController.stopDuringFencing(
+                    new NodeContext(
+                        cluster.site("b", PeerRole.MEMBER),
+                        loop,
+                        new FixedClockMachine(() -> NOW),
+                        daemonLogger),
                     work,
                     PLANNER,
-                    LostNodeMarker.withMemberLost(state, "a"),
-                    () -> NOW,
-                    daemonLogger);
-            stopDuringFencing.start();
-            stopDuringFencing.end(false);
+                    LostNodeMarker.withMemberLost(state, "a"));
+            stopDuringFencing.end();
             accepted.complete(work.executor().acceptLeader(LEADER.next()));
           });
       assertTrue(accepted.get(30, TimeUnit.SECONDS), "the leader of the old term is rejected");

@@ -1,0 +1,171 @@
+package dev.drover.daemon;
+
+import dev.drover.controller.state.ClusterStateMachine;
+import dev.drover.daemon.alerts.AlertSender;
+import dev.drover.daemon.command.ClusterObserver;
+import dev.drover.daemon.command.CommandDependencies;
+import dev.drover.daemon.command.CommandRouter;
+import dev.drover.daemon.core.ConfigurationTextReader;
+import dev.drover.daemon.core.ConfigurationTextReader.CachedConfigurationReader;
+import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.execution.FencingMessageHandler;
+import dev.drover.daemon.execution.FencingService;
+import dev.drover.daemon.execution.NodeWorker;
+import dev.drover.daemon.leader.LeadershipManager;
+import dev.drover.daemon.leader.LeadershipManager.ActiveLeaderFactory;
+import dev.drover.daemon.leader.LeadershipTransfer;
+import dev.drover.daemon.leader.MemberAdmission;
+import dev.drover.daemon.membership.FailureDetector;
+import dev.drover.daemon.membership.LogStatusExchange;
+import dev.drover.daemon.membership.Membership;
+import dev.drover.daemon.membership.StartupLogSelection;
+import dev.drover.daemon.messaging.MessageSender;
+import dev.drover.daemon.messaging.Messaging;
+import dev.drover.daemon.noquorum.LeaderLossHandler;
+import dev.drover.daemon.noquorum.TwoMemberFailover;
+import dev.drover.daemon.rules.ClusterRules;
+import dev.drover.daemon.rules.ClusterRules.RulesTrialMarker;
+import dev.drover.daemon.rules.PlannerLoader;
+import dev.drover.daemon.watchdog.WatchdogLeaseRequester;
+import dev.drover.raft.replica.LogStore;
+import dev.drover.transport.peer.SiteConfiguration;
+import java.time.Duration;
+
+/**
+ * Creates the parts of a member or witness, and connects them. A part gets only parts that were
+ * created before it. Events for later ones go through the {@link ClusterMember}.
+ */
+final class MemberParts {
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(60);
+
+  final ReplicatedState replicatedState;
+  final AlertSender alerts;
+  final ClusterRules rules;
+  final Messaging messaging;
+  final Membership membership;
+  final FailureDetector failureDetector;
+  final NodeWorker nodeWorker;
+  final WatchdogLeaseRequester leaseRequester;
+  final TwoMemberFailover failover;
+  final LeaderLossHandler leaderLossHandler;
+  final LeadershipManager leadershipManager;
+  final LeadershipTransfer leadershipTransfer;
+  final LogStatusExchange logStatusExchange;
+  final MemberAdmission memberAdmission;
+  final FencingMessageHandler fencingMessages;
+  final ClusterObserver observer;
+  final CommandRouter commandRouter;
+
+  MemberParts(NodeRuntime runtime, PlannerLoader plannerLoader, ClusterMember member) {
+    NodeContext context = runtime.context;
+    SiteConfiguration site = context.site();
+    DaemonEnvironment environment = runtime.environment;
+    FencingService fencing = runtime.fencingService;
+
+    replicatedState =
+        new ReplicatedState(configurationReader(context.logger()), member::entryApplied);
+    alerts = AlertSender.create(context, () -> replicatedState.current().state());
+    rules =
+        new ClusterRules(
+            replicatedState,
+            plannerLoader,
+            RulesTrialMarker.in(site.dataFolder(), context.logger()),
+            member::rulesFailed);
+    messaging = Messaging.create(context, member, RESPONSE_TIMEOUT);
+    MessageSender sender = messaging.sender();
+
+    membership =
+        Membership.create(
+            context,
+            new LogStore(
+                environment.raftEngine(),
+                StartupLogSelection.replicaDependencies(
+                    site, replicatedState, member, context.machine().bootId())));
+    StartupLogSelection log = membership.log();
+    failureDetector =
+        new FailureDetector(
+            site, context.loop(), environment.hostProbe(), context.logger(), member::nodeLost);
+
+    nodeWorker = runtime.createWorker(sender, member::operationEnded);
+    // A leader that was deposed while this member was down may announce itself first.
+    nodeWorker.executor().acceptLeader(log.latestLeaderToken());
+    leaseRequester =
+        new WatchdogLeaseRequester(
+            site.node(),
+            nodeWorker::executor,
+            runtime.watchdogFeeder,
+            runtime.leaseClock,
+            member::isLeaderInLog,
+            sender::send);
+    fencingMessages =
+        new FencingMessageHandler(context, replicatedState, nodeWorker, fencing, sender);
+
+    failover =
+        new TwoMemberFailover(
+            context,
+            replicatedState,
+            rules,
+            membership,
+            nodeWorker,
+            fencing,
+            environment.hostProbe(),
+            member,
+            peer -> member.reachabilityChanged(peer, false),
+            member::isClosed);
+    leaderLossHandler =
+        new LeaderLossHandler(
+            context,
+            replicatedState,
+            rules,
+            log,
+            nodeWorker,
+            failover,
+            runtime::rebootOrPowerOff,
+            member::isClosed);
+    leadershipManager =
+        new LeadershipManager(
+            context,
+            replicatedState,
+            log,
+            new ActiveLeaderFactory(
+                context, replicatedState, rules, sender, membership, runtime.leaseClock, fencing),
+            failover,
+            leaderLossHandler,
+            member::isClosed);
+    leadershipTransfer =
+        new LeadershipTransfer(
+            context, replicatedState, log, membership.reachableNodes(), leadershipManager);
+    logStatusExchange =
+        new LogStatusExchange(
+            context,
+            log,
+            sender,
+            () -> leadershipManager.leader() != null,
+            nodeWorker::isShutdownRequested,
+            member::replicationFailed);
+    memberAdmission = new MemberAdmission(context, log, sender, leadershipManager, failover);
+
+    CommandDependencies commands =
+        new CommandDependencies(
+            context,
+            replicatedState,
+            rules,
+            membership,
+            messaging,
+            leadershipManager,
+            failover,
+            new CommandDependencies.LocalNode(
+                runtime.agentQuestions, fencing, runtime.stopRequests, environment::condition));
+    observer = new ClusterObserver(commands);
+    commandRouter = new CommandRouter(commands, observer);
+  }
+
+  private static ClusterStateMachine.ConfigurationReader configurationReader(DaemonLogger logger) {
+    return new CachedConfigurationReader(
+        (name, text) ->
+            ConfigurationTextReader.read(
+                name, text, mistake -> logger.warn("configuration: " + mistake)));
+  }
+}

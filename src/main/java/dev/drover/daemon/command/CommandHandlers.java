@@ -1,0 +1,136 @@
+package dev.drover.daemon.command;
+
+import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
+import dev.drover.daemon.command.ParsedOperatorCommands.CommandArguments;
+import dev.drover.daemon.command.ParsedOperatorCommands.ShowEvents;
+import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.leader.LeadershipManager;
+import dev.drover.daemon.membership.Membership;
+import dev.drover.daemon.membership.ReachableNodes;
+import dev.drover.daemon.messaging.NodeProtocolVersions;
+import dev.drover.daemon.noquorum.PowerOffConfirmation;
+import dev.drover.daemon.rules.ClusterRules;
+import dev.drover.transport.peer.SiteConfiguration;
+import java.util.function.Consumer;
+
+/** Creates the handlers of one member, to which {@link CommandTable} assigns the commands. */
+final class CommandHandlers {
+  final CommandDependencies.LocalNode localNode;
+  final ReplicatedState replicatedState;
+  final StatusReporter status;
+  final ExplanationHandler explanations;
+  final StateExporter exporter;
+  final ConfigurationCommandHandler configuration;
+  final LocationCommandHandler locations;
+  final RulesUpdateHandler rulesUpdate;
+  final CleanupHandler cleanup;
+  final AttributeCommandHandler attributes;
+  final TicketCommandHandler tickets;
+  final NodeStopHandler nodeStops;
+  final FencingConfirmationHandler fencingConfirmation;
+  final PowerOffConfirmation leaderlessConfirmation;
+  final FencingDeviceTester deviceTester;
+  final AgentToolHandler agentTools;
+  final AgentCatalogueHandler agentCatalogue;
+
+  CommandHandlers(CommandDependencies dependencies, ClusterObserver observer) {
+    NodeContext context = dependencies.context();
+    ClusterRules rules = dependencies.rules();
+    Membership membership = dependencies.membership();
+    ReachableNodes reachableNodes = membership.reachableNodes();
+    NodeProtocolVersions versions = dependencies.messaging().protocolVersions();
+    LeadershipManager leadership = dependencies.leadershipManager();
+    LogEntryAppender appender = new LogEntryAppender(context.loop(), membership.log());
+    QueryThread queryThread = new QueryThread("operator-queries", context);
+    NodeSurvey survey = new NodeSurvey(dependencies);
+    localNode = dependencies.localNode();
+    replicatedState = dependencies.replicatedState();
+    status = new StatusReporter(dependencies, observer, queryThread);
+    explanations = new ExplanationHandler(context, replicatedState, rules, queryThread);
+    exporter = new StateExporter(replicatedState);
+    locations =
+        new LocationCommandHandler(
+            context,
+            replicatedState,
+            rules,
+            replicatedState.configurationReader(),
+            versions,
+            appender);
+    configuration =
+        new ConfigurationCommandHandler(
+            context,
+            replicatedState,
+            rules,
+            replicatedState.configurationReader(),
+            new ClusterFileCompatibilityCheck(
+                context.site().members().stream().map(SiteConfiguration.Member::name).toList(),
+                versions),
+            new AgentAvailabilityCheck(survey),
+            new AgentParameterCheck(survey),
+            observer.autostartCollector(),
+            locations,
+            appender);
+    rulesUpdate =
+        new RulesUpdateHandler(
+            context,
+            replicatedState,
+            rules,
+            rules.loader(),
+            reachableNodes,
+            dependencies.messaging().pendingRequests(),
+            appender);
+    cleanup = new CleanupHandler(context.clock(), rules);
+    attributes = new AttributeCommandHandler(context, leadership);
+    tickets = new TicketCommandHandler(context);
+    nodeStops = new NodeStopHandler(dependencies);
+    fencingConfirmation =
+        new FencingConfirmationHandler(
+            context,
+            membership.log(),
+            membership.voters(),
+            reachableNodes,
+            localNode.fencingService());
+    leaderlessConfirmation =
+        new PowerOffConfirmation(
+            context, membership, localNode.fencingService(), dependencies.failover(), leadership);
+    deviceTester = new FencingDeviceTester(context, replicatedState, localNode.fencingService());
+    agentTools =
+        new AgentToolHandler(
+            new AgentAttributeHandler(context, replicatedState, attributes, appender),
+            new AgentQueryHandler(context, rules, reachableNodes),
+            replicatedState,
+            reachableNodes);
+    agentCatalogue = new AgentCatalogueHandler(survey);
+    new EndedOverrideRemover(
+            context, replicatedState, appender, () -> leadership.activeLeader() != null)
+        .start();
+  }
+
+  void showEvents(ShowEvents command, LeaderCommandContext request) {
+    request.respondOk(
+        EventFormatter.formatSince(
+            replicatedState.current().snapshot().events(),
+            command.afterIndex(),
+            command.isMarked()));
+  }
+
+  void checkRules(CommandRequest command, Consumer<CommandResponse> respond) {
+    rulesUpdate.compile(
+        command.arguments(),
+        problem ->
+            respond.accept(
+                problem == null ? CommandResponse.ok("") : CommandResponse.invalid(problem)));
+  }
+
+  void showCondition(CommandRequest command, Consumer<CommandResponse> respond) {
+    respond.accept(CommandResponse.ok(localNode.condition().get().toText()));
+  }
+
+  void testDevice(CommandRequest command, Consumer<CommandResponse> respond) {
+    deviceTester.run(new CommandArguments(command.arguments()), respond);
+  }
+}

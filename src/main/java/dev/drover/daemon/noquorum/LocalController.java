@@ -1,0 +1,285 @@
+package dev.drover.daemon.noquorum;
+
+import dev.drover.controller.ActionDispatcher;
+import dev.drover.controller.ClusterController;
+import dev.drover.controller.EventLine;
+import dev.drover.controller.TransitionPlanner;
+import dev.drover.controller.protocol.FencingAssignment;
+import dev.drover.controller.protocol.LeaderToken;
+import dev.drover.controller.protocol.NodeReport;
+import dev.drover.controller.protocol.OperationAssignment;
+import dev.drover.controller.protocol.OperationReport;
+import dev.drover.controller.state.StatusDraft;
+import dev.drover.controller.transition.FencingEffects;
+import dev.drover.controller.transition.OperationHistoryWriter;
+import dev.drover.controller.transition.PlannedOperation;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.execution.NodeWorker;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.OperationResult;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Decides for this node alone while no member leads. It touches no other node, and replicates
+ * nothing. On the event loop only.
+ */
+public final class LocalController implements ActionDispatcher {
+  /** Why a node decides for itself, which determines the operations that it may run. */
+  private enum Purpose {
+    NO_QUORUM,
+    SHUTDOWN,
+    PEER_FENCING;
+
+    boolean allows(OperationHistoryWriter.HistoryEntry operation) {
+      return switch (operation.task()) {
+        case "stop", "demote" -> true;
+        case "cancel", "notify" -> this != PEER_FENCING;
+        case "monitor" -> this == NO_QUORUM || (this == SHUTDOWN && operation.intervalMs() == 0);
+        default -> this == NO_QUORUM;
+      };
+    }
+  }
+
+  private final Purpose purpose;
+  private final NodeContext context;
+  private final NodeWorker nodeWorker;
+  private final Consumer<String> rebootOrPowerOff;
+  private final ClusterController controller;
+
+  /** Match the event lines that give the reasons of the started operations. */
+  private final List<String> unloggedOperations = new ArrayList<>();
+
+  /** Results and event lines for this node's next leader, in their order. */
+  private final List<Consumer<ClusterController>> eventsForLeader = new ArrayList<>();
+
+  private LeaderToken latestLeaderToken;
+  private boolean hasRunAnything;
+  private boolean isEnded;
+
+  private LocalController(
+      Purpose purpose,
+      NodeContext context,
+      NodeWorker nodeWorker,
+      TransitionPlanner planner,
+      ClusterState state,
+      Consumer<String> rebootOrPowerOff) {
+    this.purpose = purpose;
+    this.context = context;
+    this.nodeWorker = nodeWorker;
+    this.rebootOrPowerOff = rebootOrPowerOff;
+    this.latestLeaderToken = nodeWorker.latestLeaderToken();
+    // An unused term, so that results of earlier operations are not mistaken.
+    LeaderToken token = new LeaderToken(latestLeaderToken.epoch(), latestLeaderToken.term() + 1, 0);
+    this.controller = new ClusterController(planner, this, token, state);
+  }
+
+  /** Returns a state in which this node has no quorum, and all others are lost. */
+  static ClusterState withoutQuorum(ClusterState state, String node) {
+    StatusDraft draft = new StatusDraft(state);
+    draft.setQuorum(false);
+    state.status().nodes().stream()
+        .filter(other -> !other.name().equals(node) && "true".equals(other.membershipStatus()))
+        .forEach(other -> draft.node(other.name()).markLost());
+    return draft.toState();
+  }
+
+  /**
+   * Applies the no-quorum policy: the rules decide whether this node stops its resources, leaves
+   * them as they are or powers the machine off.
+   *
+   * @param state the result of {@link #withoutQuorum}
+   * @param rebootOrPowerOff does {@code reboot} or {@code off} to this machine
+   */
+  static LocalController applyNoQuorumPolicy(
+      NodeContext context,
+      NodeWorker nodeWorker,
+      TransitionPlanner planner,
+      ClusterState state,
+      Consumer<String> rebootOrPowerOff) {
+    context
+        .logger()
+        .warn(
+            "the majority is unreachable: the rules decide what %s does without quorum"
+                .formatted(context.node()));
+    return new LocalController(
+            Purpose.NO_QUORUM, context, nodeWorker, planner, state, rebootOrPowerOff)
+        .start();
+  }
+
+  /**
+   * Stops this node's resources, and then allows its shutdown. The rules decide as if this node
+   * were the only one that is up. Resources that may not be stopped keep running.
+   */
+  public static LocalController shutDown(
+      NodeContext context, NodeWorker nodeWorker, TransitionPlanner planner, ClusterState state) {
+    context
+        .logger()
+        .log("the cluster has no leader: %s stops its own resources".formatted(context.node()));
+    StatusDraft draft = new StatusDraft(state);
+    draft.setQuorum(true);
+    state.status().nodes().stream()
+        .filter(other -> !other.name().equals(context.node()))
+        .forEach(other -> FencingEffects.markDown(draft.node(other.name())));
+    return new LocalController(
+            Purpose.SHUTDOWN, context, nodeWorker, planner, draft.toState(), action -> {})
+        .start();
+  }
+
+  /**
+   * Stops what the rules want stopped whatever the fencing of the other member brings, so that
+   * resources which need the room can start right after it.
+   *
+   * @param state the state in which the other member is lost
+   */
+  static LocalController stopDuringFencing(
+      NodeContext context, NodeWorker nodeWorker, TransitionPlanner planner, ClusterState state) {
+    return new LocalController(
+            Purpose.PEER_FENCING, context, nodeWorker, planner, state, action -> {})
+        .start();
+  }
+
+  private LocalController start() {
+    Instant now = context.clock().instant();
+    nodeWorker.reportLocally(this::resultReceived);
+    NodeReport report = nodeWorker.createReport();
+    report.unconfirmedResults().forEach(this::keepForLeader);
+    controller.nodeReported(report, now);
+    if (purpose == Purpose.SHUTDOWN) {
+      // The report of a restarted worker resets the attribute, so the attribute is set afterwards.
+      controller.changeStatus(
+          status ->
+              status
+                  .node(context.node())
+                  .attributes()
+                  .put("shutdown", Long.toString(now.getEpochSecond())),
+          context.node() + " requests its shutdown",
+          now);
+    }
+    controller.start(now);
+    return this;
+  }
+
+  private void resultReceived(OperationReport report) {
+    if (!isEnded) {
+      keepForLeader(report);
+      controller.resultReceived(report, context.clock().instant());
+    }
+  }
+
+  private void keepForLeader(OperationReport report) {
+    if (purpose == Purpose.PEER_FENCING) {
+      eventsForLeader.add(leader -> leader.resultReceived(report, context.clock().instant()));
+    }
+  }
+
+  @Override
+  public void startOperation(OperationAssignment assignment) {
+    PlannedOperation operation = assignment.operation();
+    boolean isLocal = operation.node().equals(context.node());
+    if (isLocal && purpose.allows(operation.entry())) {
+      hasRunAnything = true;
+      if (purpose == Purpose.PEER_FENCING) {
+        unloggedOperations.add(EventLine.operationRequested(operation));
+      }
+      nodeWorker.executor().startOperation(assignment);
+    } else if (purpose != Purpose.PEER_FENCING) {
+      String reason =
+          isLocal
+              ? "a node that shuts down without a leader starts nothing"
+              : operation.node() + " is unreachable";
+      OperationReport rejection =
+          new OperationReport(
+              OperationReport.NO_SERIAL,
+              false,
+              assignment,
+              new OperationResult(OperationResult.ERROR, 1, reason));
+      context.loop().execute(() -> resultReceived(rejection));
+    }
+  }
+
+  @Override
+  public void startFencing(FencingAssignment assignment) {
+    if (purpose == Purpose.NO_QUORUM && assignment.target().equals(context.node())) {
+      rebootOrPowerOff.accept(assignment.action());
+    } else if (purpose != Purpose.PEER_FENCING) {
+      context
+          .logger()
+          .warn(
+              "`%s` is not fenced: this node %s"
+                  .formatted(
+                      assignment.target(),
+                      purpose == Purpose.SHUTDOWN
+                          ? "shuts down without a leader"
+                          : "has no quorum"));
+    }
+  }
+
+  @Override
+  public void cancelFencing(FencingAssignment assignment) {
+    // No fencing is started here.
+  }
+
+  @Override
+  public void notifyFencedNode(String node) {
+    // The leader that had the node fenced does that.
+  }
+
+  @Override
+  public void confirmShutdown(String node) {
+    if (purpose == Purpose.SHUTDOWN && !isEnded && node.equals(context.node())) {
+      context.loop().execute(nodeWorker::allowShutdown);
+    }
+  }
+
+  @Override
+  public void replicate(ClusterState state, List<EventLine> eventLines) {
+    for (EventLine line : eventLines) {
+      if (purpose != Purpose.PEER_FENCING) {
+        context.logger().log(line);
+      } else if (unloggedOperations.removeIf(line.text()::startsWith)) {
+        context.logger().log(line);
+        eventsForLeader.add(
+            leader -> leader.changeStatus(status -> {}, line, context.clock().instant()));
+      }
+    }
+  }
+
+  /** Returns the known state, with the results of what was done here. */
+  ClusterState state() {
+    return controller.state();
+  }
+
+  /** Whether a leader's token is not older than that of the last leader before this controller. */
+  boolean yieldsTo(LeaderToken token) {
+    return token.compareTo(latestLeaderToken) >= 0;
+  }
+
+  /** Reports to this node's next leader what was stopped here, why, and with which results. */
+  void replayTo(ClusterController leader) {
+    eventsForLeader.forEach(event -> event.accept(leader));
+  }
+
+  /** Ends this controller, and leaves its operations to a later one on this node. */
+  void handOver() {
+    isEnded = true;
+    nodeWorker.reportToLeader();
+  }
+
+  /** Takes over what an earlier controller has left to this one. */
+  void succeed(LocalController earlier) {
+    latestLeaderToken = earlier.latestLeaderToken;
+    hasRunAnything |= earlier.hasRunAnything;
+  }
+
+  /** Ends this controller, because a leader is back. It probes all resources here again. */
+  void end() {
+    handOver();
+    if (hasRunAnything) {
+      nodeWorker.reset();
+      nodeWorker.executor().acceptLeader(latestLeaderToken);
+    }
+  }
+}

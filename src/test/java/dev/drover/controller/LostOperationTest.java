@@ -1,0 +1,108 @@
+package dev.drover.controller;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.drover.controller.protocol.FencingAssignment;
+import dev.drover.controller.protocol.LeaderToken;
+import dev.drover.controller.protocol.NodeReport;
+import dev.drover.controller.protocol.OperationAssignment;
+import dev.drover.format.InputException;
+import dev.drover.format.yaml.ClusterFileReader;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Compares the reports of a node with a start that was assigned to it. */
+class LostOperationTest {
+  private static final String CLUSTER =
+      """
+      nodes: [a, b]
+      resources:
+        - {primitive: web, agent: "ocf:test:service"}
+        - {primitive: power, agent: "stonith:fence_test", parameters: {pcmk_host_list: "a,b"}}
+      constraints:
+        - {locate: web, on: a, score: 50}
+      """;
+
+  private ControllerFixture fixture;
+  private OperationAssignment start;
+
+  @BeforeEach
+  void assignStart() throws InputException {
+    fixture =
+        new ControllerFixture(
+            ClusterFileReader.read(CLUSTER, "cluster.yaml"), new LeaderToken(1, 1, 0));
+    report("a-1", LeaderToken.NONE);
+    fixture.startNodes("b");
+    fixture.finishOperationsExcept("start web a");
+    start = fixture.lastAssignment("start web a");
+    fixture.pendingOperations.clear();
+  }
+
+  private void report(String daemonStartId, @Nullable LeaderToken latestToken) {
+    fixture.controller.nodeReported(
+        new NodeReport("a", daemonStartId, List.of(), List.of(), "boot", latestToken, null),
+        ControllerFixture.NOW);
+  }
+
+  private void moveToOtherNode() {
+    fixture.controller.changeStatus(
+        status -> status.node("a").attributes().put("standby", "true"),
+        "standby",
+        ControllerFixture.NOW);
+    fixture.finishOperations();
+  }
+
+  @Test
+  void startThatMayBeOnItsWayIsSentAgainUnchanged() {
+    report("a-1", start.token());
+
+    assertEquals(List.of(start), List.copyOf(fixture.pendingOperations.values()));
+  }
+
+  @Test
+  void supersededStartIsNeverSentAgain() {
+    moveToOtherNode();
+
+    report("a-1", fixture.controller.token());
+
+    assertEquals(List.of(), fixture.pendingOperationNames());
+    assertFalse(fixture.controller.isBusy());
+  }
+
+  @Test
+  void supersededStartIsNotSentToAnOlderNodeEither() {
+    moveToOtherNode();
+
+    report("a-1", null);
+
+    assertEquals(List.of(), fixture.pendingOperationNames());
+    assertFalse(fixture.controller.isBusy());
+  }
+
+  @Test
+  void expiredStartIsStoppedAndExpiredStopIsFenced() {
+    fixture.controller.operationUnanswered(start, "no answer", ControllerFixture.NOW);
+    assertEquals(List.of("stop web a"), fixture.pendingOperationNames());
+
+    fixture.controller.operationUnanswered(
+        fixture.lastAssignment("stop web a"), "no answer", ControllerFixture.NOW);
+
+    assertEquals(
+        List.of("a"),
+        fixture.pendingFencings.values().stream().map(FencingAssignment::target).toList());
+    assertFalse(fixture.pendingOperationNames().contains("start web b"));
+  }
+
+  @Test
+  void interruptedStartIsStoppedBeforeItIsRepeated() {
+    report("a-2", fixture.controller.token());
+
+    fixture.finishOperationsExcept("stop web a");
+    assertEquals(List.of("stop web a"), fixture.pendingOperationNames());
+    fixture.finishOperationsExcept("start web a");
+    assertEquals(List.of("start web a"), fixture.pendingOperationNames());
+  }
+}

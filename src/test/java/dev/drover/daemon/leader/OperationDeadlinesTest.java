@@ -1,0 +1,68 @@
+package dev.drover.daemon.leader;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.drover.controller.ControllerFixture;
+import dev.drover.controller.protocol.LeaderToken;
+import dev.drover.controller.protocol.OperationAssignment;
+import dev.drover.format.yaml.ClusterFileReader;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class OperationDeadlinesTest {
+  private static final Instant START = Instant.EPOCH;
+
+  private final OperationDeadlines deadlines = new OperationDeadlines();
+  private final OperationAssignment start = startOfWeb();
+
+  private OperationDeadlines.Outcome checkAt(int seconds) {
+    return deadlines.check(List.of(start), START.plusSeconds(seconds));
+  }
+
+  /** Returns a start with a timeout of 20 s. */
+  private static OperationAssignment startOfWeb() {
+    ControllerFixture fixture =
+        new ControllerFixture(
+            assertDoesNotThrow(
+                () ->
+                    ClusterFileReader.read(
+                        "{nodes: [a], options: {fencing-enabled: false}, resources: [{primitive: web, agent: 'ocf:test:service'}]}",
+                        "cluster.yaml")),
+            new LeaderToken(1, 1, 0));
+    fixture.startNodes("a");
+    fixture.finishOperationsExcept("start web a");
+    return fixture.controller.pendingOperations().get(0);
+  }
+
+  @Test
+  void asksTheNodeAfterGrowingPauses() {
+    assertEquals(
+        List.of(3, 9, 21, 41),
+        IntStream.rangeClosed(0, 50)
+            .filter(second -> !checkAt(second).nodesToAsk().isEmpty())
+            .boxed()
+            .toList());
+  }
+
+  @Test
+  void operationIsOverdueAfterItsTimeout() {
+    checkAt(0);
+
+    assertEquals(List.of(), deadlines.overdue(START.plusSeconds(30)));
+    assertEquals(List.of(start), deadlines.overdue(START.plusSeconds(31)));
+    deadlines.check(List.of(), START.plusSeconds(32));
+    assertEquals(List.of(), deadlines.overdue(START.plusSeconds(32)));
+  }
+
+  @Test
+  void overdueOperationExpiresOnlyIfItsNodeIsSilent() {
+    checkAt(0);
+    deadlines.reported("a", START.plusSeconds(50));
+
+    assertEquals(List.of(), checkAt(110).expired());
+    assertEquals(List.of(start), checkAt(111).expired());
+  }
+}

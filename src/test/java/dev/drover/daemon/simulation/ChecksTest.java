@@ -1,0 +1,124 @@
+package dev.drover.daemon.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.drover.executor.AgentCall;
+import dev.drover.model.AgentId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Breaks each guarantee behind the back of a healthy cluster, so that its check must fail. */
+class ChecksTest {
+  @AutoClose
+  private final SimulatedCluster cluster =
+      new SimulatedCluster(Setup.of(2, 0, Setup.Feature.GROUP), line -> {});
+
+  @BeforeEach
+  void start() {
+    cluster.play(List.of(), Duration.ZERO);
+  }
+
+  private void assertViolated(Violation.Guarantee guarantee, Runnable harm) {
+    Violation violation =
+        assertThrows(
+            Violation.class,
+            () -> {
+              harm.run();
+              cluster.progress.disturbed();
+              cluster.time.runFor(Duration.ofMinutes(10));
+            });
+    assertEquals(guarantee, violation.guarantee, violation::getMessage);
+  }
+
+  private void runAgent(String node, String task, String service) {
+    SimulatedMachine machine = cluster.machine(node);
+    machine.services.run(
+        machine.process(),
+        new AgentCall(
+            AgentId.parse("ocf:simulated:service"),
+            service,
+            task,
+            Duration.ZERO,
+            Duration.ofSeconds(20),
+            Map.of(),
+            Map.of()),
+        result -> {});
+  }
+
+  @Test
+  void secondStart() {
+    assertViolated(Violation.Guarantee.ACTIVE_ONCE, () -> runAgent("n1", "start", "web"));
+  }
+
+  @Test
+  void stopOutOfOrder() {
+    assertViolated(
+        Violation.Guarantee.ORDER_KEPT,
+        () -> List.of("n1", "n2").forEach(node -> runAgent(node, "stop", "disk")));
+  }
+
+  @Test
+  void fencingOfHealthyNode() {
+    assertViolated(
+        Violation.Guarantee.FENCING_JUSTIFIED, () -> cluster.fencingCheck.deviceAsked("n1", "n2"));
+  }
+
+  @Test
+  void acknowledgementWithoutCommit() {
+    assertViolated(
+        Violation.Guarantee.CHANGE_KEPT,
+        () -> cluster.operator.change("n1", "config-index", Map.of(), () -> {}));
+  }
+
+  @Test
+  void serviceThatStaysDown() {
+    assertViolated(
+        Violation.Guarantee.PROGRESS,
+        () ->
+            cluster.operator.change(
+                "n1",
+                "amend",
+                Map.of(
+                    "kind",
+                    "RESOURCE_OPTION",
+                    "subject",
+                    "stack",
+                    "name",
+                    "target-role",
+                    "value",
+                    "Stopped"),
+                () -> {}));
+  }
+
+  @Test
+  void outageThatStatusDoesNotReport() {
+    assertViolated(
+        Violation.Guarantee.STATUS_TRUTHFUL,
+        () ->
+            cluster.operator.change(
+                "n1",
+                "amend",
+                Map.of(
+                    "kind",
+                    "RESOURCE_OPTION",
+                    "subject",
+                    "web",
+                    "name",
+                    "target-role",
+                    "value",
+                    "Stopped"),
+                () -> {}));
+  }
+
+  @Test
+  void internalError() {
+    assertViolated(
+        Violation.Guarantee.NO_INTERNAL_ERROR,
+        () -> cluster.logger("n1").logInternalError(new IllegalStateException()));
+  }
+}

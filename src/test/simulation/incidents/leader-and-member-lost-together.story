@@ -1,0 +1,4 @@
+# The promotion scores of both must not outlive them. (Pacemaker ee7eba6a7a)
+seed 1, members 5, workers 0, promotable
+60s power-loss leader
+60s power-loss n1

@@ -1,0 +1,5 @@
+# No new entry reveals that a log is gone. (RATIS-2523)
+seed 1, members 3, workers 0
+100s wipe-disk n1
+130s wipe-disk n2
+160s wipe-disk n3
