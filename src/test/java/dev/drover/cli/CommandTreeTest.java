@@ -26,7 +26,7 @@ class CommandTreeTest {
       Map.of(
           "agent", "runs until it is stopped",
           "cluster start", "starts a service of this machine; ClusterStartCommandTest tests it",
-          "cluster stop", "ends the cluster; ShutDownNodeTest runs it",
+          "cluster stop", "ends the cluster; RealFailoverTest runs it",
           "daemon", "runs until it is stopped",
           "demo", "runs until it is stopped; DemoClusterTest tests it",
           "resource debug", "runs an agent of this machine; ResourceDebugCommandTest tests it");

@@ -126,7 +126,7 @@ class LogRecoveryTest {
   void memberWithoutReplicationWorksForReachableLeader() throws Exception {
     try (TestCluster cluster =
         startWithWeb(
-            new TestCluster(folder, "a", "b", "c").withRelays(false),
+            new TestCluster(folder, "a", "b", "c").withRelays(),
             TestScripts.THREE_NODE_CONFIGURATION,
             "a",
             "b",

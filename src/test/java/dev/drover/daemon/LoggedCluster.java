@@ -66,14 +66,4 @@ class LoggedCluster extends ServiceFiles {
       throw new AssertionError("waited " + timeout + " for: " + description + "\n" + logWriter, e);
     }
   }
-
-  /** Stops all services of a machine, as when it loses its power. */
-  public void stopServices(String name) throws IOException {
-    try (DirectoryStream<Path> files =
-        Files.newDirectoryStream(folder.resolve("services"), "*." + name)) {
-      for (Path file : files) {
-        Files.delete(file);
-      }
-    }
-  }
 }

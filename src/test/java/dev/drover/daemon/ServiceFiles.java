@@ -30,10 +30,6 @@ class ServiceFiles {
     Files.createFile(folder.resolve("power/broken"));
   }
 
-  public void repairFencing() throws IOException {
-    Files.delete(folder.resolve("power/broken"));
-  }
-
   /**
    * Returns the calls of resource agents in order, such as {@code start web a}, without calls for
    * metadata.

@@ -114,15 +114,10 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
     return this;
   }
 
-  /**
-   * Sends replication through relays, which can be cut. Must be called before any member starts.
-   *
-   * @param alsoMessages whether messages and heartbeats use relays, too
-   */
-  TestCluster withRelays(boolean alsoMessages) throws IOException {
-    network = new TestNetwork(members, alsoMessages);
-    // A relay that is cut refuses connections, as if the daemon behind it had ended.
-    return alsoMessages ? withoutRestarts() : this;
+  /** Sends replication through relays, which can be cut. Must be called before any member starts. */
+  TestCluster withRelays() throws IOException {
+    network = new TestNetwork(members);
+    return this;
   }
 
   /** Returns the relays; only after {@link #withRelays}. */
@@ -147,6 +142,12 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
   public TestCluster withoutRestarts() {
     SiteConfiguration.Timeouts usual = SiteConfiguration.Timeouts.DEFAULT;
     timeouts = new SiteConfiguration.Timeouts(Duration.ZERO, usual.unresponsive(), usual.boot());
+    return this;
+  }
+
+  /** Changes how long daemons that are started from now on wait for a machine to boot. */
+  TestCluster withBootTimeout(Duration boot) {
+    timeouts = new SiteConfiguration.Timeouts(timeouts.restart(), timeouts.unresponsive(), boot);
     return this;
   }
 
@@ -281,17 +282,6 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
     CompletableFuture<Void> shutdown = daemons.get(name).shutDownGracefully();
     shutdown.get(timeout.toSeconds(), TimeUnit.SECONDS);
     powerOff(name);
-  }
-
-  /** Stops a node by an operator's command, on which systemd shuts the daemon down. */
-  void stopByCommand(String name) throws Exception {
-    String problem = sendCommand("node-stop", Map.of("nodes", name)).text();
-    if (!problem.isEmpty()) {
-      throw new AssertionError(problem);
-    }
-    CompletableFuture<Void> stopRequested = daemons.get(name).stopRequested();
-    stopRequested.get(timeout.toSeconds(), TimeUnit.SECONDS);
-    shutDown(name);
   }
 
   /** Restarts the daemon of a member as systemd does. */

@@ -38,6 +38,9 @@ final class PowerSwitch {
   /** The machines that were switched, in order. */
   final List<String> fencedNodes = new ArrayList<>();
 
+  /** Whether the device only cuts machines off their storage, and so cannot reboot them. */
+  boolean isStorageOnly;
+
   private final SimulatedCluster cluster;
   private final VirtualTime time;
 
@@ -48,8 +51,10 @@ final class PowerSwitch {
 
   CompletableFuture<FenceAgentResult> run(DaemonProcess caller, FenceAgentCall call) {
     if (call.actionName().equals("metadata")) {
+      String metadata =
+          isStorageOnly ? METADATA.replace("<action name=\"reboot\"/>", "") : METADATA;
       return CompletableFuture.completedFuture(
-          new FenceAgentResult(EndKind.EXITED, 0, "", METADATA, Duration.ZERO));
+          new FenceAgentResult(EndKind.EXITED, 0, "", metadata, Duration.ZERO));
     }
     Behaviour behaviour =
         !cluster.network.reachesPowerSwitch(caller.machine.name)
@@ -99,7 +104,7 @@ final class PowerSwitch {
     cluster.log(machine.name, "is fenced");
     if (isReboot && !cluster.faults.hasNoPowerSupply(machine.name)) {
       machine.reset();
-    } else {
+    } else if (!isStorageOnly) {
       machine.powerOff();
     }
   }

@@ -31,6 +31,9 @@ final class SimulatedNetwork {
   final List<Filter> losses = new ArrayList<>();
   final List<Filter> replicationBlocks = new ArrayList<>();
 
+  /** Whether replication works despite all faults, as if it had connected again first. */
+  boolean isReplicationSpared;
+
   private record Endpoint(SimulatedMachine machine, int link) {}
 
   private final SimulatedCluster cluster;
@@ -89,7 +92,7 @@ final class SimulatedNetwork {
   }
 
   boolean canReplicate(String from, String to) {
-    if (cuts.isEmpty() && losses.isEmpty() && replicationBlocks.isEmpty()) {
+    if (isReplicationSpared || (cuts.isEmpty() && losses.isEmpty() && replicationBlocks.isEmpty())) {
       failovers.clear();
       return true;
     }

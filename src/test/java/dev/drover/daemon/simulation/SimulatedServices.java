@@ -49,6 +49,9 @@ final class SimulatedServices {
 
   final List<String> hangingTasks = new ArrayList<>();
 
+  /** How long calls such as {@code start web} take, instead of a random time. */
+  final Map<String, Duration> callTimes = new HashMap<>();
+
   /** Whether a stop has failed since the machine was booted. */
   boolean hasFailedToStop;
 
@@ -141,7 +144,7 @@ final class SimulatedServices {
       boolean isSlow = during != null && cluster.setup.has(Setup.Feature.SLOW_AGENTS);
       if (!hangingTasks.contains(call.task())) {
         step(
-            during == null ? time.between(5, 50) : time.between(50, isSlow ? 12_000 : 1_500),
+            callTimes.getOrDefault(call.task() + " " + service, during == null ? time.between(5, 50) : time.between(50, isSlow ? 12_000 : 1_500)),
             this::act);
       }
       step(

@@ -1,0 +1,67 @@
+package dev.drover.daemon.simulation;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+/** Brings clusters into a state without a leader, and does what {@code status} says about it. */
+class LeaderlessClusterTest {
+  /** Waits until the status names a cause and a command. */
+  private static void awaitProblem(ScriptedCluster cluster, String cause, String command) {
+    cluster.await(
+        "the status names `" + cause + "` and `" + command + "`",
+        () -> {
+          // The lines are wrapped for people.
+          String problems =
+              cluster.send("status", Map.of("check", "yes")).text().replaceAll("\\s+", " ");
+          return problems.contains(cause) && problems.contains("$ " + command);
+        });
+  }
+
+  @Test
+  void newClusterWaitsForMissingMember() {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(3, 0))) {
+      cluster.boot("n1", "n2");
+      awaitProblem(
+          cluster,
+          "The cluster begins when all members have reached each other: n3 did not answer",
+          "ssh n3 systemctl start drover");
+
+      cluster.boot("n3");
+
+      cluster.awaitLeader();
+    }
+  }
+
+  @Test
+  void memberWaitsForOtherOneAfterBootUntilLossIsAccepted() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      cluster.shutDown("n2");
+      cluster.awaitLeader();
+      cluster.machine("n1").reset();
+      awaitProblem(
+          cluster,
+          "n1 waits for n2, which may have continued while n1 was off",
+          "drover fence confirm --it-is-off --lose-what-only-it-knows n2");
+
+      assertEquals("", cluster.succeed("fence-confirm", Map.of("node", "n2", "lose", "")));
+
+      cluster.awaitRunning("web", "n1");
+    }
+  }
+
+  @Test
+  void survivorWaitsForBrokenFencingDeviceUntilOperatorConfirms() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      cluster.breakFencing();
+      cluster.cutPower("n1");
+      awaitProblem(
+          cluster,
+          "the switch is broken): its services start nowhere else until it is",
+          "drover fence confirm --it-is-off n1");
+
+      assertEquals("", cluster.succeed("fence-confirm", Map.of("node", "n1")));
+
+      cluster.awaitRunning("web", "n2");
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package dev.drover.daemon.simulation;
+
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+/** Restarts daemons as an upgrade does: their services keep running, and no node is fenced. */
+class RestartedDaemonTest {
+  @Test
+  void eitherOfTwoMembersRestarts() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      String leader = cluster.awaitLeader();
+      String follower = cluster.awaitFollower();
+
+      cluster.restart(leader);
+      cluster.awaitAllOnline();
+      cluster.awaitIdle();
+      cluster.assertLogged(leader + " transfers leadership before it restarts", follower + " leads");
+
+      cluster.restart(cluster.awaitFollower());
+
+      assertWebWasUndisturbed(cluster);
+    }
+  }
+
+  @Test
+  void operationInProgressEndsBeforeTheRestart() {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(2, 0))) {
+      cluster.machine("n1").services.callTimes.put("start web", Duration.ofSeconds(8));
+      cluster.boot("n1", "n2");
+      cluster.apply(cluster.configuration());
+      cluster.awaitCall("start web n1");
+
+      cluster.restart("n1");
+
+      assertTrue(cluster.isRunning("web", "n1"), cluster::log);
+      cluster.assertLogged("web on n1: start succeeded", "n1: the daemon ends");
+      assertWebWasUndisturbed(cluster);
+    }
+  }
+
+  private static void assertWebWasUndisturbed(ScriptedCluster cluster) {
+    cluster.awaitAllOnline();
+    cluster.awaitIdle();
+    cluster.assertFenced();
+    assertTrue(cluster.isRunning("web", "n1"), cluster::log);
+    assertEquals(List.of("start web n1"), cluster.simulation.agentCalls, cluster::log);
+  }
+}

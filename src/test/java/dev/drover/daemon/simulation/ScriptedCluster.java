@@ -1,0 +1,277 @@
+package dev.drover.daemon.simulation;
+
+import dev.drover.daemon.leader.ActiveLeader;
+import java.util.ArrayList;
+import java.util.function.BooleanSupplier;
+import dev.drover.daemon.ClusterMember;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.function.Supplier;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+/**
+ * A {@link SimulatedCluster} that a test drives step by step. Time passes only while the test
+ * waits. The checks of safety, fencing and internal errors run as in every story.
+ */
+final class ScriptedCluster implements AutoCloseable {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+  /** Longer than any daemon is awaited before its node is fenced. */
+  private static final Duration SETTLING_TIME = Duration.ofSeconds(60);
+
+  final SimulatedCluster simulation;
+  private final List<String> lines = new ArrayList<>();
+
+  /** Creates the machines, which have no power yet. */
+  ScriptedCluster(Setup setup) {
+    simulation = new SimulatedCluster(setup, lines::add);
+  }
+
+  /** Returns a cluster whose machines are all up, with {@code web} on {@code n1}. */
+  static ScriptedCluster started(int members, Setup.Feature... features) {
+    ScriptedCluster cluster = new ScriptedCluster(Setup.of(members, 0, features));
+    return cluster.start(cluster.configuration());
+  }
+
+  /** Returns the configuration of the setup, except that {@code web} prefers {@code n1}. */
+  String configuration() {
+    return simulation.setup.configuration().replaceFirst("(locate: web, on:) \\w+", "$1 n1");
+  }
+
+  /** Boots all machines, applies a configuration, and waits until {@code web} is monitored. */
+  ScriptedCluster start(String configuration) {
+    boot(simulation.setup.machineNames().toArray(String[]::new));
+    apply(configuration);
+    await("web is monitored", () -> isLogged("web on ", ": monitor succeeded"));
+    awaitIdle();
+    return this;
+  }
+
+  void boot(String... names) {
+    Stream.of(names).forEach(name -> machine(name).powerOn(Duration.ZERO));
+  }
+
+  /** Waits for a leader, and applies a configuration. */
+  void apply(String configuration) {
+    awaitLeader();
+    succeed("config-apply", Map.of("name", "cluster.yaml", "text", configuration));
+  }
+
+  SimulatedMachine machine(String name) {
+    return simulation.machine(name);
+  }
+
+  /** Begins a step, and returns what ends it. */
+  Runnable begin(Step.Kind kind, String node) {
+    Step step = new Step(simulation.time.millis(), Step.Trigger.NOW, kind, node, "", 0);
+    simulation.log("test", step.toString());
+    return simulation.faults.begin(step, machine(node));
+  }
+
+  /** Cuts the power supply of a machine, and returns what restores it. */
+  Runnable cutPower(String node) {
+    return begin(Step.Kind.POWER_LOSS, node);
+  }
+
+  /** Makes the fencing device fail, and returns what repairs it. */
+  Runnable breakFencing() {
+    return begin(Step.Kind.DEVICE_FAILS, "n1");
+  }
+
+  /** Stops daemons gracefully at the same time, and turns each machine off after its daemon. */
+  void shutDown(String... nodes) {
+    Stream.of(nodes).forEach(node -> machine(node).shutDown());
+    powerOffWhenStopped(nodes);
+  }
+
+  /** Stops a node as {@code drover cluster stop} does, and turns its machine off. */
+  void stopByCommand(String node) {
+    assertEquals("", succeed("node-stop", Map.of("nodes", node)), this::log);
+    powerOffWhenStopped(node);
+  }
+
+  private void powerOffWhenStopped(String... nodes) {
+    List<SimulatedMachine> stopping = Stream.of(nodes).map(this::machine).toList();
+    await(
+        List.of(nodes) + " have stopped",
+        () -> {
+          stopping.stream().filter(each -> each.process() == null).forEach(SimulatedMachine::powerOff);
+          return stopping.stream().noneMatch(SimulatedMachine::isOn);
+        });
+  }
+
+  /** Restarts a daemon gracefully, and waits for the new one. */
+  void restart(String node) {
+    DaemonProcess before = machine(node).process();
+    machine(node).restart();
+    await(node + " has restarted", () -> machine(node).process() != before && machine(node).isRunning());
+  }
+
+  /** Sends a command to the first member that runs, and returns its response. */
+  CommandResponse send(String command, Map<String, String> arguments) {
+    await("a member runs", () -> runningMembers().findAny().isPresent());
+    CompletableFuture<CommandResponse> response = new CompletableFuture<>();
+    simulation.operator.send(
+        runningMembers().findFirst().orElseThrow(), command, arguments, response::complete);
+    await("`" + command + "` is answered", response::isDone);
+    return response.join();
+  }
+
+  /** Sends a command that must succeed, and returns its output. */
+  String succeed(String command, Map<String, String> arguments) {
+    CommandResponse response = send(command, arguments);
+    assertEquals(CommandResponse.OK, response.exitCode(), () -> response.text() + "\n" + log());
+    return response.text();
+  }
+
+  String status() {
+    return send("status", Map.of()).text();
+  }
+
+  String events() {
+    return send("events", Map.of()).text();
+  }
+
+  private Stream<String> runningMembers() {
+    return simulation.setup.memberNames().stream().filter(name -> machine(name).isRunning());
+  }
+
+  private Optional<ActiveLeader> leaderOn(String member) {
+    return machine(member).member().map(ClusterMember::activeLeader);
+  }
+
+  /** Waits until a member leads and decides, and returns its name. */
+  String awaitLeader() {
+    Supplier<Optional<String>> leader =
+        () ->
+            runningMembers()
+                .filter(name -> leaderOn(name).map(ActiveLeader::clusterController).isPresent())
+                .findFirst();
+    await("a member leads", () -> leader.get().isPresent());
+    return leader.get().orElseThrow();
+  }
+
+  /** Waits for a leader, and returns another member: the last one, which web does not prefer. */
+  String awaitFollower() {
+    String leader = awaitLeader();
+    return simulation.setup.memberNames().stream()
+        .filter(name -> !name.equals(leader))
+        .reduce((first, second) -> second)
+        .orElseThrow();
+  }
+
+  /** Waits until the leader has no pending actions. */
+  void awaitIdle() {
+    await(
+        "the cluster is idle",
+        () -> !leaderOn(awaitLeader()).orElseThrow().clusterController().isBusy());
+  }
+
+  void awaitStatus(String text) {
+    await("the status contains `" + text + "`", () -> status().contains(text));
+  }
+
+  void awaitAllOnline() {
+    awaitStatus("Online: [ " + String.join(" ", simulation.setup.nodeNames()) + " ]");
+  }
+
+  void awaitLog(String text) {
+    awaitLog(text, 1);
+  }
+
+  /** Waits until a number of log lines contain a text. */
+  void awaitLog(String text, long count) {
+    await(count + " lines with `" + text + "`", () -> countLogLines(text) >= count);
+  }
+
+  void awaitRunning(String service, String node) {
+    await(service + " runs on " + node, () -> isRunning(service, node));
+  }
+
+  /** Waits until a service runs on any node but one. */
+  void awaitRunningElsewhere(String service, String node) {
+    await(
+        service + " runs on another node than " + node,
+        () ->
+            simulation.setup.nodeNames().stream()
+                .anyMatch(other -> !other.equals(node) && isRunning(service, other)));
+  }
+
+  /** Waits until an agent has begun a call such as {@code start web n1}. */
+  void awaitCall(String call) {
+    await(call, () -> countCalls(call) > 0);
+  }
+
+  /** Lets time pass until a condition holds. The condition may send commands. */
+  void await(String description, BooleanSupplier condition) {
+    Duration end = now().plus(TIMEOUT);
+    while (!condition.getAsBoolean()) {
+      assertTrue(now().compareTo(end) < 0, () -> "timed out: " + description + "\n" + log());
+      runFor(POLL_INTERVAL);
+    }
+  }
+
+  void runFor(Duration duration) {
+    try {
+      simulation.time.runFor(duration);
+    } catch (Violation violation) {
+      throw new AssertionError(violation.getMessage() + "\n" + log(), violation);
+    }
+  }
+
+  Duration now() {
+    return simulation.time.now();
+  }
+
+  boolean isRunning(String service, String node) {
+    return machine(node).services.state(service) == SimulatedServices.State.STARTED;
+  }
+
+  /** Returns how many calls of agents begin with a text such as {@code stop web}. */
+  long countCalls(String prefix) {
+    return simulation.agentCalls.stream().filter(call -> call.startsWith(prefix)).count();
+  }
+
+  /** Returns whether one log line contains all texts. */
+  boolean isLogged(String... texts) {
+    return lines.stream().anyMatch(line -> Stream.of(texts).allMatch(line::contains));
+  }
+
+  long countLogLines(String text) {
+    return lines.stream().filter(line -> line.contains(text)).count();
+  }
+
+  String log() {
+    return String.join("\n", lines);
+  }
+
+  /** Fails unless the log contains these texts in this order. */
+  void assertLogged(String... texts) {
+    String log = log();
+    int position = 0;
+    for (String text : texts) {
+      position = log.indexOf(text, position);
+      assertTrue(position >= 0, () -> "`" + text + "` is missing, or too early, in\n" + log);
+    }
+  }
+
+  /** Waits for any late fencing, and fails unless exactly these nodes were fenced. */
+  void assertFenced(String... nodes) {
+    runFor(SETTLING_TIME);
+    assertEquals(List.of(nodes), simulation.powerSwitch.fencedNodes, this::log);
+  }
+
+  @Override
+  public void close() {
+    try (simulation) {
+      // An internal error is reported at the next check.
+      runFor(FencingCheck.INTERVAL);
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package dev.drover.daemon.simulation;
+
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+/** Runs members that have watchdogs instead of a fencing device. */
+class WatchdogFencingTest {
+  /** How long the leader waits for a watchdog that resets its node within 50 s. */
+  private static final Duration LEADER_WAIT = Duration.ofSeconds(56);
+
+  private static ScriptedCluster startThreeMembers() {
+    ScriptedCluster cluster = ScriptedCluster.started(3, Setup.Feature.WATCHDOGS);
+    for (String node : List.of("n1", "n2", "n3")) {
+      cluster.awaitLog(node + " resets itself within 50000 ms");
+    }
+    return cluster;
+  }
+
+  @Test
+  void resourceStartsElsewhereAfterWatchdogReset() {
+    try (ScriptedCluster cluster = startThreeMembers()) {
+      cluster.begin(Step.Kind.ISOLATE, "n1");
+      cluster.machine("n1").pause(null, Duration.ofMinutes(1));
+      Duration lost = cluster.now();
+
+      cluster.awaitLog("n1: the watchdog resets this machine");
+      assertEquals(1, cluster.countCalls("start web"), cluster::log);
+
+      cluster.await("web starts elsewhere", () -> cluster.countCalls("start web") == 2);
+      assertTrue(cluster.now().minus(lost).compareTo(LEADER_WAIT) >= 0, cluster::log);
+      cluster.awaitRunningElsewhere("web", "n1");
+      cluster.assertLogged(
+          "no fencing device for n1: its lease is not renewed for " + LEADER_WAIT.toMillis() + " ms",
+          "n1: fencing succeeded (reboot, its watchdog has reset it",
+          ": start requested");
+    }
+  }
+
+  @Test
+  void watchdogOfMemberWithoutQuorumExpires() {
+    try (ScriptedCluster cluster = startThreeMembers()) {
+      cluster.cutPower("n2");
+      cluster.cutPower("n3");
+
+      cluster.awaitLog("n1: the watchdog resets this machine");
+
+      cluster.assertLogged("watchdog lease: expired", "n1: the watchdog resets this machine");
+    }
+  }
+
+  @Test
+  void disabledOptionReleasesAllNodes() {
+    try (ScriptedCluster cluster = startThreeMembers()) {
+      cluster.apply(cluster.configuration().replace("watchdog-timeout: -1", "watchdog-timeout: 0"));
+
+      cluster.awaitLog("watchdog lease: no longer required", 3);
+
+      cluster.assertLogged(
+          "fencing does not rely on the watchdog of", "watchdog lease: no longer required");
+    }
+  }
+
+  @Test
+  void twoMembersDoNotRelyOnWatchdogs() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2, Setup.Feature.WATCHDOGS)) {
+      String reason = "`fencing-watchdog-timeout` has no effect with 2 votes";
+      cluster.awaitLog(reason);
+
+      cluster.breakFencing();
+      cluster.cutPower("n1");
+
+      cluster.awaitLog("fencing n1 failed");
+      cluster.awaitLog("broken; " + reason);
+      cluster.assertFenced();
+      assertFalse(cluster.isLogged("watchdog lease: required"), cluster::log);
+      assertEquals(0, cluster.countCalls("start web n2"), cluster::log);
+    }
+  }
+}
