@@ -1,11 +1,14 @@
 package dev.drover.raft;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /** Lets a test wait until a condition is true. */
-public final class ChangeSignal {
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+public class ChangeSignal {
+  static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final long CHECK_INTERVAL_MILLIS = 20;
 
   synchronized void signal() {
@@ -26,5 +29,27 @@ public final class ChangeSignal {
         throw new AssertionError(e);
       }
     }
+  }
+
+  /** Fails if a condition becomes true within a time. */
+  void assertNever(String description, Duration time, BooleanSupplier condition) {
+    long end = nanos() + time.toNanos();
+    await(
+        "the end of " + time,
+        () -> {
+          assertFalse(condition.getAsBoolean(), description);
+          return nanos() >= end;
+        });
+  }
+
+  long nanos() {
+    return System.nanoTime();
+  }
+
+  /** Waits for the result of a future. */
+  <T> T result(CompletableFuture<T> future) throws ExecutionException, InterruptedException {
+    var unused = future.whenComplete((result, failure) -> signal());
+    await("a result", future::isDone);
+    return future.get();
   }
 }

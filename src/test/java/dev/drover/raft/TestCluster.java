@@ -1,5 +1,9 @@
 package dev.drover.raft;
 
+import dev.drover.raft.engine.RaftEngine;
+import dev.drover.raft.ratis.RatisEngine;
+import dev.drover.transport.tls.TlsCredentials;
+import java.util.concurrent.locks.Lock;
 import dev.drover.cli.demo.FreePorts;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
@@ -21,7 +25,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
 /** Members {@code a}, {@code b} and so on, with certificates of one authority. */
-public final class TestCluster implements AutoCloseable {
+public class TestCluster implements AutoCloseable {
   static final String CLUSTER_NAME = "shop";
 
   /**
@@ -31,18 +35,26 @@ public final class TestCluster implements AutoCloseable {
   public static final String LOCK = "a cluster of members";
 
   private static final int MAX_NODES = 8;
+  private static final String HOST_BEHIND_RELAY = "127.0.1.1";
 
-  final ChangeSignal changeSignal = new ChangeSignal();
+  final ChangeSignal changeSignal;
   public final List<TestNode> nodes = new ArrayList<>();
   private final Path root;
   private final long entriesPerSnapshot;
   private final CertificateIssuer issuer =
       new CertificateIssuer(Clock.systemUTC(), new SecureRandom());
   private final Credential authority;
+  private final List<TcpRelay> relays = new ArrayList<>();
   private int nextPort;
+  private volatile String isolated = "";
 
   public TestCluster(Path root, long entriesPerSnapshot)
       throws IOException, GeneralSecurityException {
+    this(root, entriesPerSnapshot, new ChangeSignal());
+  }
+
+  TestCluster(Path root, long entriesPerSnapshot, ChangeSignal changeSignal) throws IOException, GeneralSecurityException {
+    this.changeSignal = changeSignal;
     this.nextPort = FreePorts.findConsecutive(MAX_NODES, new Random());
     this.root = root;
     this.entriesPerSnapshot = entriesPerSnapshot;
@@ -68,14 +80,47 @@ public final class TestCluster implements AutoCloseable {
             root.resolve(name),
             issueFiles(new PeerIdentity(CLUSTER_NAME, role, name)),
             entriesPerSnapshot,
-            changeSignal,
-            this::isListed);
+            this);
     nodes.add(node);
     return node;
   }
 
-  private boolean isListed(PeerIdentity peer) {
-    return nodes.stream()
+  /** Returns the engine for a new process of a member. */
+  RaftEngine newEngine(TestNode node) throws IOException {
+    return new RatisEngine(TlsCredentials.read(node.tlsFiles));
+  }
+
+  /** Makes {@link #isolate} possible. Must be called before any member starts. */
+  void addRelays() throws IOException {
+    for (TestNode node : nodes) {
+      node.addHost(node.member, HOST_BEHIND_RELAY);
+      relays.add(new TcpRelay(node.member.host(), HOST_BEHIND_RELAY, node.member.port()));
+    }
+  }
+
+  /** Cuts a member off from all others, which reject its new connections. */
+  void isolate(TestNode node) {
+    isolated = node.name();
+    relays.forEach(TcpRelay::restoreConnections);
+  }
+
+  void endIsolation() {
+    isolated = "";
+  }
+
+  boolean isConnected(String one, String other) {
+    return !isolated.equals(one) && !isolated.equals(other);
+  }
+
+  /** Keeps a member from applying entries, and returns what lets it continue. */
+  Runnable pauseApplying(TestNode node) {
+    Lock lock = node.stateMachine.applyLock();
+    lock.lock();
+    return lock::unlock;
+  }
+
+  boolean admits(TestNode receiver, PeerIdentity peer) {
+    return isConnected(receiver.name(), peer.name()) && nodes.stream()
         .map(node -> node.member)
         .anyMatch(
             member ->
@@ -102,7 +147,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /** Creates a cluster of all members. */
-  public void createCluster() {
+  public void createCluster() throws IOException {
     List<RaftMember> members = members();
     forEachInParallel(node -> node.createCluster(members));
   }
@@ -128,16 +173,19 @@ public final class TestCluster implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public void close() throws IOException {
     forEachInParallel(TestNode::stop);
+    for (TcpRelay relay : relays) {
+      relay.close();
+    }
   }
 
-  private interface NodeAction {
+  interface NodeAction {
     void run(TestNode node) throws IOException;
   }
 
   /** Runs in parallel, because each member may need a second to start or stop. */
-  private void forEachInParallel(NodeAction step) {
+  void forEachInParallel(NodeAction step) throws IOException {
     nodes.stream()
         .map(
             node ->

@@ -1,5 +1,6 @@
 package dev.drover.raft;
 
+import dev.drover.raft.log.LogFolder;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
@@ -30,7 +31,7 @@ public final class TestNode {
   public final SiteConfiguration.TlsFiles tlsFiles;
   private final long entriesPerSnapshot;
   private final ChangeSignal changeSignal;
-  private final Predicate<PeerIdentity> isListed;
+  private final TestCluster cluster;
   public RecordingStateMachine stateMachine;
   public RecordingLeadershipListener leadershipListener;
   Duration electionPauseAfterStepDown = Duration.ofSeconds(1);
@@ -43,14 +44,13 @@ public final class TestNode {
       Path folder,
       SiteConfiguration.TlsFiles tlsFiles,
       long entriesPerSnapshot,
-      ChangeSignal changeSignal,
-      Predicate<PeerIdentity> isListed) {
+      TestCluster cluster) {
     this.member = member;
     this.folder = folder;
     this.tlsFiles = tlsFiles;
     this.entriesPerSnapshot = entriesPerSnapshot;
-    this.changeSignal = changeSignal;
-    this.isListed = isListed;
+    this.changeSignal = cluster.changeSignal;
+    this.cluster = cluster;
     this.stateMachine = new RecordingStateMachine(changeSignal);
     this.leadershipListener = new RecordingLeadershipListener(changeSignal);
   }
@@ -68,13 +68,12 @@ public final class TestNode {
             1 << 20,
             256);
     return new LogStore(
-        new RatisEngine(TlsCredentials.read(tlsFiles)),
+        cluster.newEngine(this),
         new ReplicaDependencies(
             member,
             settings,
             stateMachine,
-            leadershipListener,
-            isListed,
+            leadershipListener, peer -> cluster.admits(this, peer),
             additionalHosts,
             "boot 1"));
   }
@@ -103,6 +102,26 @@ public final class TestNode {
     }
   }
 
+  /** Stops this member, deletes its log, and opens an empty one. */
+  void rejoinEmpty(LogIdentity logIdentity) throws IOException {
+    stop();
+    new LogFolder(folder).delete();
+    join(logIdentity);
+  }
+
+  String name() {
+    return member.name();
+  }
+
+  boolean leads() {
+    return leadershipListener.epochAndTerm().isPresent();
+  }
+
+  /** Returns the entries of the log after an index, whether they are committed or not. */
+  List<String> entriesAfter(long index) throws IOException {
+    return replica().entriesAfter(index).stream().map(entry -> new String(entry.content(), UTF_8)).toList();
+  }
+
   public RaftReplica replica() {
     if (replica == null) {
       throw new AssertionError(member.name() + " is not running");
@@ -119,7 +138,7 @@ public final class TestNode {
   }
 
   public AppendResult appendAndWait(String entry) throws Exception {
-    return append(entry).get(10, SECONDS);
+    return changeSignal.result(append(entry));
   }
 
   /** Checks whether the log on disk contains a text, committed or not. */

@@ -326,6 +326,10 @@ final class ModelNode implements RaftNode, GroupView {
 
   private void apply() {
     while (isAlive() && appliedIndex < commitIndex) {
+      if (raft.machines.isApplyingPaused(name)) {
+        thread.after(Duration.ofMillis(10), this::apply);
+        return;
+      }
       hasMajorityContact = true;
       byte[] content = log.get(++appliedIndex).content();
       byte[] reply = content == null ? new byte[0] : stateMachine.apply(appliedIndex, content);

@@ -36,6 +36,11 @@ public final class ModelRaft {
       return false;
     }
 
+    /** Returns whether a member's state machine is held up, so that it applies no entry. */
+    default boolean isApplyingPaused(String member) {
+      return false;
+    }
+
     /** Reports an entry for the state machine when it is committed for the first time. */
     default void committed(byte[] content) {}
 

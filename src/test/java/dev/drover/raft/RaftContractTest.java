@@ -1,0 +1,508 @@
+package dev.drover.raft;
+
+import org.junit.jupiter.api.AfterEach;
+import java.util.ArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import dev.drover.raft.log.LogFolder;
+import dev.drover.raft.log.LogIdentity;
+import java.util.Optional;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import java.nio.file.Path;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import dev.drover.virtual.VirtualTime;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.params.provider.MethodSource;
+import java.util.stream.LongStream;
+
+/**
+ * Runs the same cases against Ratis and against the model that replaces it in the simulated
+ * cluster. Where they differ, the model is wrong.
+ */
+@ParameterizedClass(name = "{0}")
+@MethodSource("engines")
+@ResourceLock(TestCluster.LOCK)
+class RaftContractTest {
+  private static final int MODEL_SEEDS = 3;
+  private static final int RARE_SNAPSHOTS = 10_000;
+
+  /** Enough for an election, and for a leader to reach a member that has returned. */
+  private static final Duration OBSERVATION_TIME = Duration.ofMillis(1500);
+
+  @FunctionalInterface
+  interface Engine {
+    TestCluster newCluster(Path root, int entriesPerSnapshot) throws Exception;
+  }
+
+  @Parameter Engine engine;
+  @TempDir Path root;
+  private TestCluster cluster;
+
+  static Stream<Named<Engine>> engines() {
+    return Stream.concat(
+        Stream.of(Named.<Engine>of("Ratis", TestCluster::new)),
+        LongStream.rangeClosed(1, MODEL_SEEDS)
+            .mapToObj(
+                seed ->
+                    Named.<Engine>of(
+                        "model, seed " + seed,
+                        (root, entries) -> new ModelCluster(root, entries, new VirtualTime(seed)))));
+  }
+
+  private void addMembers(int count, int entriesPerSnapshot) throws Exception {
+    cluster = engine.newCluster(root, entriesPerSnapshot);
+    for (int i = 0; i < count; i++) {
+      cluster.add(false);
+    }
+  }
+
+  /** Creates a cluster, and returns its leader. */
+  private TestNode start(int count) throws Exception {
+    addMembers(count, RARE_SNAPSHOTS);
+    cluster.createCluster();
+    return cluster.leader();
+  }
+
+  private TestNode startWithRelays(int count) throws Exception {
+    addMembers(count, RARE_SNAPSHOTS);
+    cluster.addRelays();
+    cluster.createCluster();
+    return cluster.leader();
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    cluster.close();
+  }
+
+  private <T> T result(CompletableFuture<T> future) throws Exception {
+    return cluster.changeSignal.result(future);
+  }
+
+  private <T extends Throwable> T assertFails(Class<T> type, CompletableFuture<?> future) {
+    return assertInstanceOf(
+        type, assertThrows(ExecutionException.class, () -> result(future)).getCause());
+  }
+
+  private void assertNever(String description, BooleanSupplier condition) {
+    cluster.changeSignal.assertNever(description, OBSERVATION_TIME, condition);
+  }
+
+  private void awaitLeadership(TestNode node) {
+    cluster.changeSignal.await(node.name() + " leads", node::leads);
+  }
+
+  private static EpochAndTerm term(TestNode leader) {
+    return leader.leadershipListener.epochAndTerm().orElseThrow();
+  }
+
+  @Test
+  void keepsAcknowledgedEntriesWhenLeaderStops() throws Exception {
+    start(3);
+    AppendHistory history = new AppendHistory();
+    for (int round = 0; round < 2; round++) {
+      TestNode leader = cluster.leader();
+      EpochAndTerm before = term(leader);
+      List<CompletableFuture<Void>> acknowledged = new ArrayList<>();
+      for (int i = 0; i < 100; i++) {
+        String entry = "entry " + round + "-" + i;
+        acknowledged.add(
+            leader.append(entry).thenAccept(at -> history.recordAcknowledged(at.index(), entry)));
+      }
+      result(acknowledged.get(49));
+      leader.stop();
+      leader.open();
+      assertTrue(term(cluster.leader()).compareTo(before) > 0, "a later term");
+    }
+
+    TestNode leader = cluster.leader();
+    history.recordAcknowledged(leader.appendAndWait("last").index(), "last");
+
+    assertTrue(history.size() > 100, "acknowledged: " + history.size());
+    for (TestNode node : cluster.nodes) {
+      node.awaitEntries(leader.stateMachine.entries());
+      assertEquals(List.of(), history.findProblems(node.stateMachine.entries()), node.name());
+    }
+  }
+
+  @Test
+  void followerRejectsAppendUntilLeadershipIsTransferred() throws Exception {
+    TestNode leader = start(3);
+    TestNode follower = cluster.followers().get(1);
+
+    NotLeaderAppendException rejection =
+        assertFails(NotLeaderAppendException.class, follower.append("no"));
+    assertEquals(leader.name(), rejection.leader());
+    assertEquals("the leader is `" + leader.name() + "`", rejection.getMessage());
+    assertEquals(leader.name(), follower.replica().leader());
+    assertEquals(List.of(), follower.stateMachine.entries());
+
+    leader.appendAndWait("one");
+    result(leader.replica().transferLeadership(Set.of(follower.name())));
+
+    leader.awaitNotification("follows " + follower.name());
+    assertEquals(follower, cluster.leader());
+    follower.appendAndWait("two");
+    leader.awaitEntries(List.of("one", "two"));
+  }
+
+  @Test
+  void staleLeaderStepsDownAndLosesItsUncertainEntry() throws Exception {
+    TestNode stale = startWithRelays(3);
+    long index = stale.appendAndWait("one").index();
+    EpochAndTerm staleTerm = term(stale);
+    List<TestNode> others = cluster.followers();
+
+    cluster.isolate(stale);
+    long start = cluster.changeSignal.nanos();
+    CompletableFuture<AppendResult> uncertain = stale.append("lost");
+
+    assertTrue(stale.replica().isLeader(stale.name(), staleTerm), "it has not noticed yet");
+    stale.awaitNotification("follows null");
+    long millis = (cluster.changeSignal.nanos() - start) / 1_000_000;
+    assertTrue(millis < 3_000, "notified after " + millis + " ms");
+    assertFails(UncertainAppendException.class, uncertain);
+    assertFails(NotLeaderAppendException.class, stale.append("no"));
+    assertEquals(List.of("lost"), stale.entriesAfter(index));
+    assertEquals(
+        Optional.of(
+            "the members are [a, b, c], expected `%s` and one other; a larger cluster needs a majority"
+                .formatted(stale.name())),
+        stale.replica().continueAloneProblem());
+
+    cluster.leader().appendAndWait("two");
+    for (TestNode other : others) {
+      assertFalse(other.replica().isLeader(stale.name(), staleTerm), other.name());
+    }
+    cluster.endIsolation();
+    stale.awaitEntries(List.of("one", "two"));
+    assertEquals(List.of("two"), stale.entriesAfter(index));
+  }
+
+  @Test
+  void uncertainAppendOfPairIsCommittedWhenBothMeetAgain() throws Exception {
+    TestNode leader = startWithRelays(2);
+    TestNode other = cluster.followers().get(0);
+    leader.appendAndWait("one");
+    other.awaitEntries(List.of("one"));
+
+    cluster.isolate(other);
+
+    assertFails(UncertainAppendException.class, leader.append("two"));
+    leader.awaitNotification("follows null");
+    assertEquals(List.of("one"), leader.stateMachine.entries());
+    cluster.endIsolation();
+    other.awaitEntries(List.of("one", "two"));
+    leader.awaitEntries(List.of("one", "two"));
+  }
+
+  @Test
+  void memberThatAppliesLateLeadsOnlyAfterItHasAppliedAll() throws Exception {
+    TestNode leader = start(2);
+    TestNode late = cluster.followers().get(0);
+
+    Runnable resume = cluster.pauseApplying(late);
+    try {
+      long index = leader.appendAndWait("one").index();
+      assertEquals(List.of("one"), leader.stateMachine.entries());
+      assertEquals(List.of("one"), late.entriesAfter(index - 1));
+
+      var unused = leader.replica().transferLeadership(Set.of(late.name()));
+      leader.awaitNotification("follows " + late.name());
+      assertNever("it leads without the entry", late::leads);
+      assertEquals(List.of(), late.stateMachine.entries());
+    } finally {
+      resume.run();
+    }
+
+    awaitLeadership(late);
+    assertEquals(List.of("one"), late.stateMachine.entries());
+  }
+
+  @Test
+  void restartedMemberAppliesNothingBeyondItsSnapshot() throws Exception {
+    addMembers(2, 10);
+    cluster.createCluster();
+    TestNode member = cluster.leader();
+    List<String> entries = new ArrayList<>();
+    List<Long> indexes = new ArrayList<>();
+    for (int i = 0; i < 14; i++) {
+      entries.add("entry " + i);
+      indexes.add(member.appendAndWait("entry " + i).index());
+    }
+    cluster.forEachInParallel(TestNode::stop);
+
+    member.open();
+
+    assertNever("an entry is applied", () -> !member.stateMachine.appliedByIndex().isEmpty());
+    int restored = member.stateMachine.entries().size();
+    assertTrue(restored > 0 && restored < entries.size(), "restored: " + restored);
+    assertEquals(entries.subList(0, restored), member.stateMachine.entries());
+    assertEquals(
+        entries.subList(restored, entries.size()), member.entriesAfter(indexes.get(restored - 1)));
+  }
+
+  @Test
+  void memberWithEmptyLogDoesNotVote() throws Exception {
+    TestNode leader = start(3);
+    List<TestNode> followers = cluster.followers();
+    TestNode wiped = followers.get(0);
+    TestNode remaining = followers.get(1);
+    leader.appendAndWait("one");
+    remaining.awaitEntries(List.of("one"));
+    wiped.stop();
+    leader.stop();
+    remaining.awaitNotification("follows null");
+
+    wiped.rejoinEmpty(remaining.replica().logIdentity());
+
+    assertNever("a member leads", () -> remaining.leads() || wiped.leads());
+    assertEquals(List.of(), wiped.replica().members());
+  }
+
+  @Test
+  void memberWithEmptyLogCatchesUpOnlyWhenItIsAddedAgain() throws Exception {
+    TestNode leader = start(3);
+    TestNode wiped = cluster.followers().get(0);
+    leader.appendAndWait("one");
+    wiped.awaitEntries(List.of("one"));
+
+    wiped.rejoinEmpty(leader.replica().logIdentity());
+    leader.appendAndWait("two");
+
+    assertNever("it catches up", () -> !wiped.replica().members().isEmpty());
+    assertEquals(List.of(), wiped.stateMachine.entries());
+    result(leader.replica().addMember(wiped.member));
+    wiped.awaitEntries(List.of("one", "two"));
+    assertEquals(3, leader.replica().members().size());
+  }
+
+  @Test
+  void witnessVotesAndNeverLeads() throws Exception {
+    addMembers(2, RARE_SNAPSHOTS);
+    TestNode witness = cluster.add(true);
+    cluster.createCluster();
+    TestNode leader = cluster.leader();
+    assertFalse(leader.member.isWitness());
+    leader.appendAndWait("one");
+
+    leader.stop();
+
+    TestNode next = cluster.leader();
+    assertTrue(next != witness && next != leader, "the other member leads");
+    next.appendAndWait("two");
+    witness.awaitEntries(List.of("one", "two"));
+    assertEquals(List.of(), witness.leadershipListener.epochAndTerms());
+    assertFails(NotLeaderAppendException.class, witness.append("no"));
+  }
+
+  @Test
+  void witnessWithLongestLogYieldsLeadership() throws Exception {
+    addMembers(2, RARE_SNAPSHOTS);
+    TestNode witness = cluster.add(true);
+    cluster.createCluster();
+    TestNode leader = cluster.leader();
+    TestNode behind = cluster.followers().get(0);
+    behind.stop();
+    leader.appendAndWait("only the witness has it too");
+    leader.stop();
+
+    behind.open();
+
+    awaitLeadership(behind);
+    behind.appendAndWait("two");
+    assertEquals(List.of("only the witness has it too", "two"), behind.stateMachine.entries());
+    assertEquals(List.of(), witness.leadershipListener.epochAndTerms());
+  }
+
+  /** One founding member starts only after the other one has appended an entry and stopped. */
+  @Test
+  void foundingMemberWithoutEntriesLeadsWithWitness() throws Exception {
+    addMembers(2, RARE_SNAPSHOTS);
+    TestNode witness = cluster.add(true);
+    TestNode first = cluster.nodes.get(0);
+    TestNode late = cluster.nodes.get(1);
+    first.createCluster(cluster.members());
+    witness.createCluster(cluster.members());
+    awaitLeadership(first);
+    first.appendAndWait("one");
+    first.stop();
+
+    late.createCluster(cluster.members());
+
+    awaitLeadership(late);
+    late.appendAndWait("two");
+    assertEquals(List.of("one", "two"), late.stateMachine.entries());
+  }
+
+  @Test
+  void removalOfOneOfThreeLeavesPair() throws Exception {
+    TestNode leader = start(3);
+    TestNode removed = cluster.followers().get(0);
+    assertEquals(
+        "cannot remove `%s`: the members are [a, b, c], expected it and `%s`"
+            .formatted(removed.name(), leader.name()),
+        assertFails(IllegalStateException.class, leader.replica().removeOther(removed.name()))
+            .getMessage());
+    assertEquals(3, leader.replica().members().size());
+    removed.stop();
+
+    result(leader.replica().remove(removed.name()));
+
+    assertFalse(leader.replica().members().contains(removed.member));
+    assertTrue(leader.replica().isTwoMemberCluster());
+    leader.appendAndWait("one");
+  }
+
+  @Test
+  void removedMemberOfPairKnowsItAndRejoinsEmpty() throws Exception {
+    TestNode remaining = start(2);
+    TestNode leaving = cluster.followers().get(0);
+    remaining.appendAndWait("one");
+    assertFails(IOException.class, leaving.replica().removeOther(remaining.name()));
+    assertEquals(2, remaining.replica().members().size());
+
+    result(remaining.replica().removeOther(leaving.name()));
+
+    assertEquals(List.of(remaining.member), remaining.replica().members());
+    assertEquals(
+        Optional.of("`" + leaving.name() + "` was removed from the members"),
+        leaving.replica().continueAloneProblem());
+    assertNever("its log closes", () -> leaving.leadershipListener.failure().isPresent());
+    leaving.stop();
+    remaining.appendAndWait("two");
+    assertEquals(1, remaining.replica().epoch());
+    result(remaining.replica().removeOther(leaving.name()));
+
+    leaving.rejoinEmpty(remaining.replica().logIdentity());
+    result(remaining.replica().addMember(leaving.member));
+    leaving.awaitEntries(List.of("one", "two"));
+    assertEquals(2, remaining.replica().members().size());
+  }
+
+  @Test
+  void survivorContinuesAloneAndOtherMemberRejoinsEmpty() throws Exception {
+    TestNode survivor = start(2);
+    TestNode fenced = cluster.followers().get(0);
+    survivor.appendAndWait("one");
+    EpochAndTerm before = term(survivor);
+    fenced.stop();
+
+    assertEquals(Optional.empty(), survivor.replica().continueAloneProblem());
+    LogIdentity logIdentity = survivor.replica().continueAlone(fenced.name(), false);
+    survivor.awaitNotification("leads 2");
+    survivor.appendAndWait("two");
+
+    assertEquals(2, logIdentity.epoch());
+    assertEquals(Optional.of(logIdentity), new LogFolder(survivor.folder).readIdentity());
+    assertTrue(term(survivor).compareTo(before) > 0);
+    assertEquals(List.of(survivor.member), survivor.replica().members());
+    assertEquals(List.of("one", "two"), survivor.stateMachine.entries());
+    assertEquals(1, new LogFolder(fenced.folder).readIdentity().orElseThrow().epoch());
+
+    fenced.rejoinEmpty(logIdentity);
+    result(survivor.replica().addMember(fenced.member));
+    fenced.awaitEntries(List.of("one", "two"));
+    assertEquals(2, survivor.replica().members().size());
+
+    // The member that has rejoined leads, votes, and continues alone in its turn.
+    result(survivor.replica().transferLeadership(Set.of(fenced.name())));
+    fenced.awaitNotification("leads 2");
+    fenced.appendAndWait("three");
+    result(fenced.replica().transferLeadership(Set.of(survivor.name())));
+    survivor.awaitNotification("leads 2");
+    assertEquals(List.of("one", "two", "three"), survivor.stateMachine.entries());
+    survivor.stop();
+    assertEquals(Optional.empty(), fenced.replica().continueAloneProblem());
+    assertEquals(3, fenced.replica().continueAlone(survivor.name(), false).epoch());
+    fenced.awaitNotification("leads 3");
+    fenced.appendAndWait("four");
+    assertEquals(List.of("one", "two", "three", "four"), fenced.stateMachine.entries());
+  }
+
+  @Test
+  void continuesAloneOnlyAfterContactAndFencingOfOtherMember() throws Exception {
+    TestNode one = start(2);
+    TestNode other = cluster.followers().get(0);
+    one.appendAndWait("one");
+    other.awaitEntries(List.of("one"));
+    assertEquals(
+        "`z` was fenced, expected `" + other.name() + "`",
+        assertThrows(IllegalStateException.class, () -> one.replica().continueAlone("z", false))
+            .getMessage());
+    one.appendAndWait("still");
+    cluster.forEachInParallel(TestNode::stop);
+
+    one.open();
+    one.awaitNotification("follows null");
+
+    assertEquals(
+        Optional.of(
+            "no contact with `%s` since this machine was booted; maybe it has continued alone before"
+                .formatted(other.name())),
+        one.replica().continueAloneProblem());
+    assertThrows(IllegalStateException.class, () -> one.replica().continueAlone(other.name(), false));
+    assertEquals(1, one.replica().epoch());
+
+    other.open();
+    TestNode leader = cluster.leader();
+    leader.appendAndWait("two");
+    assertEquals(Optional.empty(), leader.replica().continueAloneProblem());
+  }
+
+  @Test
+  void followerContinuesAloneWithAllAcknowledgedEntries() throws Exception {
+    TestNode fenced = start(2);
+    TestNode survivor = cluster.followers().get(0);
+    AppendHistory history = new AppendHistory();
+    for (int i = 0; i < 50; i++) {
+      history.recordAcknowledged(fenced.appendAndWait("entry " + i).index(), "entry " + i);
+    }
+    fenced.stop();
+
+    survivor.replica().continueAlone(fenced.name(), false);
+
+    survivor.awaitNotification("leads 2");
+    assertEquals(List.of(), history.findProblems(survivor.stateMachine.entries()));
+    survivor.stop();
+    survivor.open();
+    survivor.awaitNotification("leads 2");
+    assertEquals(List.of(), history.findProblems(survivor.stateMachine.appliedByIndex()));
+  }
+
+  @Test
+  void completesInterruptedLogSwitchOnOpen() throws Exception {
+    TestNode survivor = start(2);
+    survivor.appendAndWait("one");
+    LogIdentity before = survivor.replica().logIdentity();
+    cluster.forEachInParallel(TestNode::stop);
+    LogFolder logFolder = new LogFolder(survivor.folder);
+    LogFolder.LogOrigin origin =
+        new LogFolder.LogOrigin(
+            before.afterFailover(survivor.name()), List.of(survivor.member), before.id());
+    logFolder.writeOrigin(origin);
+    assertEquals(2, logFolder.readIdentity().orElseThrow().epoch());
+
+    survivor.open();
+
+    survivor.awaitNotification("leads 2");
+    assertEquals(List.of("one"), survivor.stateMachine.entries());
+    assertEquals(Optional.of(origin.logIdentity()), logFolder.readIdentity());
+    assertFalse(Files.exists(logFolder.groupFolder(before.id())), "the old log is deleted");
+  }
+}
