@@ -2,10 +2,7 @@ package dev.drover.daemon;
 
 import static dev.drover.waiting.Waiting.await;
 
-import java.io.IOException;
 import java.io.StringWriter;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,25 +1,28 @@
 package dev.drover.daemon;
 
-import java.util.concurrent.CompletableFuture;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.drover.cli.Drover;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.util.List;
-import java.nio.file.Path;
+import dev.drover.raft.log.LogFolder.PeerContactSinceBoot;
 import dev.drover.transport.peer.PeerRole;
-import java.io.PrintWriter;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.peer.SiteFileWriter;
-import java.util.stream.Stream;
+import java.io.PrintWriter;
 import java.io.StringWriter;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
 /**
  * Fails over with real connections, replication, disks and agents. The package {@code simulation}
  * tests all other cases in virtual time.
@@ -50,7 +53,8 @@ class RealFailoverTest {
 
       long elections = cluster.countLogLines("b leads, epoch 2");
       cluster.restart("b");
-      cluster.waitUntil("b leads again", () -> cluster.countLogLines("b leads, epoch 2") > elections);
+      cluster.waitUntil(
+          "b leads again", () -> cluster.countLogLines("b leads, epoch 2") > elections);
       assertFalse(cluster.agentCalls().contains("stop web b"), cluster::log);
       cluster.stopService("web", "b");
       cluster.waitUntil("b recovers web", () -> cluster.isRunning("web", "b"));
@@ -113,7 +117,16 @@ class RealFailoverTest {
 
       CompletableFuture<Integer> exitCode =
           CompletableFuture.supplyAsync(
-              () -> Drover.run(writer, writer, "cluster", "stop", "--all", "--wait=1min", "--site", site.toString()),
+              () ->
+                  Drover.run(
+                      writer,
+                      writer,
+                      "cluster",
+                      "stop",
+                      "--all",
+                      "--wait=1min",
+                      "--site",
+                      site.toString()),
               command -> new Thread(command).start());
       for (String node : List.of("a", "b", "c")) {
         cluster.waitUntil(node + " is asked to stop", cluster.daemon(node).stopRequested()::isDone);
@@ -123,7 +136,9 @@ class RealFailoverTest {
 
       assertEquals(0, exitCode.get(1, TimeUnit.MINUTES), out::toString);
       assertEquals("a, b, c have stopped\n", out.toString());
-      assertEquals(List.of(), Stream.of("a", "b", "c").filter(node -> cluster.isRunning("web", node)).toList());
+      assertEquals(
+          List.of(),
+          Stream.of("a", "b", "c").filter(node -> cluster.isRunning("web", node)).toList());
       assertFenced(cluster);
     }
   }

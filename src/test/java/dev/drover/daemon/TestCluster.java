@@ -114,7 +114,9 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
     return this;
   }
 
-  /** Sends replication through relays, which can be cut. Must be called before any member starts. */
+  /**
+   * Sends replication through relays, which can be cut. Must be called before any member starts.
+   */
   TestCluster withRelays() throws IOException {
     network = new TestNetwork(members);
     return this;

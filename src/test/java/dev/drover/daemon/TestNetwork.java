@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Replicates between the members of a test cluster through relays that can be cut. Each member listens on an
- * address that the others do not know.
+ * Replicates between the members of a test cluster through relays that can be cut. Each member
+ * listens on an address that the others do not know.
  */
 final class TestNetwork implements AutoCloseable {
   private static final String PUBLIC_HOST = "127.0.0.1";
@@ -36,10 +36,7 @@ final class TestNetwork implements AutoCloseable {
     Address front = member.addresses().get(0);
     Address behind = new Address(HIDDEN_HOST, front.port());
     return new SiteConfiguration.Member(
-        member.name(),
-        List.of(front, behind),
-        member.replicationAddress(),
-        member.isWitness());
+        member.name(), List.of(front, behind), member.replicationAddress(), member.isWitness());
   }
 
   @Override

@@ -1,9 +1,10 @@
 package dev.drover.raft;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /** Lets a test wait until a condition is true. */

@@ -1,16 +1,18 @@
 package dev.drover.raft;
 
-import java.util.function.BooleanSupplier;
-import java.util.HashSet;
-import java.io.IOException;
-import dev.drover.raft.model.ModelRaft;
-import java.nio.file.Path;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.drover.raft.engine.RaftEngine;
-import java.util.Set;
+import dev.drover.raft.model.ModelRaft;
 import dev.drover.virtual.VirtualProcess;
 import dev.drover.virtual.VirtualTime;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
 /** A test cluster whose members run the model instead of Ratis, in virtual time. */
 final class ModelCluster extends TestCluster implements ModelRaft.Machines {
   private final VirtualTime time;

@@ -1,34 +1,37 @@
 package dev.drover.raft;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import java.util.function.BooleanSupplier;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import java.util.concurrent.ExecutionException;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import dev.drover.raft.log.LogFolder;
-import dev.drover.raft.log.LogIdentity;
-import java.util.Optional;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
-import java.nio.file.Path;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import java.util.Set;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import dev.drover.virtual.VirtualTime;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import org.junit.jupiter.api.Named;
-import org.junit.jupiter.params.provider.MethodSource;
+
+import dev.drover.raft.AppendException.NotLeaderAppendException;
+import dev.drover.raft.AppendException.UncertainAppendException;
+import dev.drover.raft.log.LogFolder;
+import dev.drover.raft.log.LogIdentity;
+import dev.drover.virtual.VirtualTime;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs the same cases against Ratis and against the model that replaces it in the simulated
@@ -61,7 +64,8 @@ class RaftContractTest {
                 seed ->
                     Named.<Engine>of(
                         "model, seed " + seed,
-                        (root, entries) -> new ModelCluster(root, entries, new VirtualTime(seed)))));
+                        (root, entries) ->
+                            new ModelCluster(root, entries, new VirtualTime(seed)))));
   }
 
   private void addMembers(int count, int entriesPerSnapshot) throws Exception {
@@ -383,7 +387,11 @@ class RaftContractTest {
     assertEquals(
         Optional.of("`" + leaving.name() + "` was removed from the members"),
         leaving.replica().continueAloneProblem());
-    assertNever("its log closes", () -> leaving.leadershipListener.failure().isPresent());
+    cluster.changeSignal.await(
+        "its log closes", () -> leaving.leadershipListener.failure().isPresent());
+    leaving.stop();
+    leaving.open();
+    assertNever("its log closes again", () -> leaving.leadershipListener.failure().isPresent());
     leaving.stop();
     remaining.appendAndWait("two");
     assertEquals(1, remaining.replica().epoch());
@@ -456,7 +464,8 @@ class RaftContractTest {
             "no contact with `%s` since this machine was booted; maybe it has continued alone before"
                 .formatted(other.name())),
         one.replica().continueAloneProblem());
-    assertThrows(IllegalStateException.class, () -> one.replica().continueAlone(other.name(), false));
+    assertThrows(
+        IllegalStateException.class, () -> one.replica().continueAlone(other.name(), false));
     assertEquals(1, one.replica().epoch());
 
     other.open();

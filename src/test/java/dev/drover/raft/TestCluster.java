@@ -1,16 +1,15 @@
 package dev.drover.raft;
 
+import dev.drover.cli.demo.FreePorts;
 import dev.drover.raft.engine.RaftEngine;
 import dev.drover.raft.ratis.RatisEngine;
-import dev.drover.transport.tls.TlsCredentials;
-import java.util.concurrent.locks.Lock;
-import dev.drover.cli.demo.FreePorts;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.pki.CertificateIssuer;
 import dev.drover.transport.pki.CertificateIssuer.Credential;
 import dev.drover.transport.pki.PemFiles;
+import dev.drover.transport.tls.TlsCredentials;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.Lock;
 
 /** Members {@code a}, {@code b} and so on, with certificates of one authority. */
 public class TestCluster implements AutoCloseable {
@@ -53,7 +53,8 @@ public class TestCluster implements AutoCloseable {
     this(root, entriesPerSnapshot, new ChangeSignal());
   }
 
-  TestCluster(Path root, long entriesPerSnapshot, ChangeSignal changeSignal) throws IOException, GeneralSecurityException {
+  TestCluster(Path root, long entriesPerSnapshot, ChangeSignal changeSignal)
+      throws IOException, GeneralSecurityException {
     this.changeSignal = changeSignal;
     this.nextPort = FreePorts.findConsecutive(MAX_NODES, new Random());
     this.root = root;
@@ -120,12 +121,13 @@ public class TestCluster implements AutoCloseable {
   }
 
   boolean admits(TestNode receiver, PeerIdentity peer) {
-    return isConnected(receiver.name(), peer.name()) && nodes.stream()
-        .map(node -> node.member)
-        .anyMatch(
-            member ->
-                member.name().equals(peer.name())
-                    && member.isWitness() == (peer.role() == PeerRole.WITNESS));
+    return isConnected(receiver.name(), peer.name())
+        && nodes.stream()
+            .map(node -> node.member)
+            .anyMatch(
+                member ->
+                    member.name().equals(peer.name())
+                        && member.isWitness() == (peer.role() == PeerRole.WITNESS));
   }
 
   /** Issues a new certificate of the authority. */

@@ -1,17 +1,13 @@
 package dev.drover.raft;
 
-import dev.drover.raft.log.LogFolder;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.concurrent.TimeUnit.SECONDS;
 
+import dev.drover.raft.log.LogFolder;
 import dev.drover.raft.log.LogIdentity;
-import dev.drover.raft.ratis.RatisEngine;
 import dev.drover.raft.replica.LogStore;
 import dev.drover.raft.replica.RaftReplica;
-import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.SiteConfiguration;
-import dev.drover.transport.tls.TlsCredentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +68,8 @@ public final class TestNode {
             member,
             settings,
             stateMachine,
-            leadershipListener, peer -> cluster.admits(this, peer),
+            leadershipListener,
+            peer -> cluster.admits(this, peer),
             additionalHosts,
             "boot 1"));
   }
@@ -119,7 +115,9 @@ public final class TestNode {
 
   /** Returns the entries of the log after an index, whether they are committed or not. */
   List<String> entriesAfter(long index) throws IOException {
-    return replica().entriesAfter(index).stream().map(entry -> new String(entry.content(), UTF_8)).toList();
+    return replica().entriesAfter(index).stream()
+        .map(entry -> new String(entry.content(), UTF_8))
+        .toList();
   }
 
   public RaftReplica replica() {

@@ -1,8 +1,10 @@
 package dev.drover.daemon.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+
 /** Brings clusters into a state without a leader, and does what {@code status} says about it. */
 class LeaderlessClusterTest {
   /** Waits until the status names a cause and a command. */

@@ -1,12 +1,14 @@
 package dev.drover.daemon.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
 import java.util.List;
-import dev.drover.transport.peer.SiteConfiguration;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+
 /**
  * Runs three voters: the majority continues, and a member without quorum follows the no-quorum
  * policy.
@@ -39,7 +41,8 @@ class QuorumTest {
       cluster.awaitRunning("slow", elsewhere);
       cluster.awaitStatus("(ocf:simulated:slow):\t Started " + elsewhere);
       cluster.assertFenced(leader);
-      assertEquals(1, cluster.countLogLines("slow on " + elsewhere + ": start requested"), cluster::log);
+      assertEquals(
+          1, cluster.countLogLines("slow on " + elsewhere + ": start requested"), cluster::log);
       assertEquals(1, cluster.countCalls("start slow"), cluster::log);
     }
   }
@@ -72,7 +75,8 @@ class QuorumTest {
 
       cluster.simulation.network.cuts.add(ALL_PACKETS);
       cluster.runFor(SWITCH_OUTAGE);
-      assertEquals(leaderless + 3, cluster.countLogLines("the cluster has no leader"), cluster::log);
+      assertEquals(
+          leaderless + 3, cluster.countLogLines("the cluster has no leader"), cluster::log);
       cluster.simulation.network.cuts.clear();
 
       cluster.awaitLog(ELECTED, elections + 1);

@@ -1,10 +1,12 @@
 package dev.drover.daemon.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+
 /** Restarts daemons as an upgrade does: their services keep running, and no node is fenced. */
 class RestartedDaemonTest {
   @Test
@@ -16,7 +18,8 @@ class RestartedDaemonTest {
       cluster.restart(leader);
       cluster.awaitAllOnline();
       cluster.awaitIdle();
-      cluster.assertLogged(leader + " transfers leadership before it restarts", follower + " leads");
+      cluster.assertLogged(
+          leader + " transfers leadership before it restarts", follower + " leads");
 
       cluster.restart(cluster.awaitFollower());
 

@@ -1,24 +1,28 @@
 package dev.drover.daemon.simulation;
 
-import dev.drover.daemon.leader.ActiveLeader;
-import java.util.ArrayList;
-import java.util.function.BooleanSupplier;
-import dev.drover.daemon.ClusterMember;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import java.util.concurrent.CompletableFuture;
+import dev.drover.daemon.ClusterMember;
+import dev.drover.daemon.leader.ActiveLeader;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import java.util.stream.Stream;
+
 /**
  * A {@link SimulatedCluster} that a test drives step by step. Time passes only while the test
- * waits. The checks of safety, fencing and internal errors run as in every story.
+ * waits. The checks of safety, fencing and internal errors run as in every story. {@code
+ * -Ddrover.seed=N} draws other delays.
  */
 final class ScriptedCluster implements AutoCloseable {
+  private static final long SEED = Long.getLong("drover.seed", 1);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
@@ -30,7 +34,9 @@ final class ScriptedCluster implements AutoCloseable {
 
   /** Creates the machines, which have no power yet. */
   ScriptedCluster(Setup setup) {
-    simulation = new SimulatedCluster(setup, lines::add);
+    simulation =
+        new SimulatedCluster(
+            new Setup(SEED, setup.members(), setup.workers(), setup.features()), lines::add);
   }
 
   /** Returns a cluster whose machines are all up, with {@code web} on {@code n1}. */
@@ -101,7 +107,9 @@ final class ScriptedCluster implements AutoCloseable {
     await(
         List.of(nodes) + " have stopped",
         () -> {
-          stopping.stream().filter(each -> each.process() == null).forEach(SimulatedMachine::powerOff);
+          stopping.stream()
+              .filter(each -> each.process() == null)
+              .forEach(SimulatedMachine::powerOff);
           return stopping.stream().noneMatch(SimulatedMachine::isOn);
         });
   }
@@ -110,7 +118,9 @@ final class ScriptedCluster implements AutoCloseable {
   void restart(String node) {
     DaemonProcess before = machine(node).process();
     machine(node).restart();
-    await(node + " has restarted", () -> machine(node).process() != before && machine(node).isRunning());
+    await(
+        node + " has restarted",
+        () -> machine(node).process() != before && machine(node).isRunning());
   }
 
   /** Sends a command to the first member that runs, and returns its response. */

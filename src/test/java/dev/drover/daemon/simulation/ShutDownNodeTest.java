@@ -1,10 +1,12 @@
 package dev.drover.daemon.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+
 /** Shuts members down: their resources move elsewhere, and no node is fenced. */
 class ShutDownNodeTest {
   private static final String TRANSFER = " transfers leadership before it shuts down";

@@ -92,7 +92,8 @@ final class SimulatedNetwork {
   }
 
   boolean canReplicate(String from, String to) {
-    if (isReplicationSpared || (cuts.isEmpty() && losses.isEmpty() && replicationBlocks.isEmpty())) {
+    if (isReplicationSpared
+        || (cuts.isEmpty() && losses.isEmpty() && replicationBlocks.isEmpty())) {
       failovers.clear();
       return true;
     }

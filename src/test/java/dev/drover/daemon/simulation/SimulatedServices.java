@@ -144,7 +144,9 @@ final class SimulatedServices {
       boolean isSlow = during != null && cluster.setup.has(Setup.Feature.SLOW_AGENTS);
       if (!hangingTasks.contains(call.task())) {
         step(
-            callTimes.getOrDefault(call.task() + " " + service, during == null ? time.between(5, 50) : time.between(50, isSlow ? 12_000 : 1_500)),
+            callTimes.getOrDefault(
+                call.task() + " " + service,
+                during == null ? time.between(5, 50) : time.between(50, isSlow ? 12_000 : 1_500)),
             this::act);
       }
       step(

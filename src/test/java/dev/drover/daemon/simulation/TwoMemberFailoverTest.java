@@ -1,14 +1,18 @@
 package dev.drover.daemon.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import java.time.Duration;
 import dev.drover.controller.protocol.LeaderToken;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
 /** Lets the members of a two-member cluster lose power. */
 class TwoMemberFailoverTest {
   private static final int BAD_DATA = 65;
@@ -64,24 +68,28 @@ class TwoMemberFailoverTest {
       String events = cluster.events();
       assertTrue(events.contains("spare on n2: stop requested ("), events);
       assertEquals(
-          List.of("spare on n2: stop requested", "spare on n2: stop succeeded", "n2 continues alone"),
+          List.of(
+              "spare on n2: stop requested", "spare on n2: stop succeeded", "n2 continues alone"),
           events
               .lines()
               .filter(line -> line.matches(".*(spare on n2: stop|n2 continues alone).*"))
-              .map(line -> line.replaceFirst(".*(spare on n2: stop \\w+|n2 continues alone).*", "$1"))
+              .map(
+                  line ->
+                      line.replaceFirst(".*(spare on n2: stop \\w+|n2 continues alone).*", "$1"))
               .toList(),
           events);
     }
   }
 
-  @Test
-  void stoppedResourceRestartsWhenMemberReturns() {
+  @ParameterizedTest
+  @EnumSource(names = {"POWER_LOSS", "ISOLATE"})
+  void stoppedResourceRestartsWhenMemberReturns(Step.Kind fault) {
     try (ScriptedCluster cluster = startWithConflictingResources()) {
       cluster.breakFencing();
-      Runnable reconnect = cluster.begin(Step.Kind.ISOLATE, "n1");
-      cluster.awaitLog("spare on n2: stop succeeded");
+      Runnable endFault = cluster.begin(fault, "n1");
+      cluster.awaitLog("spare on n2: stop ended here");
 
-      reconnect.run();
+      endFault.run();
 
       cluster.awaitRunning("spare", "n2");
       cluster.assertFenced();

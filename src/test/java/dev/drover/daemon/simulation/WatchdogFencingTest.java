@@ -1,15 +1,17 @@
 package dev.drover.daemon.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+
 /** Runs members that have watchdogs instead of a fencing device. */
 class WatchdogFencingTest {
   /** How long the leader waits for a watchdog that resets its node within 50 s. */
-  private static final Duration LEADER_WAIT = Duration.ofSeconds(56);
+  private static final Duration LEADER_WAIT = Duration.ofSeconds(53);
 
   private static ScriptedCluster startThreeMembers() {
     ScriptedCluster cluster = ScriptedCluster.started(3, Setup.Feature.WATCHDOGS);
@@ -33,7 +35,9 @@ class WatchdogFencingTest {
       assertTrue(cluster.now().minus(lost).compareTo(LEADER_WAIT) >= 0, cluster::log);
       cluster.awaitRunningElsewhere("web", "n1");
       cluster.assertLogged(
-          "no fencing device for n1: its lease is not renewed for " + LEADER_WAIT.toMillis() + " ms",
+          "no fencing device for n1: its lease is not renewed for "
+              + LEADER_WAIT.toMillis()
+              + " ms",
           "n1: fencing succeeded (reboot, its watchdog has reset it",
           ": start requested");
     }

@@ -1,12 +1,14 @@
 package dev.drover.daemon.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+
 /** Runs worker nodes, which have no vote and no copy of the cluster's state. */
 class WorkerDaemonTest {
   private static final Duration REBOOT_AFTER = Duration.ofSeconds(30);

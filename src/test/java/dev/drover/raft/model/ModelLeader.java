@@ -141,9 +141,7 @@ final class ModelLeader {
       follower.matchIndex = index;
       advanceCommit();
     }
-    boolean replacesWitness =
-        node.self.isWitness()
-            && log.voters().current().stream().anyMatch(voter -> voter.name().equals(name));
+    boolean replacesWitness = node.self.isWitness() && log.voters().isCurrent(name);
     if (!hasEnded && index == log.lastIndex() && (name.equals(successor) || replacesWitness)) {
       long term = log.term;
       node.raft.send(
@@ -208,6 +206,8 @@ final class ModelLeader {
     ModelLog.Voters voters = log.voters();
     VoterChange running = change;
     if (!voters.previous().isEmpty()) {
+      // As in Ratis, the joint configuration is the last entry that a removed member receives.
+      followers.keySet().removeIf(name -> !voters.isCurrent(name));
       add(null, new ModelLog.Voters(voters.current(), List.of()));
     } else if (running == null) {
       return;

@@ -22,6 +22,10 @@ final class ModelLog {
       return all().anyMatch(voter -> voter.name().equals(name));
     }
 
+    boolean isCurrent(String name) {
+      return current.stream().anyMatch(voter -> voter.name().equals(name));
+    }
+
     Stream<RaftMember> all() {
       return Stream.concat(current.stream(), previous.stream());
     }

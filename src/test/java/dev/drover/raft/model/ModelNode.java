@@ -72,6 +72,7 @@ final class ModelNode implements RaftNode, GroupView {
   private boolean hasMajorityContact;
   private boolean isOpen = true;
   private boolean hasFailed;
+  private boolean hasBeenVoter;
 
   ModelNode(
       ModelRaft raft,
@@ -95,6 +96,7 @@ final class ModelNode implements RaftNode, GroupView {
     }
     commitIndex = log.snapshotIndex;
     appliedIndex = log.snapshotIndex;
+    hasBeenVoter = log.voters().isCurrent(name);
     postponeElection();
     checkElectionTimeout();
   }
@@ -114,8 +116,12 @@ final class ModelNode implements RaftNode, GroupView {
     }
     if (time.millis() >= electionMillis) {
       postponeElection();
-      if (leadership == null && log.voters().contains(name)) {
+      if (leadership == null && log.voters().isCurrent(name)) {
         startElection(Ballot.PRE_VOTE);
+      } else if (leadership == null && hasBeenVoter) {
+        // Ratis closes the log of a member that was removed while the log was open.
+        hasFailed = true;
+        stepDown();
       }
     }
     thread.after(Duration.ofMillis(electionMillis - time.millis()), this::checkElectionTimeout);
@@ -268,6 +274,7 @@ final class ModelNode implements RaftNode, GroupView {
         log.add(entry);
       }
     }
+    hasBeenVoter |= log.voters().isCurrent(name);
     int matchIndex = index;
     afterSync(
         () -> {
