@@ -29,6 +29,7 @@ cluster:
   concurrent-fencing: {type: boolean, default: "true", meaning: "Fence several nodes at the same time."}
   fence-remote-without-quorum: {type: boolean, default: "false", meaning: "In Pacemaker: whether remote nodes are fenced without quorum; Drover ignores it."}
   priority-fencing-delay: {type: duration, default: "0", meaning: "How long to wait before fencing the node whose resources have the highest priority, so that it wins when the cluster splits."}
+  priority-fencing-power-check: {type: boolean, default: "false", meaning: "Ask the fence devices for the power status during priority-fencing-delay, and skip the rest of that delay if the node is off."}
   node-pending-timeout: {type: duration, default: "0", meaning: "How long a node may take from joining the membership to being ready before it is fenced; 0 for no limit."}
   node-return-timeout: {type: duration, default: 5s, meaning: "How long a node that left with running services may take to return, once the cluster may act on them again, before it is fenced; daemons use the value of patience, restart in their site file instead."}
   shutdown-lock: {type: boolean, default: "false", meaning: "Keep the resources of a node that was shut down cleanly for its return."}

@@ -57,6 +57,26 @@
     - with: {Online: n1}
     - with: {NodePriority: [n3, 11]}
     - without: {NodePriority: [n2, 0]}
+    - with: {ClusterOption: [priority-fencing-power-check, "true"]}
+
+"With priority-fencing-power-check, priority-fencing-delay ends when the lost node is reported off":
+  fires:
+    given:
+      - ClusterOption: [priority-fencing-power-check, "true"]
+      - ClusterOption: [priority-fencing-delay, 15s]
+      - MemberNodeCount: [2, 1]
+      - Unclean: [n1, lost, 0, true]
+      - NodePriority: [n1, 10]
+      - NodePriority: [n2, 0]
+    concludes: [{SkippableFencingDelay: [n1, 15]}]
+  silent:
+    - changed: {ClusterOption: {name: priority-fencing-power-check, value: "false"}}
+    - changed: {ClusterOption: {name: priority-fencing-delay, value: 0}}
+    - changed: {MemberNodeCount: {online: 2}}
+    - changed: {Unclean: {hasLeft: false}}
+    - with: {Online: n1}
+    - with: {NodePriority: [n3, 11]}
+    - without: {NodePriority: [n2, 0]}
 
 "With priority-fencing-delay, any other lost node is fenced without delay":
   fires:
@@ -66,6 +86,7 @@
     - changed: {ClusterOption: {value: 0}}
     - changed: {Unclean: {hasLeft: false}}
     - with: {FencingDelay: [n1, 15]}
+    - with: {SkippableFencingDelay: [n1, 15]}
 
 "A node that left with services running has node-return-timeout to come back before it is fenced":
   fires:

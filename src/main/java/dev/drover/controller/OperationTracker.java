@@ -233,14 +233,15 @@ final class OperationTracker {
     }
     FencingAssignment assignment =
         new FencingAssignment(
-            token,
-            ++lastNumber,
-            target,
-            details.action(),
-            details.delay().toMillis(),
-            failures(state, target, details.action()),
-            executionPolicy.fencingTimeout().toMillis(),
-            executionPolicy.fencingLevels().get(target));
+                token,
+                ++lastNumber,
+                target,
+                details.action(),
+                details.delay().toMillis(),
+                failures(state, target, details.action()),
+                executionPolicy.fencingTimeout().toMillis(),
+                executionPolicy.fencingLevels().get(target))
+            .withSkippableDelay(details.skippableDelay());
     pending.put(
         lastNumber,
         PendingOperation.of(assignment, action, NodeStateUpdates.daemonStartId(state, target)));

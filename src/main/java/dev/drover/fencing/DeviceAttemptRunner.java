@@ -31,10 +31,7 @@ final class DeviceAttemptRunner {
       return new DeviceCapabilities(false, device.options().requiresUnfencing(), false);
     }
 
-    /**
-     * Derives the capabilities from the agent's metadata. According to the FenceAgentAPI, an agent
-     * that only isolates nodes from their storage has no reboot action.
-     */
+    /** Derives the capabilities from the agent's metadata. */
     public static DeviceCapabilities of(FencingDevice device, FenceAgentMetadata metadata) {
       boolean rebootTurnsOff =
           device
@@ -42,7 +39,7 @@ final class DeviceAttemptRunner {
               .actionName(FenceAgentAction.REBOOT)
               .equals(FenceAgentAction.OFF.apiName());
       return new DeviceCapabilities(
-          metadata.supports(FenceAgentAction.REBOOT) && !rebootTurnsOff,
+          metadata.cutsPower() && !rebootTurnsOff,
           metadata.requiresUnfencing() || device.options().requiresUnfencing(),
           metadata.supports(FenceAgentAction.ON) && !rebootTurnsOff);
     }
@@ -61,6 +58,8 @@ final class DeviceAttemptRunner {
   private boolean isDelayDone;
   private boolean isCancelled;
   private boolean hasStarted;
+  private volatile boolean isDelayShortened;
+  private volatile List<FencingDevice> level = List.of();
 
   DeviceAttemptRunner(
       FencingRequest request, DeviceRunner runner, TaskTimer timer, RandomGenerator random) {
@@ -72,6 +71,11 @@ final class DeviceAttemptRunner {
 
   FencingRequest request() {
     return request;
+  }
+
+  /** Sets the devices that are used together from now on. */
+  void beginLevel(List<FencingDevice> devices) {
+    level = devices;
   }
 
   /** Skips all further devices, because the request has ended in another way. */
@@ -116,8 +120,7 @@ final class DeviceAttemptRunner {
 
   /**
    * Checks whether nothing continues to run on a node that this device has fenced. Returns false if
-   * this is unknown. According to the FenceAgentAPI, an agent that only isolates nodes from their
-   * storage has no reboot action.
+   * this is unknown.
    */
   CompletableFuture<Boolean> cutsPower(FencingDevice device) {
     if (device.agent().equals(KDUMP_AGENT)) {
@@ -125,7 +128,7 @@ final class DeviceAttemptRunner {
     }
     return runner
         .metadata(device)
-        .thenApply(metadata -> metadata.supports(FenceAgentAction.REBOOT))
+        .thenApply(FenceAgentMetadata::cutsPower)
         .exceptionally(failure -> false);
   }
 
@@ -169,14 +172,44 @@ final class DeviceAttemptRunner {
    */
   private CompletableFuture<Boolean> delayFirstDevice(
       FencingDevice device, FenceAgentAction action) {
-    Duration delay = delayBefore(device, action);
-    CompletableFuture<Boolean> delayEnded = new CompletableFuture<>();
+    if (!action.isFencing() || !beginDelay()) {
+      return CompletableFuture.completedFuture(mayContinue());
+    }
+    Duration deviceDelay = device.options().delay().delayFor(request.node(), random);
+    Duration delay = request.delay().plus(deviceDelay);
     if (delay.isZero()) {
-      delayEnded.complete(mayContinue());
-    } else {
-      timer.schedule(delay, () -> delayEnded.complete(mayContinue()));
+      return CompletableFuture.completedFuture(mayContinue());
+    }
+    CompletableFuture<Boolean> delayEnded = new CompletableFuture<>();
+    Runnable endDelay = () -> delayEnded.complete(mayContinue());
+    timer.schedule(delay, endDelay);
+    if (!request.skippableDelay().isZero()) {
+      watchPower(() -> timer.schedule(deviceDelay, endDelay));
     }
     return delayEnded;
+  }
+
+  /** Runs a task if the node is reported off during the skippable part of the delay. */
+  private void watchPower(Runnable skipRest) {
+    Duration end = timer.now().plus(request.delay());
+    new PowerOffWatch(
+            timer,
+            () -> runner.isPoweredOff(level, request.node()),
+            () -> isWaiting() && timer.now().compareTo(end) < 0,
+            () -> {
+              isDelayShortened = true;
+              skipRest.run();
+            })
+        .askAfter(request.delay().minus(request.skippableDelay()));
+  }
+
+  /** Returns whether a part of the delay was skipped, because the node was reported off. */
+  boolean isDelayShortened() {
+    return isDelayShortened;
+  }
+
+  private synchronized boolean isWaiting() {
+    return !isCancelled && !hasStarted;
   }
 
   private synchronized boolean mayContinue() {
@@ -184,11 +217,10 @@ final class DeviceAttemptRunner {
     return !isCancelled;
   }
 
-  private synchronized Duration delayBefore(FencingDevice device, FenceAgentAction action) {
-    if (isDelayDone || !action.isFencing()) {
-      return Duration.ZERO;
-    }
+  /** Returns true only the first time, because a request is delayed once. */
+  private synchronized boolean beginDelay() {
+    boolean isFirst = !isDelayDone;
     isDelayDone = true;
-    return request.delay().plus(device.options().delay().delayFor(request.node(), random));
+    return isFirst;
   }
 }

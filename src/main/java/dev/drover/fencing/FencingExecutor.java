@@ -227,7 +227,12 @@ public final class FencingExecutor {
   private FencingResult createResult(
       RunningRequest runningRequest, @Nullable Certainty certainty, @Nullable Throwable failure) {
     if (certainty == Certainty.SUCCEEDED || certainty == Certainty.ISOLATED) {
-      return createResult(runningRequest, certainty, "");
+      return createResult(
+          runningRequest,
+          certainty,
+          runningRequest.attempts().isDelayShortened()
+              ? "the delay ended early, because the power was off"
+              : "");
     }
     if (failure != null) {
       return createResult(runningRequest, Certainty.FAILED, DeviceRunner.describeFailure(failure));

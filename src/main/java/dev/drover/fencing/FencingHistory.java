@@ -22,7 +22,7 @@ public final class FencingHistory {
    * @param requestedBy who requested the fencing, or confirmed it
    * @param devices the devices that succeeded
    * @param duration null while the request is pending
-   * @param reason why the request failed, or who confirmed it
+   * @param reason see {@link FencingResult#reason}
    */
   public record FencingHistoryEntry(
       long id,

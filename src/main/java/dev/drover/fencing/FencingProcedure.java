@@ -88,6 +88,7 @@ final class FencingProcedure {
 
   private CompletableFuture<Boolean> runTogether(List<FencingDevice> devices) {
     usedDevices = devices;
+    attempts.beginLevel(devices);
     // The node has several power supplies or storage paths, so all must be off at the same time.
     return request.action() == FenceAgentAction.REBOOT && devices.size() > 1
         ? new PowerCycle(attempts).run(devices)

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param action off, reboot or on
  * @param requestedBy the requester's name for the history
  * @param delay how long to wait before the first device, besides its own delay; zero or more
+ * @param skippableDelay the last part of the delay, which is skipped once the devices report that
+ *     the node is off; from zero to the whole delay
  * @param timeout for an action of a device that has no timeout of its own; more than zero
  * @param levels the devices of each fencing level of the node, in the order in which they are
  *     tried; null for the configured levels
@@ -22,10 +24,11 @@ public record FencingRequest(
     FenceAgentAction action,
     String requestedBy,
     Duration delay,
+    Duration skippableDelay,
     Duration timeout,
     @Nullable List<List<String>> levels,
     Set<String> excludedDevices) {
-  /** Creates a request for which every device may be used. */
+  /** Creates a request that waits for its whole delay, and may use every device. */
   public FencingRequest(
       String node,
       FenceAgentAction action,
@@ -33,7 +36,7 @@ public record FencingRequest(
       Duration delay,
       Duration timeout,
       @Nullable List<List<String>> levels) {
-    this(node, action, requestedBy, delay, timeout, levels, Set.of());
+    this(node, action, requestedBy, delay, Duration.ZERO, timeout, levels, Set.of());
   }
 
   /** Rejects invalid values. */
@@ -46,6 +49,10 @@ public record FencingRequest(
       throw new IllegalArgumentException(
           "found the delay `%s` and the timeout `%s`, expected 0 or more and more than 0"
               .formatted(delay, timeout));
+    }
+    if (skippableDelay.isNegative() || skippableDelay.compareTo(delay) > 0) {
+      throw new IllegalArgumentException(
+          "found the skippable delay `%s`, expected 0 to `%s`".formatted(skippableDelay, delay));
     }
   }
 }

@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
  *
  * @param attempts all devices that were tried or skipped, in order
  * @param duration the time from the request to the result
- * @param reason why the request failed, or who confirmed it; empty if devices succeeded
+ * @param reason why the request failed, who confirmed it, or why its delay ended early; otherwise
+ *     empty
  */
 public record FencingResult(
     FencingRequest request,

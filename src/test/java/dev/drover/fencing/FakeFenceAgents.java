@@ -31,6 +31,7 @@ public final class FakeFenceAgents implements FenceAgent, FenceAgentMetadataRead
   private final Map<String, Deque<Answer>> answersByCall = new HashMap<>();
   private final Map<String, FenceAgentMetadata> metadata = new HashMap<>();
   private final List<String> calls = new ArrayList<>();
+  private final List<CompletableFuture<FenceAgentResult>> results = new ArrayList<>();
 
   FakeFenceAgents(ManualTimer timer) {
     this.timer = timer;
@@ -81,6 +82,11 @@ public final class FakeFenceAgents implements FenceAgent, FenceAgentMetadataRead
     return List.copyOf(calls);
   }
 
+  /** Returns how many calls were cancelled before their end. */
+  long cancelledCalls() {
+    return results.stream().filter(CompletableFuture::isCancelled).count();
+  }
+
   @Override
   public CompletableFuture<FenceAgentResult> run(FenceAgentCall call) {
     if (!call.actionName().equals("metadata")) {
@@ -101,6 +107,7 @@ public final class FakeFenceAgents implements FenceAgent, FenceAgentMetadataRead
                 answer.output(),
                 duration);
     CompletableFuture<FenceAgentResult> pendingResult = new CompletableFuture<>();
+    results.add(pendingResult);
     if (duration.isZero()) {
       pendingResult.complete(result);
     } else {

@@ -16,10 +16,12 @@ import dev.drover.fencing.device.FencingDeviceReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,12 +60,30 @@ class FenceDummyTest {
         assertEquals(Certainty.SUCCEEDED, result.certainty(), result.reason());
         assertEquals(
             action == FenceAgentAction.OFF ? "off" : "on", Files.readString(statusFile).strip());
+        assertEquals(
+            action == FenceAgentAction.OFF,
+            TestPrograms.await(agents.deviceRunner.isPoweredOff(List.of(device), "n1")));
       }
       assertTrue(
           TestPrograms.await(
                   agents.deviceRunner.run(
                       device, FenceAgentAction.STATUS, "n1", FencingTestSetup.TIMEOUT))
               .hasSucceeded());
+
+      Files.writeString(statusFile, "off");
+      Duration delay = Duration.ofHours(1);
+      FencingRequest delayed =
+          new FencingRequest(
+              "n1",
+              FenceAgentAction.REBOOT,
+              "scheduler",
+              delay,
+              delay,
+              FencingTestSetup.TIMEOUT,
+              null,
+              Set.of());
+      assertTrue(TestPrograms.await(fencingExecutor.fence(delayed)).hasSucceeded());
+      assertEquals("on", Files.readString(statusFile).strip());
     }
   }
 }

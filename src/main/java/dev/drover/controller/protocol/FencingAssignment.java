@@ -2,6 +2,7 @@ package dev.drover.controller.protocol;
 
 import dev.drover.model.StoredName;
 import dev.drover.model.plan.FencingDeviceAccess;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -9,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A node that the leader wants fenced, with action, delay and timeout.
  *
- * <p>Two assignments are equal even if their levels or excluded devices differ, because members of
- * older releases return an assignment without them.
+ * <p>Two assignments are equal even if their levels, excluded devices or skippable delays differ,
+ * because members of older releases return an assignment without them.
  *
  * @param number unique together with {@link OperationAssignment#number}
  * @param target the name of the node
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  *     which they are tried; null if the configuration decides
  * @param excludedDevices the devices that the assigned member must not use; null if there are none.
  *     Members of older releases ignore this.
+ * @param skippableDelayMs the last part of the delay, which is skipped once the devices report that
+ *     the node is off; null if there is none. Members of older releases wait for the whole delay.
  */
 public record FencingAssignment(
     LeaderToken token,
@@ -33,8 +36,9 @@ public record FencingAssignment(
     @StoredName("failures") int previousFailures,
     long timeoutMs,
     @Nullable List<List<String>> levels,
-    @Nullable Set<String> excludedDevices) {
-  /** Creates an assignment for which every device may be used. */
+    @Nullable Set<String> excludedDevices,
+    @Nullable Long skippableDelayMs) {
+  /** Creates an assignment that waits for its whole delay, and may use every device. */
   public FencingAssignment(
       LeaderToken token,
       long number,
@@ -44,7 +48,29 @@ public record FencingAssignment(
       int previousFailures,
       long timeoutMs,
       @Nullable List<List<String>> levels) {
-    this(token, number, target, action, delayMs, previousFailures, timeoutMs, levels, null);
+    this(token, number, target, action, delayMs, previousFailures, timeoutMs, levels, null, null);
+  }
+
+  /** Returns the assignment with a last part of its delay that may be skipped. */
+  public FencingAssignment withSkippableDelay(Duration skippable) {
+    return new FencingAssignment(
+        token,
+        number,
+        target,
+        action,
+        delayMs,
+        previousFailures,
+        timeoutMs,
+        levels,
+        excludedDevices,
+        skippable.isZero() ? null : skippable.toMillis());
+  }
+
+  /** Returns the part of the delay that may be skipped; zero if the value is invalid. */
+  public Duration skippableDelay() {
+    return skippableDelayMs == null || skippableDelayMs < 0 || skippableDelayMs > delayMs
+        ? Duration.ZERO
+        : Duration.ofMillis(skippableDelayMs);
   }
 
   /** Returns the assignment for one member, without the devices that this member may not use. */
@@ -59,7 +85,8 @@ public record FencingAssignment(
         previousFailures,
         timeoutMs,
         levels,
-        excluded.isEmpty() ? null : excluded);
+        excluded.isEmpty() ? null : excluded,
+        skippableDelayMs);
   }
 
   @Override

@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
 public final class MessageCodec {
   /**
    * The version of this program. Version 0 is the first release, which does not report its version.
-   * Since version 2, a move or ban can be limited to a role.
+   * Since version 2, a move or ban can be limited to a role, and a cluster file can ask for the
+   * power status during a fencing delay.
    */
   public static final int VERSION = 2;
 

@@ -9,8 +9,10 @@ import java.time.Duration;
  * @param target the name of the node; empty if the action has none
  * @param action {@code off}, {@code reboot} or {@code on}
  * @param delay how long to wait before fencing, in addition to the delays of devices
+ * @param skippableDelay the last part of the delay, which is skipped once the node is reported off
  */
-public record FencingActionDetails(String target, String action, Duration delay) {
+public record FencingActionDetails(
+    String target, String action, Duration delay, Duration skippableDelay) {
   /** Returns {@code unfencing} for switching a node on, and {@code fencing} for anything else. */
   public static String nameOf(String action) {
     return action.equals("on") ? "unfencing" : "fencing";
@@ -18,10 +20,17 @@ public record FencingActionDetails(String target, String action, Duration delay)
 
   /** Reads the details from an action's parameters. */
   public static FencingActionDetails of(Action action) {
-    String seconds = action.parameters().getOrDefault(Action.FENCING_DELAY, "0");
     return new FencingActionDetails(
         action.node() == null ? "" : action.node(),
         action.parameters().getOrDefault("stonith_action", "off"),
-        seconds.matches("\\d{1,6}") ? Duration.ofSeconds(Long.parseLong(seconds)) : Duration.ZERO);
+        readSeconds(action, Action.FENCING_DELAY),
+        readSeconds(action, Action.SKIPPABLE_FENCING_DELAY));
+  }
+
+  private static Duration readSeconds(Action action, String parameter) {
+    String seconds = action.parameters().getOrDefault(parameter, "0");
+    return seconds.matches("\\d{1,6}")
+        ? Duration.ofSeconds(Long.parseLong(seconds))
+        : Duration.ZERO;
   }
 }

@@ -208,6 +208,12 @@ final class ConfigurationCommandHandler {
     Configuration configuration = configurationReader.read(file.name(), file.text());
     rejectRemoteNodes(configuration);
     compatibilityCheck.check(file.name(), file.text(), configuration);
+    ReplicatedState.View present = replicatedState.current();
+    compatibilityCheck.checkAddedOptions(
+        file.name(),
+        configuration,
+        present.snapshot().configurationName(),
+        present.state().configuration());
     return configuration;
   }
 

@@ -146,6 +146,7 @@ public final class FencingService implements AutoCloseable {
             action,
             requester,
             Duration.ofMillis(assignment.delayMs()),
+            assignment.skippableDelay(),
             timeout(assignment),
             assignment.levels(),
             excludedDevices(assignment));
@@ -211,10 +212,14 @@ public final class FencingService implements AutoCloseable {
   }
 
   private static String describe(FencingResult result) {
-    return result.devices().isEmpty()
-        ? result.reason()
-        : "by %s in %d ms"
-            .formatted(String.join(" and ", result.devices()), result.duration().toMillis());
+    if (result.devices().isEmpty()) {
+      return result.reason();
+    }
+    return "by %s in %d ms%s"
+        .formatted(
+            String.join(" and ", result.devices()),
+            result.duration().toMillis(),
+            result.reason().isEmpty() ? "" : "; " + result.reason());
   }
 
   /** Records an operator's confirmation that a node is off. */

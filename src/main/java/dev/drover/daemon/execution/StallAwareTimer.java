@@ -38,8 +38,9 @@ final class StallAwareTimer implements TaskTimer {
   }
 
   private void waitUntil(Duration plannedEnd, Duration end, Runnable task) {
-    Duration pause = Collections.min(List.of(TICK, end.minus(now())));
-    Duration due = now().plus(pause);
+    Duration start = now();
+    Duration pause = Collections.min(List.of(TICK, end.minus(start)));
+    Duration due = start.plus(pause);
     loop.schedule(
         pause,
         () -> {

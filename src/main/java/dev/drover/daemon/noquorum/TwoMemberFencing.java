@@ -111,6 +111,7 @@ final class TwoMemberFencing {
                 0,
                 decision.executionPolicy().fencingTimeout().toMillis(),
                 decision.executionPolicy().fencingLevels().get(peer))
+            .withSkippableDelay(details.skippableDelay())
             .forMember(context.node(), decision.executionPolicy().deviceAccess()),
         state,
         (certainty, reason) ->

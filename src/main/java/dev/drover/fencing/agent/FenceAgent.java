@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>{@code run} returns at once and throws no exception. The future completes with exactly one
  * result, on any thread, and never fails. An agent that exceeds its timeout is killed before.
+ * Cancelling the future kills the agent.
  */
 @FunctionalInterface
 public interface FenceAgent {
@@ -57,7 +58,12 @@ public interface FenceAgent {
 
     /** Whether the agent reported a power status, either on or off. */
     public boolean isStatusKnown() {
-      return endKind == EndKind.EXITED && (exitCode == 0 || exitCode == STATUS_OFF);
+      return hasSucceeded() || isStatusOff();
+    }
+
+    /** Whether the agent reported that the power is off, if the action was {@code status}. */
+    public boolean isStatusOff() {
+      return endKind == EndKind.EXITED && exitCode == STATUS_OFF;
     }
 
     /** Omits the output, which may contain passwords. */

@@ -60,6 +60,14 @@ public record FenceAgentMetadata(
   }
 
   /**
+   * Checks whether the agent switches a node's power. According to the FenceAgentAPI, an agent that
+   * only isolates nodes from their storage has no reboot action.
+   */
+  public boolean cutsPower() {
+    return supports(FenceAgentAction.REBOOT);
+  }
+
+  /**
    * Checks whether a node must be unfenced with {@code on} each time that it joins, because the
    * device isolates it until then.
    */

@@ -83,7 +83,16 @@ public final class FenceAgentProgram implements FenceAgent {
         new Program(
             List.of(files.get(0).toString()), ENVIRONMENT, formatInput(call), call.timeout());
     CompletableFuture<FenceAgentResult> result = new CompletableFuture<>();
-    programRunner.start(program, programResult -> result.complete(toResult(call, programResult)));
+    ProgramRunner.RunningProgram running =
+        programRunner.start(
+            program, programResult -> result.complete(toResult(call, programResult)));
+    var unused =
+        result.whenComplete(
+            (ended, failure) -> {
+              if (result.isCancelled()) {
+                running.cancel();
+              }
+            });
     return result;
   }
 

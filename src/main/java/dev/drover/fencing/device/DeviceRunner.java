@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +38,7 @@ public final class DeviceRunner {
   private final FenceAgentMetadataCache metadataCache;
   private final TaskTimer timer;
   private final DeviceQueues deviceQueues;
+  private final PowerStatusQueries powerStatusQueries;
 
   /** Creates a runner that has not asked any device. */
   public DeviceRunner(
@@ -45,6 +47,7 @@ public final class DeviceRunner {
     this.metadataCache = metadataCache;
     this.timer = timer;
     this.deviceQueues = new DeviceQueues(timer);
+    this.powerStatusQueries = new PowerStatusQueries(fenceAgent, metadataCache, deviceQueues);
   }
 
   /** Returns the metadata of the device's agent, or fails with a reason. */
@@ -63,6 +66,15 @@ public final class DeviceRunner {
         : CompletableFuture.completedFuture(
             FenceAgentResult.notStarted(
                 "not tested, because its `pcmk_monitor_action` is `%s`".formatted(action)));
+  }
+
+  /**
+   * Checks whether every device of a level that cuts power reports each outlet of a node as off.
+   * Returns false if there is no such device, or if one gives no answer. Delays no other action.
+   * The future never fails.
+   */
+  public CompletableFuture<Boolean> isPoweredOff(List<FencingDevice> level, String node) {
+    return powerStatusQueries.isPoweredOff(level, node);
   }
 
   /** Has the device's agent print its metadata. The future never fails. */
@@ -97,22 +109,22 @@ public final class DeviceRunner {
     Function<Duration, FenceAgentCall> createCall =
         remaining -> FenceAgentCallBuilder.build(device, action, node, metadata, remaining);
     int attemptsLeft = device.options().maxAttempts(action);
-    return deviceQueues
-        .acquire(device, timeout)
-        .thenCompose(
-            isAcquired -> {
-              if (!isAcquired) {
-                return CompletableFuture.completedFuture(
-                    FenceAgentResult.notStarted(
-                        "the device was busy with other actions until the timeout"));
-              }
-              // Also catches exceptions of the call, so that the device is always released.
-              return CompletableFuture.completedFuture(timeout)
-                  .thenCompose(
-                      availableTime ->
-                          runWithRetries(createCall, action, availableTime, attemptsLeft))
-                  .whenComplete((result, failure) -> deviceQueues.release(device));
-            });
+    CompletableFuture<Boolean> slot = deviceQueues.acquire(device, timeout);
+    // In this order, a query that starts meanwhile waits behind this action.
+    powerStatusQueries.cancel(device);
+    return slot.thenCompose(
+        isAcquired -> {
+          if (!isAcquired) {
+            return CompletableFuture.completedFuture(
+                FenceAgentResult.notStarted(
+                    "the device was busy with other actions until the timeout"));
+          }
+          // Also catches exceptions of the call, so that the device is always released.
+          return CompletableFuture.completedFuture(timeout)
+              .thenCompose(
+                  availableTime -> runWithRetries(createCall, action, availableTime, attemptsLeft))
+              .whenComplete((result, failure) -> deviceQueues.release(device));
+        });
   }
 
   private CompletableFuture<FenceAgentResult> runWithRetries(

@@ -4,8 +4,11 @@ import dev.drover.fencing.agent.FenceAgent.FenceAgentCall;
 import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.fencing.agent.FenceAgentMetadata;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the call of a fence agent from a device's parameters and the target node. */
@@ -48,6 +51,37 @@ final class FenceAgentCallBuilder {
     }
     return new FenceAgentCall(
         device.agent(), device.options().actionName(action), parameters, timeout);
+  }
+
+  /**
+   * Builds one call for each outlet of a node, such as two for the port {@code 2,3}. Not every
+   * agent combines the results of several outlets.
+   */
+  static List<FenceAgentCall> buildForEachOutlet(
+      FencingDevice device,
+      FenceAgentAction action,
+      String node,
+      FenceAgentMetadata metadata,
+      Duration timeout) {
+    FenceAgentCall call = build(device, action, node, metadata, timeout);
+    String targetParameter = findTargetParameter(device, metadata);
+    String name =
+        call.parameters().containsKey(targetParameter)
+            ? targetParameter
+            : metadata.findAlias(targetParameter).orElse(targetParameter);
+    String outlets = call.parameters().get(name);
+    String separator = call.parameters().getOrDefault("plug_separator", ",");
+    if (outlets == null || separator.isEmpty()) {
+      return List.of(call);
+    }
+    return Stream.of(outlets.split(Pattern.quote(separator), -1))
+        .map(
+            outlet -> {
+              Map<String, String> parameters = new TreeMap<>(call.parameters());
+              parameters.put(name, outlet);
+              return new FenceAgentCall(call.agent(), call.actionName(), parameters, timeout);
+            })
+        .toList();
   }
 
   private static boolean isFixed(Map<String, String> parameters, String name) {

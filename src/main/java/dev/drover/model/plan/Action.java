@@ -39,6 +39,9 @@ public record Action(
   /** The parameter with the delay before fencing, in seconds. */
   public static final String FENCING_DELAY = "delay";
 
+  /** The parameter with the seconds of that delay that are skipped if the node is reported off. */
+  public static final String SKIPPABLE_FENCING_DELAY = "skippable_delay";
+
   /** The parameter with the delay before an agent runs, in milliseconds. */
   public static final String START_DELAY = "start_delay";
 

@@ -66,6 +66,9 @@ final class CompetingRulesCheck {
               "RequiredCapacity",
               new SingleValue(List.of("resource", "name"), "the highest amount counts")),
           Map.entry(
+              "SkippableFencingDelay",
+              new SingleValue(List.of("node"), "the longest delay counts")),
+          Map.entry(
               "StartDelay", new SingleValue(List.of("operation"), "the longest delay counts")),
           Map.entry(
               "Stickiness", new SingleValue(List.of("resource"), "the highest stickiness counts")),

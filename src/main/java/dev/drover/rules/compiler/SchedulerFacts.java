@@ -106,6 +106,7 @@ final class SchedulerFacts {
               "Reload",
               "RescheduleRecurring",
               "ShutDownNode",
+              "SkippableFencingDelay",
               "StopForAgentChange",
               "Unclean",
               "UnrecoverableRemoteNode"));

@@ -8,6 +8,7 @@ import dev.drover.model.fact.FencingDelay;
 import dev.drover.model.fact.LeftRunningAtShutdown;
 import dev.drover.model.fact.ShutDownNode;
 import dev.drover.model.fact.ShutdownOrderBetweenNodes;
+import dev.drover.model.fact.SkippableFencingDelay;
 import dev.drover.model.fact.StartsAfterFencing;
 import dev.drover.model.fact.StoppedByFencing;
 import dev.drover.model.plan.Action;
@@ -47,6 +48,7 @@ final class FencingActions {
   private final List<ShutdownOrderBetweenNodes> shutdownOrders;
   private final Map<String, Fence> fencesByNode = new HashMap<>();
   private final Map<String, Long> delaysByNode = new HashMap<>();
+  private final Map<String, Long> skippableDelaysByNode = new HashMap<>();
   private final Set<String> nodesToShutDown = new HashSet<>();
   private final Map<String, Set<String>> leftRunningByNode = new HashMap<>();
   private final Map<String, List<StartsAfterFencing>> startsAfterFencing = new HashMap<>();
@@ -74,6 +76,9 @@ final class FencingActions {
     session
         .facts(FencingDelay.class)
         .forEach(fact -> delaysByNode.merge(fact.node(), fact.seconds(), Math::max));
+    session
+        .facts(SkippableFencingDelay.class)
+        .forEach(fact -> skippableDelaysByNode.merge(fact.node(), fact.seconds(), Math::max));
     session.facts(ShutDownNode.class).forEach(fact -> nodesToShutDown.add(fact.node()));
     session
         .facts(LeftRunningAtShutdown.class)
@@ -118,10 +123,7 @@ final class FencingActions {
         createGuestFencing(availability, fence);
       } else if (fence != null) {
         ActionDraft fencing = actions.fencingAction(node, fence.action(), true, fence.reason());
-        Long delay = delaysByNode.get(node);
-        if (delay != null) {
-          fencing.putParameter(Action.FENCING_DELAY, delay.toString());
-        }
+        putDelay(fencing, node);
         orderingInput
             .roots()
             .forEach(
@@ -139,6 +141,18 @@ final class FencingActions {
       if (first != null && next != null) {
         first.addDependent(next, EnumSet.of(DependencyType.ORDERED));
       }
+    }
+  }
+
+  /** Sets the longest delay. Only the part beyond all other delays can be skipped. */
+  private void putDelay(ActionDraft fencing, String node) {
+    long required = Math.max(0, delaysByNode.getOrDefault(node, 0L));
+    long skippable = skippableDelaysByNode.getOrDefault(node, 0L);
+    if (skippable > required) {
+      fencing.putParameter(Action.FENCING_DELAY, Long.toString(skippable));
+      fencing.putParameter(Action.SKIPPABLE_FENCING_DELAY, Long.toString(skippable - required));
+    } else if (delaysByNode.containsKey(node)) {
+      fencing.putParameter(Action.FENCING_DELAY, Long.toString(required));
     }
   }
 

@@ -2,7 +2,6 @@ package dev.drover.simulator.cluster;
 
 import dev.drover.controller.ClusterController;
 import dev.drover.controller.protocol.FencingAssignment;
-import dev.drover.controller.transition.FencingActionDetails;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.WatchdogFencingTimeout;
 import dev.drover.model.fact.ExecutionLimitKind;
@@ -80,7 +79,10 @@ final class FencingSimulator {
           ? new Outcome(watchdogTimeout.duration(), true)
           : new Outcome(SWITCH_DURATION, false);
     }
-    Duration wait = FencingActionDetails.of(started.action()).delay();
+    Duration wait = Duration.ofMillis(assignment.delayMs());
+    if (isReportedOff(target, deviceGroups, devices)) {
+      wait = wait.minus(assignment.skippableDelay());
+    }
     for (List<String> deviceGroup : deviceGroups) {
       Optional<String> failingDevice =
           deviceGroup.stream()
@@ -96,6 +98,17 @@ final class FencingSimulator {
       }
     }
     return new Outcome(wait.plus(SWITCH_DURATION), false);
+  }
+
+  /** Whether a machine has no power, and all devices of the first usable group report that. */
+  private boolean isReportedOff(
+      String target, List<List<String>> deviceGroups, FencingDeviceLookup devices) {
+    return deviceGroups.stream()
+            .filter(group -> group.stream().allMatch(device -> devices.canFence(device, target)))
+            .findFirst()
+            .filter(group -> group.stream().noneMatch(world.faults()::cannotFence))
+            .isPresent()
+        && !machines.machine(target).hasPower();
   }
 
   private static Decision decisionOf(StartedAction started) {

@@ -108,7 +108,10 @@ final class OccurrenceFactory {
       String delay =
           details.delay().isZero()
               ? ""
-              : ", after a delay of %d s".formatted(details.delay().toSeconds());
+              : ", after a delay of %s%d s"
+                  .formatted(
+                      details.skippableDelay().isZero() ? "" : "up to ",
+                      details.delay().toSeconds());
       return isFencing(action) ? "fence (%s%s)".formatted(details.action(), delay) : "unfence";
     }
     String task =

@@ -21,6 +21,7 @@ import dev.drover.model.status.OperationResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -148,6 +149,24 @@ class MessageCodecTest {
     assertNull(returned.levels());
     assertEquals(sent, returned, "the leader finds the fencing by the assignment in its result");
     assertEquals(sent.hashCode(), returned.hashCode());
+  }
+
+  @Test
+  void skippableDelayIsOptionalAndNeverLongerThanTheDelay() throws IOException {
+    FencingAssignment sent =
+        new FencingAssignment(TOKEN, 4, "n", "off", 1500, 2, 60_000, null)
+            .withSkippableDelay(Duration.ofSeconds(1));
+    String text =
+        new String(
+            MessageCodec.encode(new ClusterMessage.FencingAssignmentMessage(sent)),
+            StandardCharsets.UTF_8);
+    String field = ",\"skippableDelayMs\":1000";
+    assertEquals(Duration.ofSeconds(1), decodeFencing(text).skippableDelay());
+    for (String other : List.of("", field.replace("1000", "1501"), field.replace("1000", "-1"))) {
+      FencingAssignment received = decodeFencing(text.replace(field, other));
+      assertEquals(Duration.ZERO, received.skippableDelay());
+      assertEquals(sent, received);
+    }
   }
 
   private static FencingAssignment decodeFencing(String text) throws IOException {

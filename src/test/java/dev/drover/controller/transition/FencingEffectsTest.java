@@ -73,9 +73,10 @@ class FencingEffectsTest {
     FencingActionDetails order =
         FencingActionDetails.of(
             fence(Map.of("stonith_action", "reboot", Action.FENCING_DELAY, "15")));
-    assertEquals(new FencingActionDetails("quay", "reboot", Duration.ofSeconds(15)), order);
     assertEquals(
-        new FencingActionDetails("quay", "off", Duration.ZERO),
+        new FencingActionDetails("quay", "reboot", Duration.ofSeconds(15), Duration.ZERO), order);
+    assertEquals(
+        new FencingActionDetails("quay", "off", Duration.ZERO, Duration.ZERO),
         FencingActionDetails.of(fence(Map.of(Action.FENCING_DELAY, "soon"))));
   }
 }

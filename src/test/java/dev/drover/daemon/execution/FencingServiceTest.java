@@ -90,7 +90,7 @@ class FencingServiceTest {
     CompletableFuture<String> result = new CompletableFuture<>();
     service.startFencing(
         new FencingAssignment(
-            LeaderToken.NONE, 1, "b", "off", 0, 0, 10_000, levels, Set.of(excluded)),
+            LeaderToken.NONE, 1, "b", "off", 0, 0, 10_000, levels, Set.of(excluded), null),
         state,
         "a",
         (certainty, reason) -> result.complete(reason));

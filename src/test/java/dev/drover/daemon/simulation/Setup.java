@@ -43,7 +43,9 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
     /** A member fences only if it reaches the power switch. */
     NETWORK_CHECK,
     /** Each 40 entries are followed by a snapshot. */
-    SNAPSHOTS
+    SNAPSHOTS,
+    /** The priority delay ends when the power switch reports that the node is off. */
+    POWER_CHECK
   }
 
   static final String WITNESS = "q";
@@ -164,6 +166,9 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
             List.of("{locate: web, on: %s, score: 50}".formatted(nodes.get(nodes.size() - 1))));
     if (has(Feature.PRIORITY_DELAY)) {
       options.add("priority-fencing-delay: 15s");
+    }
+    if (has(Feature.POWER_CHECK)) {
+      options.add("priority-fencing-power-check: true");
     }
     if (has(Feature.WATCHDOGS)) {
       options.add("fencing-watchdog-timeout: -1");

@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +83,18 @@ class FenceAgentProgramTest {
     assertEquals(
         "off of `fence_test` exceeded its timeout of 1000 ms and was killed: working",
         result.reason());
+  }
+
+  @Test
+  void killsAgentWhenItsCallIsCancelled() {
+    AtomicBoolean isKilled = new AtomicBoolean();
+    installAgent("sleep 300");
+    CompletableFuture<FenceAgentResult> result =
+        new FenceAgentProgram(List.of(folder), (program, whenEnded) -> () -> isKilled.set(true))
+            .run(new FenceAgentCall("fence_test", "status", Map.of(), TestPrograms.LONG_TIMEOUT));
+    assertFalse(isKilled.get());
+    result.cancel(false);
+    assertTrue(isKilled.get());
   }
 
   @Test

@@ -19,12 +19,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Rejects a cluster file that a member of the first release could not read, because that member
+ * Rejects a cluster file that a member of an earlier release could not read, because that member
  * would keep the former configuration. All members can read the same settings in a CIB.
  */
 public final class ClusterFileCompatibilityCheck {
   /** Members read all parts of a cluster file since this version of the protocol. */
   private static final int REQUIRED_PROTOCOL_VERSION = 1;
+
+  /** An option that members read from a cluster file only since the following version. */
+  private static final String POWER_CHECK = "priority-fencing-power-check";
+
+  private static final int POWER_CHECK_PROTOCOL_VERSION = 2;
 
   /** A part of a CIB that members of the first release disregard. */
   private static final Pattern CIB_TIME_ZONE =
@@ -51,10 +56,7 @@ public final class ClusterFileCompatibilityCheck {
    * @throws IllegalArgumentException if a member may not be able to read it
    */
   public void check(String name, String text, Configuration configuration) {
-    List<String> formerMembers =
-        members.stream()
-            .filter(member -> !protocolVersions.isUnderstoodBy(member, REQUIRED_PROTOCOL_VERSION))
-            .toList();
+    List<String> formerMembers = membersBefore(REQUIRED_PROTOCOL_VERSION);
     if (formerMembers.isEmpty()) {
       return;
     }
@@ -86,6 +88,35 @@ public final class ClusterFileCompatibilityCheck {
           "%s: %s, but %s runs an earlier release that cannot read this, or has not reported its release yet%nMaybe apply a CIB: `drover config convert` creates one"
               .formatted(name, newPart.get(), String.join(", ", formerMembers)));
     }
+  }
+
+  /**
+   * Checks the options that a file adds to the present one. Those of the present file were checked
+   * before, so they do not prevent changes while a member is down.
+   *
+   * @throws IllegalArgumentException if a member may not know such an option
+   */
+  public void checkAddedOptions(
+      String name, Configuration configuration, String presentName, Configuration present) {
+    List<String> formerMembers = membersBefore(POWER_CHECK_PROTOCOL_VERSION);
+    if (!formerMembers.isEmpty()
+        && isClusterFileWithPowerCheck(name, configuration)
+        && !isClusterFileWithPowerCheck(presentName, present)) {
+      throw new IllegalArgumentException(
+          "%s: found the option `%s`, but %s runs an earlier release that cannot read it, or has not reported its release yet%nhint: start or update every member first"
+              .formatted(name, POWER_CHECK, String.join(", ", formerMembers)));
+    }
+  }
+
+  private static boolean isClusterFileWithPowerCheck(String name, Configuration configuration) {
+    return !name.endsWith(".xml")
+        && configuration.options().stream().anyMatch(set -> set.values().containsKey(POWER_CHECK));
+  }
+
+  private List<String> membersBefore(int version) {
+    return members.stream()
+        .filter(member -> !protocolVersions.isUnderstoodBy(member, version))
+        .toList();
   }
 
   private static List<String> findIneffectiveParts(String name, String text) {

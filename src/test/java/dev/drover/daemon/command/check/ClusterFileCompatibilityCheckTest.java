@@ -62,6 +62,36 @@ class ClusterFileCompatibilityCheckTest {
   }
 
   @Test
+  void rejectsAddingThePowerCheckUntilAllMembersKnowIt() throws Exception {
+    Configuration without = ClusterFileReader.read("{nodes: [a]}", "test").configuration();
+    Configuration with =
+        ClusterFileReader.read(
+                "{nodes: [a], options: {priority-fencing-power-check: false}}", "test")
+            .configuration();
+    NodeProtocolVersions versions = new NodeProtocolVersions("a");
+    ClusterFileCompatibilityCheck check =
+        new ClusterFileCompatibilityCheck(List.of("a", "b"), versions);
+    versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, 1, true));
+    String rejection =
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> check.checkAddedOptions("c.yaml", with, "c.yaml", without))
+            .getMessage();
+    assertTrue(
+        rejection.startsWith(
+            "c.yaml: found the option `priority-fencing-power-check`, but b runs an earlier release"),
+        rejection);
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> check.checkAddedOptions("c.yaml", with, "c.xml", with));
+    check.checkAddedOptions("c.yaml", without, "c.yaml", without);
+    check.checkAddedOptions("c.xml", with, "c.yaml", without);
+    check.checkAddedOptions("c.yaml", with, "c.yaml", with);
+    versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, true));
+    check.checkAddedOptions("c.yaml", with, "c.yaml", without);
+  }
+
+  @Test
   void rejectsPartsWithoutEffectUntilAllMembersReadThem() throws Exception {
     String text =
         """

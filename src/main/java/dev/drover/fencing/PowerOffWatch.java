@@ -1,0 +1,71 @@
+package dev.drover.fencing;
+
+import dev.drover.executor.process.TaskTimer;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Repeats a query for a node's power status until the node is reported off.
+ *
+ * <p>Only tasks of the timer read the answer. So the timer decides when a delay ends, and can
+ * postpone that after the daemon was paused.
+ */
+final class PowerOffWatch {
+  private static final Duration TICK = Duration.ofMillis(100);
+
+  /** The time between an answer and the next query. */
+  private static final Duration PAUSE = Duration.ofSeconds(2);
+
+  private final TaskTimer timer;
+  private final Supplier<CompletableFuture<Boolean>> isPoweredOff;
+  private final BooleanSupplier isNeeded;
+  private final Runnable onPoweredOff;
+
+  /**
+   * Creates a watch that has not started.
+   *
+   * @param isPoweredOff starts a query, whose future never fails
+   * @param isNeeded the watch ends when this returns false
+   */
+  PowerOffWatch(
+      TaskTimer timer,
+      Supplier<CompletableFuture<Boolean>> isPoweredOff,
+      BooleanSupplier isNeeded,
+      Runnable onPoweredOff) {
+    this.timer = timer;
+    this.isPoweredOff = isPoweredOff;
+    this.isNeeded = isNeeded;
+    this.onPoweredOff = onPoweredOff;
+  }
+
+  /** Starts a query after a delay. */
+  void askAfter(Duration delay) {
+    schedule(delay, () -> awaitAnswer(isPoweredOff.get()));
+  }
+
+  private void awaitAnswer(CompletableFuture<Boolean> isOff) {
+    schedule(
+        TICK,
+        () -> {
+          if (!isOff.isDone()) {
+            awaitAnswer(isOff);
+          } else if (isOff.join()) {
+            onPoweredOff.run();
+          } else {
+            askAfter(PAUSE);
+          }
+        });
+  }
+
+  private void schedule(Duration delay, Runnable task) {
+    timer.schedule(
+        delay,
+        () -> {
+          if (isNeeded.getAsBoolean()) {
+            task.run();
+          }
+        });
+  }
+}
