@@ -16,14 +16,21 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Shows that a node's certificate alone does not make a program that node's daemon. */
 @ResourceLock(TestCluster.SECOND_LOCK)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CertificateMisuseTest {
   private static final ClusterMessage STATUS_COMMAND =
       new ClusterMessage.CommandRequest(1, "x", "status", Map.of());
@@ -34,19 +41,22 @@ class CertificateMisuseTest {
           .replace("\"a,b\"", "\"x,y\"")
           .replace("on: a", "on: x");
 
-  @TempDir Path folder;
   private TestCluster cluster;
   private int logStart;
 
-  @BeforeEach
-  void start() throws Exception {
+  @BeforeAll
+  void start(@TempDir Path folder) throws Exception {
     cluster = new TestCluster(folder, "w", "x", "y");
     cluster.start("w", "x", "y").applyConfiguration(CONFIGURATION);
     cluster.waitUntil("all nodes are reachable", () -> cluster.countLogLines(" is reachable") >= 6);
+  }
+
+  @BeforeEach
+  void skipEarlierLog() {
     logStart = cluster.log().length();
   }
 
-  @AfterEach
+  @AfterAll
   void stop() throws Exception {
     cluster.close();
     assertEquals(List.of(), cluster.unexpectedErrors());
@@ -85,6 +95,7 @@ class CertificateMisuseTest {
   }
 
   @Test
+  @Order(1)
   void memberRejectsItsOwnNameAndNamesThatItConnectsTo() throws Exception {
     sendAndAwaitLog(
         "x", PeerRole.MEMBER, "x", notAdmitted("member/x"), heartbeat(), statusCommand(2));
@@ -104,6 +115,7 @@ class CertificateMisuseTest {
   }
 
   @Test
+  @Order(3)
   void commandWithCertificateOfLostNodeDoesNotMakeItReachable() throws Exception {
     cluster.breakFencing();
     cluster.powerOff("x");
@@ -122,6 +134,7 @@ class CertificateMisuseTest {
   }
 
   @Test
+  @Order(2)
   void witnessNeitherSendsNorAcceptsCommands() throws Exception {
     sendAndAwaitLog(
         "w",

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.rules.AddedRules;
-import dev.drover.rules.ShippedRules;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +27,7 @@ class EndlessRulesTest {
 
   @Test
   void endlessRulesAreRejectedOrReplacedByWorkingRules() throws Exception {
-    Map<String, String> rules = ShippedRules.files();
-    rules.put("1-assess/endless.drl", AddedRules.ENDLESS);
+    Map<String, String> rules = AddedRules.withShippedRules();
     try (TestCluster cluster = new TestCluster(folder, "a", "b")) {
       cluster.start("a", "b").applyConfiguration(TestScripts.TWO_NODE_CONFIGURATION);
       cluster.waitUntil("web is monitored", () -> cluster.isLogged("web on a: monitor succeeded"));

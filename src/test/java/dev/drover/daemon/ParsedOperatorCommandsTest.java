@@ -143,30 +143,16 @@ class ParsedOperatorCommandsTest {
       assertEquals(Map.of(), snapshotOf(member).rules(), "the rules are rejected as a whole");
     }
 
-    rules = ShippedRules.files();
-    rules.put(
-        "3-score/never-on-a.drl",
-        """
-        // Nothing is wanted on a.
-
-        import dev.drover.model.Score;
-        import dev.drover.model.fact.*;
-
-        rule "Nothing runs on a"
-        when
-          Resource($r : id, parent == "")
-          Node($n : id, name == "a")
-        then
-          insertLogical(new Weight($r, $n, Score.MINUS_INFINITY, "a test"));
-        end
-        """);
+    overrideConfiguration("PLACE", "web", "b", "INFINITY");
+    cluster.waitUntil("web runs on b", () -> cluster.isRunning("web", "b"));
+    rules = AddedRules.withShippedRules();
     rules.put("expected", "7");
     ClusterMessage.CommandResponse stale = cluster.sendCommand("policy-apply", rules);
     assertEquals(1, stale.exitCode(), stale::text);
     rules.put("expected", "0");
     ClusterMessage.CommandResponse taken = cluster.sendCommand("policy-apply", rules);
     assertEquals(0, taken.exitCode(), taken::text);
-    cluster.waitUntil("web runs on b", () -> cluster.isRunning("web", "b"));
+    cluster.waitUntil("the new rules move web to a", () -> cluster.isRunning("web", "a"));
     assertEquals(snapshotOf("a").rules(), snapshotOf("b").rules());
   }
 
@@ -206,9 +192,9 @@ class ParsedOperatorCommandsTest {
     ClusterMessage.CommandResponse same = cluster.sendCommand("policy-plan", rules);
     assertEquals(0, same.exitCode(), same::text);
     assertTrue(same.text().startsWith("These rules decide the same"), same::text);
-    rules.put("3-score/own.drl", AddedRules.ONLY_ON_A);
+    rules = AddedRules.withShippedRules();
     ClusterMessage.CommandResponse harmful = cluster.sendCommand("policy-plan", rules);
-    assertEquals(1, harmful.exitCode(), harmful::text);
+    assertEquals(1, harmful.exitCode(), () -> harmful.text() + "\n" + cluster.log());
     assertEquals(
         """
         These rules change what the cluster does:

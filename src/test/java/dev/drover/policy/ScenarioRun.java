@@ -27,11 +27,11 @@ import java.util.stream.Stream;
  * @param name the scenario's file
  * @param decisions the decisions in the order in which they were made
  */
-record ScenarioRun(String name, List<RecordedDecision> decisions, List<StepReport> reports) {
+public record ScenarioRun(String name, List<RecordedDecision> decisions, List<StepReport> reports) {
   static final Path FOLDER = Path.of("scenarios");
 
   /** A decision with its reasons, and the state and time for which it was made. */
-  record RecordedDecision(ClusterState state, Instant now, Decision decision) {
+  public record RecordedDecision(ClusterState state, Instant now, Decision decision) {
     /** Returns the rules that the decision depends on. */
     Set<String> rules() {
       return decision.derivations().stream().map(Derivation::rule).collect(Collectors.toSet());
@@ -58,7 +58,7 @@ record ScenarioRun(String name, List<RecordedDecision> decisions, List<StepRepor
   }
 
   /** Returns the results of all scenarios that ship with Drover, with the shipped rules. */
-  static List<ScenarioRun> all() {
+  public static List<ScenarioRun> all() {
     return Shipped.RUNS;
   }
 

@@ -1,12 +1,15 @@
 package dev.drover.rules;
 
+import java.io.IOException;
+import java.util.Map;
+
 /**
  * Contains rules that tests add to the shipped ones. Tests share them, because the first use of new
  * rules takes long, and compiled rules are kept.
  */
 public final class AddedRules {
   /** Fires without end if a node has the attribute {@code rack}. */
-  public static final String ENDLESS =
+  private static final String ENDLESS =
       """
       // A rule that reads what it concludes.
 
@@ -28,7 +31,7 @@ public final class AddedRules {
       """;
 
   /** Bans the services {@code web} and {@code ctzservice} from all nodes but {@code a}. */
-  public static final String ONLY_ON_A =
+  private static final String ONLY_ON_A =
       """
       // Allows two services on one node only.
 
@@ -44,4 +47,12 @@ public final class AddedRules {
       """;
 
   private AddedRules() {}
+
+  /** Returns the built-in rules with both additions, which do not affect each other. */
+  public static Map<String, String> withShippedRules() throws IOException {
+    Map<String, String> rules = ShippedRules.files();
+    rules.put("1-assess/endless.drl", ENDLESS);
+    rules.put("3-score/own.drl", ONLY_ON_A);
+    return rules;
+  }
 }

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.InputException;
+import dev.drover.policy.ScenarioRun;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.reader.FeatureReader;
-import dev.drover.simulator.reader.ScenarioReader;
 import dev.drover.simulator.report.ScenarioReport;
 import dev.drover.simulator.scenario.Scenario;
 import java.io.IOException;
@@ -22,22 +22,17 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Tests that all expectations of all scenario files and features hold. */
 class ScenariosTest {
-  private static final Path SCENARIO_FOLDER = Path.of("scenarios");
   private static final Path FEATURE_FOLDER = Path.of("features");
 
   private final Scheduler scheduler = SchedulerLoader.create(Path.of("rules"));
 
   @TestFactory
-  Stream<DynamicTest> everyScenarioHolds() throws IOException {
-    try (Stream<Path> files = Files.walk(SCENARIO_FOLDER)) {
-      List<Path> scenarios = files.filter(ScenariosTest::isScenario).sorted().toList();
-      return scenarios.stream()
-          .map(
-              file ->
-                  DynamicTest.dynamicTest(
-                      SCENARIO_FOLDER.relativize(file).toString(),
-                      () -> run(ScenarioReader.read(file))));
-    }
+  Stream<DynamicTest> everyScenarioHolds() {
+    // The tests of the rules examine the same runs.
+    return ScenarioRun.all().stream()
+        .map(
+            run ->
+                DynamicTest.dynamicTest(run.name(), () -> assertHolds(run.name(), run.reports())));
   }
 
   @TestFactory
@@ -54,14 +49,13 @@ class ScenariosTest {
     return features.stream();
   }
 
-  private static boolean isScenario(Path file) {
-    return file.toString().endsWith(".yaml") && !file.endsWith("cluster.yaml");
+  private void run(Scenario scenario) {
+    assertHolds(
+        scenario.name(), ScenarioSimulator.run(TestPlanners.explaining(scheduler), scenario));
   }
 
-  private void run(Scenario scenario) {
-    List<StepReport> steps = ScenarioSimulator.run(TestPlanners.explaining(scheduler), scenario);
+  private static void assertHolds(String name, List<StepReport> steps) {
     assertTrue(
-        steps.stream().allMatch(StepReport::holds),
-        () -> ScenarioReport.of(scenario.name(), steps, false));
+        steps.stream().allMatch(StepReport::holds), () -> ScenarioReport.of(name, steps, false));
   }
 }

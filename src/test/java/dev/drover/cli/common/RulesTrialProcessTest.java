@@ -36,7 +36,7 @@ class RulesTrialProcessTest {
     assertTrue(valid.hasExited(), "it ends in time");
     assertEquals(0, valid.exitCode(), valid.output());
 
-    rules.put("1-assess/endless.drl", AddedRules.ENDLESS);
+    rules = AddedRules.withShippedRules();
     TimeLimitedProgram.Result endless = runTrial(rules);
     assertTrue(endless.hasExited(), "it ends in time");
     assertEquals(1, endless.exitCode(), endless.output());
@@ -75,7 +75,7 @@ class RulesTrialProcessTest {
         "These rules decide the same as the present ones, now and if a node fails", none.text());
     assertFalse(none.isHarmful());
 
-    rules.put("3-score/own.drl", AddedRules.ONLY_ON_A);
+    rules = AddedRules.withShippedRules();
     RulesChanges changes = loader.compareRules(snapshot, rules, state, losses, Instant.EPOCH);
     assertTrue(changes.isHarmful(), changes::text);
     assertTrue(changes.text().contains("\n  now: ctzservice does not run"), changes::text);
