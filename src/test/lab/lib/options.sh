@@ -36,6 +36,8 @@ reason_against() {
     echo "tests an upgrade. Maybe \`--option from=FOLDER\` with a built checkout, stack \`drover\`"
   elif needs stack=drover-package "$1" && [ "$stack" != drover-package ]; then
     echo "upgrades the Debian package. Maybe \`--stack drover-package\`"
+  elif needs stack=drover "$1" && [ "$stack" != drover ]; then
+    echo "needs \`--stack drover\`"
   elif needs votes=3 "$1" && [ "$voters" -lt 3 ]; then
     echo "needs a majority without one voter. Maybe \`--nodes 3\` or \`--option witness=yes\`"
   fi

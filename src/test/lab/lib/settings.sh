@@ -28,12 +28,14 @@ TRACE=$LAB_RUN/shared/trace
 UPGRADED=$LAB_RUN/upgraded
 # contains the seconds that the service takes to stop; usually missing
 STOP_DELAY=$LAB_RUN/shared/stop-delay
+# contains the seconds that the next start of the service takes; usually missing
+START_DELAY=$LAB_RUN/shared/start-delay
 ANSWERS=$LAB_RUN/answers
 # uses the system's python3, even if the user's PATH has another one
 PATH=/usr/sbin:/usr/bin:/sbin:/bin
 export LAB LAB_RUN LAB_NODES LAB_NODE_PREFIX LAB_STACK LAB_WITNESS LAB_WORKLOAD LAB_DATABASE LAB_WATCHDOG
 export SERVICE_NET CLUSTER_NET VIP CLIENT_ADDRESS POWER_ADDRESS POWER_PORT SERVICE_PORT
-export VIOLATIONS TRACE UPGRADED STOP_DELAY ANSWERS PATH
+export VIOLATIONS TRACE UPGRADED STOP_DELAY START_DELAY ANSWERS PATH
 
 # Prints the names of all nodes that run services, one per line.
 node_names() { seq -f "$LAB_NODE_PREFIX%g" "$LAB_NODES"; }
