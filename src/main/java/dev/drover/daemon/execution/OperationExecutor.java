@@ -60,7 +60,8 @@ public final class OperationExecutor {
 
   private final String node;
   private final String daemonStartId;
-  private final OperationRunner runner;
+  private final StartRecords startRecords;
+private final OperationRunner runner;
   private final AssignedMonitors monitors;
   private final Executor eventLoop;
   private final Consumer<OperationReport> resultListener;
@@ -116,7 +117,8 @@ public final class OperationExecutor {
       OperationLog operationLog) {
     this.node = node;
     this.daemonStartId = daemonStartId;
-    this.runner = new OperationRunner(agents, records);
+    this.startRecords = records;
+this.runner = new OperationRunner(agents, records);
     this.eventLoop = eventLoop;
     this.resultListener = resultListener;
     this.operationLog = operationLog;
@@ -127,8 +129,7 @@ public final class OperationExecutor {
             agents,
             monitors,
             eventLoop,
-            this::addResult,
-            processExits::resultReceived,
+            this::addMonitorResult, processExits::resultReceived,
             operationLog);
   }
 
@@ -146,6 +147,12 @@ public final class OperationExecutor {
     }
     latestLeaderToken = token;
     return true;
+  }
+
+/** Obeys a leader again after this node has decided for itself, under a later token. */
+  public void returnToLeader(LeaderToken token) {
+    latestAssignments.clear();
+    latestLeaderToken = token;
   }
 
   /** Returns the latest token that was accepted. */
@@ -274,8 +281,18 @@ public final class OperationExecutor {
     return !READ_ONLY_TASKS.contains(assignment.operation().entry().task());
   }
 
-  private void addResult(
-      boolean isMonitorChange, OperationAssignment assignment, OperationResult result) {
+  /** A first monitor of a service that was stopped here finds no failure, and is not repeated. */
+  private void addMonitorResult(boolean isChange, OperationAssignment assignment, OperationResult result) {
+    String resource = assignment.operation().entry().resource();
+    if (isChange || assignment.operation().isExpectedResult(result) || !result.isAsExpected("monitor", OcfExitCode.NOT_RUNNING) || startRecords.find(resource) != null) {
+      addResult(isChange, assignment, result);
+    } else {
+      addResult(new OperationReport(++lastSerial, false, assignment, result, null, null, true));
+      monitors.removeAll(resource);
+    }
+  }
+
+  private void addResult(boolean isMonitorChange, OperationAssignment assignment, OperationResult result) {
     addResult(new OperationReport(++lastSerial, isMonitorChange, assignment, result));
   }
 
