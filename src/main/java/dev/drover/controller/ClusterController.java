@@ -326,8 +326,8 @@ public final class ClusterController {
     if (recorded == null || !NodeStateUpdates.isInCluster(recorded)) {
       return;
     }
-    if (recorded.attributes().containsKey("shutdown") && hasWorkOn(node, now)) {
-      // Its history may be incomplete, or be erased later, so its shutdown must not excuse it.
+    if (recorded.attributes().containsKey("shutdown") && needsProbe(node, now)) {
+      // A node that was leaving is fenced only for what its history shows, which is incomplete.
       current.edit(status -> status.node(node).attributes().remove("shutdown"));
     }
     operationTracker.removeOperationsOf(node);
@@ -337,11 +337,11 @@ public final class ClusterController {
     planAndDispatch(now);
   }
 
-  /** Whether a resource must still be probed or stopped on a node. */
-  private boolean hasWorkOn(String node, Instant now) {
+  /** Whether the state of a resource on a node is unknown. */
+  private boolean needsProbe(String node, Instant now) {
     return transitionPlanner.plan(state(), now).decision().transition().executedActions().stream()
         .anyMatch(
-            action -> action.kind() == Action.ExecutorKind.RESOURCE && node.equals(action.node()));
+            action -> action.isProbe() && node.equals(action.node()));
   }
 
   /** Handles the result of an operation, or a changed result of a recurring monitor. */

@@ -1,5 +1,6 @@
 package dev.drover.daemon.leader;
 
+import java.util.HashSet;
 import dev.drover.controller.ActionDispatcher;
 import dev.drover.controller.ClusterController;
 import dev.drover.controller.EventLine;
@@ -103,7 +104,10 @@ public final class ActiveLeader
   /** The latest decision whose assignments were all sent. A later token makes nodes reject them. */
   private LeaderToken sentToken;
 
-  private boolean isClosed;
+  /** The numbers of the assignments that wait for their commit. */
+private final Set<Long> unsentOperations = new HashSet<>();
+
+private boolean isClosed;
   private boolean isStarted;
   private boolean isDeciding;
 
@@ -330,12 +334,15 @@ public final class ActiveLeader
 
   @Override
   public void startOperation(OperationAssignment assignment) {
-    stateReplicator.sendAfterCommit(() -> sendOperation(assignment));
+    unsentOperations.add(assignment.number());
+    stateReplicator.sendAfterCommit(() -> { unsentOperations.remove(assignment.number());
+sendOperation(assignment); });
   }
 
   /** Logs the repetition, which is no event of the cluster. */
   @Override
   public void reassignOperation(OperationAssignment assignment) {
+if (unsentOperations.contains(assignment.number())) { return; }
     dependencies
         .daemonLogger()
         .log(
