@@ -340,8 +340,7 @@ public final class ClusterController {
   /** Whether the state of a resource on a node is unknown. */
   private boolean needsProbe(String node, Instant now) {
     return transitionPlanner.plan(state(), now).decision().transition().executedActions().stream()
-        .anyMatch(
-            action -> action.isProbe() && node.equals(action.node()));
+        .anyMatch(action -> action.isProbe() && node.equals(action.node()));
   }
 
   /** Handles the result of an operation, or a changed result of a recurring monitor. */

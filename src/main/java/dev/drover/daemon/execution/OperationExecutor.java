@@ -61,7 +61,7 @@ public final class OperationExecutor {
   private final String node;
   private final String daemonStartId;
   private final StartRecords startRecords;
-private final OperationRunner runner;
+  private final OperationRunner runner;
   private final AssignedMonitors monitors;
   private final Executor eventLoop;
   private final Consumer<OperationReport> resultListener;
@@ -118,7 +118,7 @@ private final OperationRunner runner;
     this.node = node;
     this.daemonStartId = daemonStartId;
     this.startRecords = records;
-this.runner = new OperationRunner(agents, records);
+    this.runner = new OperationRunner(agents, records);
     this.eventLoop = eventLoop;
     this.resultListener = resultListener;
     this.operationLog = operationLog;
@@ -129,7 +129,8 @@ this.runner = new OperationRunner(agents, records);
             agents,
             monitors,
             eventLoop,
-            this::addMonitorResult, processExits::resultReceived,
+            this::addMonitorResult,
+            processExits::resultReceived,
             operationLog);
   }
 
@@ -149,7 +150,7 @@ this.runner = new OperationRunner(agents, records);
     return true;
   }
 
-/** Obeys a leader again after this node has decided for itself, under a later token. */
+  /** Obeys a leader again after this node has decided for itself, under a later token. */
   public void returnToLeader(LeaderToken token) {
     latestAssignments.clear();
     latestLeaderToken = token;
@@ -282,9 +283,13 @@ this.runner = new OperationRunner(agents, records);
   }
 
   /** A first monitor of a service that was stopped here finds no failure, and is not repeated. */
-  private void addMonitorResult(boolean isChange, OperationAssignment assignment, OperationResult result) {
+  private void addMonitorResult(
+      boolean isChange, OperationAssignment assignment, OperationResult result) {
     String resource = assignment.operation().entry().resource();
-    if (isChange || assignment.operation().isExpectedResult(result) || !result.isAsExpected("monitor", OcfExitCode.NOT_RUNNING) || startRecords.find(resource) != null) {
+    if (isChange
+        || assignment.operation().isExpectedResult(result)
+        || !result.isAsExpected("monitor", OcfExitCode.NOT_RUNNING)
+        || startRecords.find(resource) != null) {
       addResult(isChange, assignment, result);
     } else {
       addResult(new OperationReport(++lastSerial, false, assignment, result, null, null, true));
@@ -292,7 +297,8 @@ this.runner = new OperationRunner(agents, records);
     }
   }
 
-  private void addResult(boolean isMonitorChange, OperationAssignment assignment, OperationResult result) {
+  private void addResult(
+      boolean isMonitorChange, OperationAssignment assignment, OperationResult result) {
     addResult(new OperationReport(++lastSerial, isMonitorChange, assignment, result));
   }
 

@@ -1,6 +1,5 @@
 package dev.drover.daemon.leader;
 
-import java.util.HashSet;
 import dev.drover.controller.ActionDispatcher;
 import dev.drover.controller.ClusterController;
 import dev.drover.controller.EventLine;
@@ -28,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -105,9 +105,9 @@ public final class ActiveLeader
   private LeaderToken sentToken;
 
   /** The numbers of the assignments that wait for their commit. */
-private final Set<Long> unsentOperations = new HashSet<>();
+  private final Set<Long> unsentOperations = new HashSet<>();
 
-private boolean isClosed;
+  private boolean isClosed;
   private boolean isStarted;
   private boolean isDeciding;
 
@@ -335,14 +335,19 @@ private boolean isClosed;
   @Override
   public void startOperation(OperationAssignment assignment) {
     unsentOperations.add(assignment.number());
-    stateReplicator.sendAfterCommit(() -> { unsentOperations.remove(assignment.number());
-sendOperation(assignment); });
+    stateReplicator.sendAfterCommit(
+        () -> {
+          unsentOperations.remove(assignment.number());
+          sendOperation(assignment);
+        });
   }
 
   /** Logs the repetition, which is no event of the cluster. */
   @Override
   public void reassignOperation(OperationAssignment assignment) {
-if (unsentOperations.contains(assignment.number())) { return; }
+    if (unsentOperations.contains(assignment.number())) {
+      return;
+    }
     dependencies
         .daemonLogger()
         .log(

@@ -134,18 +134,24 @@ final class StateReplicator {
     List<Runnable> actions = List.copyOf(actionsAfterCommit);
     actionsAfterCommit.clear();
     CompletableFuture<Boolean> committed = new CompletableFuture<>();
-CompletableFuture<Boolean> earlier = allCommitted;
+    CompletableFuture<Boolean> earlier = allCommitted;
     allCommitted = committed;
     // The log may report commits on several threads, but messages must keep their order.
     var unused =
         CompletableFuture.allOf(appends.toArray(new CompletableFuture<?>[0]))
-            .whenComplete((done, problem) -> earlier.thenAccept(areEarlierCommitted -> loop.execute(() -> {
-              try {
-                appendsEnded(state.status(), results, actions, eventLines, problem);
-              } finally {
-                committed.complete(areEarlierCommitted && problem == null);
-              }
-            })));
+            .whenComplete(
+                (done, problem) ->
+                    earlier.thenAccept(
+                        areEarlierCommitted ->
+                            loop.execute(
+                                () -> {
+                                  try {
+                                    appendsEnded(
+                                        state.status(), results, actions, eventLines, problem);
+                                  } finally {
+                                    committed.complete(areEarlierCommitted && problem == null);
+                                  }
+                                })));
   }
 
   private static List<byte[]> split(LogEntry.StatusChange whole) {

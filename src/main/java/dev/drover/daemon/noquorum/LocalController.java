@@ -56,7 +56,7 @@ public final class LocalController implements ActionDispatcher {
   private final List<Consumer<ClusterController>> eventsForLeader = new ArrayList<>();
 
   private LeaderToken latestLeaderToken;
-  
+
   private boolean isEnded;
 
   private LocalController(
@@ -180,7 +180,7 @@ public final class LocalController implements ActionDispatcher {
     PlannedOperation operation = assignment.operation();
     boolean isLocal = operation.node().equals(context.node());
     if (isLocal && purpose.allows(operation.entry())) {
-      
+
       if (purpose == Purpose.PEER_FENCING) {
         unloggedOperations.add(EventLine.operationRequested(operation));
       }
@@ -271,10 +271,9 @@ public final class LocalController implements ActionDispatcher {
   /** Takes over what an earlier controller has left to this one. */
   void succeed(LocalController earlier) {
     latestLeaderToken = earlier.latestLeaderToken;
-    
   }
 
-/** Ends this controller, because a leader is back. The node's report tells it what was done. */
+  /** Ends this controller, because a leader is back. The node's report tells it what was done. */
   void end() {
     handOver();
     nodeWorker.executor().returnToLeader(latestLeaderToken);

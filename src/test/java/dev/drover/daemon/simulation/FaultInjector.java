@@ -269,11 +269,12 @@ final class FaultInjector {
   }
 
   private String changedConfiguration() {
-List<String> nodes = cluster.setup.nodeNames();
+    List<String> nodes = cluster.setup.nodeNames();
     return cluster
         .setup
         .configuration()
-        .replace("score: 50", "score: " + time.random().nextInt(1, 60)).replaceFirst("on: \\w+", "on: " + nodes.get(time.random().nextInt(nodes.size())));
+        .replace("score: 50", "score: " + time.random().nextInt(1, 60))
+        .replaceFirst("on: \\w+", "on: " + nodes.get(time.random().nextInt(nodes.size())));
   }
 
   private Runnable setMode(String node, String mode) {
