@@ -50,7 +50,7 @@ class MemberAuthorizationInterceptorTest {
   }
 
   @AfterAll
-  void stop() {
+  void stop() throws Exception {
     cluster.close();
   }
 
