@@ -9,6 +9,7 @@ import dev.drover.controller.protocol.OperationReport;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.NotificationRecorder;
 import dev.drover.controller.transition.OperationEffects;
+import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.controller.transition.PlannedNotifications;
 import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.controller.transition.RecordedResourceNames;
@@ -278,8 +279,8 @@ public final class ClusterController {
         recorded != null
             && "online".equals(recorded.daemonStatus())
             && NodeStateUpdates.isInCluster(recorded);
-    Set<String> interruptedResources =
-        isNewStart ? operationTracker.removeOperationsOf(report.node()) : Set.of();
+    List<OperationHistoryWriter.HistoryEntry> interrupted =
+        isNewStart ? operationTracker.removeOperationsOf(report.node()) : List.of();
     if (isNewStart || !wasOnline) {
       current.addEvent(
           EventLine.info(
@@ -293,8 +294,7 @@ public final class ClusterController {
     ClusterState before = state();
     current.edit(
         status ->
-            NodeStateUpdates.markOnline(
-                status, recorded, report, isNewStart, interruptedResources, now));
+            NodeStateUpdates.markOnline(status, recorded, report, isNewStart, interrupted, now));
     stateChangedSince(before);
     for (OperationReport operationReport : report.unconfirmedResults()) {
       recordResult(operationReport, now);

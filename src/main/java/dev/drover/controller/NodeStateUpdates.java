@@ -13,8 +13,9 @@ import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and updates what nodes have reported about themselves. */
@@ -41,23 +42,26 @@ final class NodeStateUpdates {
    *
    * @param recorded the recorded state of the node; null if it has never reported
    * @param isNewStart whether the node's daemon was started since its last report
-   * @param interruptedResources the resources that were being changed when the last daemon ended
+   * @param interrupted the operations that this leader awaited from the last daemon
    */
   static void markOnline(
       StatusDraft status,
       @Nullable NodeState recorded,
       NodeReport report,
       boolean isNewStart,
-      Set<String> interruptedResources,
+      List<OperationHistoryWriter.HistoryEntry> interrupted,
       Instant now) {
     NodeDraft node = status.node(report.node());
     if (isNewStart && hasOnlyRestartedDaemon(recorded, report)) {
-      node.daemonRestarted(interruptedResources);
+      node.daemonRestarted(
+          interrupted.stream()
+              .map(OperationHistoryWriter.HistoryEntry::historyName)
+              .collect(Collectors.toSet()));
     } else if (isNewStart || recorded != null && recorded.hasLeftWithRunningResources()) {
       node.clearExceptLocked();
     }
     if (isNewStart && recorded != null && isSameMachineStart(recorded, report)) {
-      recordInterruptions(node, recorded, now);
+      recordInterruptions(node, recorded, interrupted, now);
     }
     if (isNewStart) {
       node.flags().put(NodeReport.DAEMON_START_ID, report.daemonStartId());
@@ -75,30 +79,48 @@ final class NodeStateUpdates {
     node.markOnline();
   }
 
-  /**
-   * Records the starts and promotions without a result as failed, so that a stop follows. A probe
-   * cannot tell how far they got. They do not count as failures of the resource.
-   */
-  private static void recordInterruptions(NodeDraft node, NodeState recorded, Instant now) {
+  private static void recordInterruptions(
+      NodeDraft node,
+      NodeState recorded,
+      List<OperationHistoryWriter.HistoryEntry> interrupted,
+      Instant now) {
     for (ResourceHistory history : recorded.history()) {
       for (OperationRecord operation : history.operations()) {
         String task = operation.operation();
         if (operation.awaitsResult() && (task.equals("start") || task.equals("promote"))) {
-          OperationHistoryWriter.recordResult(
+          recordFailure(node, history, operation.resource(), task, NodeReport.INTERRUPTED, now);
+        }
+      }
+      // These are not recorded while they run. A failed stop would have the node fenced.
+      for (OperationHistoryWriter.HistoryEntry entry : interrupted) {
+        boolean isStop = entry.task().equals("stop");
+        if (entry.historyName().equals(history.resource())
+            && (isStop || entry.task().equals("demote"))) {
+          recordFailure(
               node,
-              OperationHistoryWriter.HistoryEntry.simple(
-                  operation.resource(),
-                  history.resource(),
-                  history.agent(),
-                  task,
-                  0,
-                  OcfExitCode.OK),
-              new OperationResult(
-                  OperationResult.ERROR, OcfExitCode.GENERIC_ERROR, NodeReport.INTERRUPTED),
+              history,
+              entry.resource(),
+              isStop ? "start" : "promote",
+              isStop ? "its stop was interrupted" : "its demotion was interrupted",
               now);
         }
       }
     }
+  }
+
+  private static void recordFailure(
+      NodeDraft node,
+      ResourceHistory history,
+      String resource,
+      String task,
+      String reason,
+      Instant now) {
+    OperationHistoryWriter.recordResult(
+        node,
+        OperationHistoryWriter.HistoryEntry.simple(
+            resource, history.resource(), history.agent(), task, 0, OcfExitCode.OK),
+        new OperationResult(OperationResult.ERROR, OcfExitCode.GENERIC_ERROR, reason),
+        now);
   }
 
   /**

@@ -27,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -84,16 +83,15 @@ final class OperationTracker {
   /**
    * Removes the operations of a node that will never report their results.
    *
-   * @return the resources whose state is unknown now, by their names in the node's history
+   * @return those that were not recurring, so that the state of their resources is unknown
    */
-  Set<String> removeOperationsOf(String node) {
-    Set<String> interrupted =
+  List<OperationHistoryWriter.HistoryEntry> removeOperationsOf(String node) {
+    List<OperationHistoryWriter.HistoryEntry> interrupted =
         plannedOperations()
             .filter(operation -> operation.node().equals(node))
             .map(PlannedOperation::entry)
             .filter(entry -> entry.intervalMs() == 0)
-            .map(OperationHistoryWriter.HistoryEntry::historyName)
-            .collect(Collectors.toSet());
+            .toList();
     pending
         .values()
         .removeIf(
@@ -339,7 +337,10 @@ final class OperationTracker {
         continue;
       }
       LeaderToken accepted = report.latestToken();
-      if (accepted == null ? entry.isSuperseded : own.token().compareTo(accepted) < 0) {
+      // A node of an earlier release does not report its latest token.
+      if (accepted == null
+          ? entry.isSuperseded || !own.token().isSameTerm(token)
+          : own.token().compareTo(accepted) < 0) {
         entries.remove();
         isAnyLost = true;
       } else if (accepted == null || own.token().equals(token)) {

@@ -3,6 +3,7 @@ package dev.drover.daemon;
 import dev.drover.daemon.core.CertificateReloader;
 import dev.drover.daemon.core.Closer;
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.core.DataDirectoryLock;
 import dev.drover.daemon.core.DataFolderPermissions;
 import dev.drover.daemon.core.LocalMachine;
 import dev.drover.daemon.core.Machine;
@@ -69,6 +70,7 @@ public class SystemEnvironment implements DaemonEnvironment {
                       .map(SiteConfiguration.Member::addresses)
                       .orElse(List.of())));
       DataFolderPermissions.ensurePrivate(site.dataFolder(), logger);
+      parts.register(new DataDirectoryLock(site.dataFolder()));
       credentials =
           CertificateReloader.readAndWatch(
               site.tls(),

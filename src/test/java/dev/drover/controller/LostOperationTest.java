@@ -85,6 +85,7 @@ class LostOperationTest {
   @Test
   void expiredStartIsStoppedAndExpiredStopIsFenced() {
     fixture.controller.operationUnanswered(start, "no answer", ControllerFixture.NOW);
+    fixture.finishOperationsExcept("stop web a");
     assertEquals(List.of("stop web a"), fixture.pendingOperationNames());
 
     fixture.controller.operationUnanswered(
@@ -104,5 +105,37 @@ class LostOperationTest {
     assertEquals(List.of("stop web a"), fixture.pendingOperationNames());
     fixture.finishOperationsExcept("start web a");
     assertEquals(List.of("start web a"), fixture.pendingOperationNames());
+  }
+
+  @Test
+  void interruptedStopIsRepeatedBeforeTheResourceStartsElsewhere() {
+    report("a-1", start.token());
+    fixture.finishOperations();
+    fixture.controller.changeStatus(
+        status -> status.node("a").attributes().put("standby", "true"),
+        "standby",
+        ControllerFixture.NOW);
+    fixture.finishOperationsExcept("stop web a");
+    fixture.pendingOperations.clear();
+
+    report("a-2", fixture.controller.token());
+    fixture.finishOperationsExcept("stop web a");
+
+    assertEquals(List.of("stop web a"), fixture.pendingOperationNames());
+    assertEquals(List.of(), List.copyOf(fixture.pendingFencings.values()));
+  }
+
+  @Test
+  void operationOfAnEarlierLeaderIsNotSentToAnOlderNode() {
+    OperationAssignment earlier = start.withToken(new LeaderToken(1, 0, 7));
+    fixture.controller.nodeReported(
+        new NodeReport("a", "a-1", List.of(start, earlier), List.of(), "boot", null, null),
+        ControllerFixture.NOW);
+
+    fixture.controller.nodeReported(
+        new NodeReport("a", "a-1", List.of(start), List.of(), "boot", null, null),
+        ControllerFixture.NOW);
+
+    assertEquals(List.of(), fixture.pendingOperationNames());
   }
 }

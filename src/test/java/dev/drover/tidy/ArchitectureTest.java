@@ -1,5 +1,6 @@
 package dev.drover.tidy;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -61,6 +62,17 @@ class ArchitectureTest {
     HERE + "simulator.report..",
     HERE + "transport.peer..",
   };
+
+  /** The edges that the simulated cluster replaces, and what runs in processes of its own. */
+  private static final String REAL_MACHINE =
+      ".*\\.(SystemEnvironment|LocalMachine|DaemonStopper|TcpHostProbe|RulesTrial"
+          + "|NodeLossRehearsal|client\\.\\w+)(\\$.*)?";
+
+  private static final String SYSTEM_CALL =
+      "java\\.(lang\\.System\\.(nanoTime|currentTimeMillis)|time\\.Instant\\.now(?=\\(\\))"
+          + "|time\\.Clock\\.system\\w*|lang\\.Thread\\.(<init>|sleep)|util\\.UUID\\.randomUUID"
+          + "|util\\.Random\\.<init>|security\\.SecureRandom\\.<init>"
+          + "|util\\.concurrent\\.(Executors\\.new\\w+|ThreadLocalRandom\\.current))\\(.*";
 
   private static final JavaClasses CLASSES =
       new ClassFileImporter()
@@ -214,6 +226,22 @@ class ArchitectureTest {
             .orShould()
             .dependOnClassesThat()
             .haveNameMatching("java\\.io\\.(?!IOException|UncheckedIOException|Serializable).*"));
+  }
+
+  /** What the simulated cluster cannot replace would make a seed give different runs. */
+  @Test
+  void daemonsGetTimeThreadsAndRandomnessFromTheirEnvironment() {
+    check(
+        noClasses()
+            .that()
+            .resideInAnyPackage(HERE + "daemon..", HERE + "fencing..", HERE + "raft.replica..")
+            .and()
+            .haveNameNotMatching(REAL_MACHINE)
+            .should()
+            .callCodeUnitWhere(
+                describe(
+                    "the system's clock, threads or randomness is used",
+                    call -> call.getTarget().getFullName().matches(SYSTEM_CALL))));
   }
 
   @Test

@@ -185,10 +185,8 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
       }
       if (fallback != null && canBeDeferred()) {
         isDeferred = true;
-        respond.accept(
-            new AgentToolResponse(
-                AgentToolResponse.UNAVAILABLE,
-                "the change is not committed, because the cluster has no leader: the next leader gets it"));
+        // Agents such as pgsql retry until they succeed, and only then demote or stop.
+        respond.accept(new AgentToolResponse(AgentToolResponse.OK, ""));
       }
       // The change may have been made. Setting the same value twice does no harm.
       lastProblem = response.text();

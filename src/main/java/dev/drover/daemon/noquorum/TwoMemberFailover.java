@@ -18,9 +18,11 @@ import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -51,6 +53,7 @@ public final class TwoMemberFailover {
   private final BooleanSupplier isClosed;
   private final HostProbe hostProbe;
   private final ExecutorService blockingTasks;
+  private final Set<String> reachableNodes = new HashSet<>();
 
   private PairState state = new PairState.Together();
 
@@ -112,6 +115,7 @@ public final class TwoMemberFailover {
 
   /** Handles the loss of the other member. */
   public void memberLost(String peer) {
+    reachableNodes.remove(peer);
     giveUp(new PairState.Loss(peer, PairState.Cause.UNREACHABLE));
   }
 
@@ -145,6 +149,7 @@ public final class TwoMemberFailover {
   /** Handles that heartbeats of a node arrive. */
   public void nodeReachable(String node) {
     isPeerDecided |= context.site().member(node).isPresent();
+    reachableNodes.add(node);
     if (new PairState.Loss(node, PairState.Cause.UNREACHABLE).equals(state.currentLoss())
         && !(state instanceof PairState.SwitchingLog)) {
       endFailover();
@@ -392,6 +397,9 @@ public final class TwoMemberFailover {
                           new PairState.Waiting(loss, "", false),
                           "this member cannot continue alone: " + e.getMessage(),
                           false);
+                      if (reachableNodes.contains(peer)) {
+                        nodeReachable(peer);
+                      }
                     });
           }
         });

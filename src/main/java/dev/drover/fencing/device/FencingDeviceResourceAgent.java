@@ -72,7 +72,7 @@ public final class FencingDeviceResourceAgent implements ResourceAgent {
   private final class DeviceCheck {
     private final AgentCall call;
     private final Consumer<AgentResult> whenEnded;
-    private final long startNanos = System.nanoTime();
+
     private final AtomicBoolean hasEnded = new AtomicBoolean();
 
     private DeviceCheck(AgentCall call, Consumer<AgentResult> whenEnded) {
@@ -100,8 +100,7 @@ public final class FencingDeviceResourceAgent implements ResourceAgent {
     /** Reports the end at once. The fence agent changes nothing, and ends by its timeout. */
     private void cancel() {
       if (hasEnded.compareAndSet(false, true)) {
-        Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
-        whenEnded.accept(AgentResult.cancelled(call, elapsed));
+        whenEnded.accept(AgentResult.cancelled(call, Duration.ZERO));
       }
     }
   }

@@ -165,11 +165,20 @@ final class Operator {
       String mark = nextMark();
       Map<String, String> request =
           Map.of("do", "set", "scope", "transient", "node", target, "name", mark, "value", "yes");
+      // Without a leader, a member confirms changes of its own attributes: see docs/guarantees.md.
+      boolean mayBeDeferred =
+          node.equals(target)
+              && cluster.setup.memberNames().contains(node)
+              && cluster.setup.voterNames().size() > 1;
       process.networkThread.execute(
           () ->
               tools.handleRequest(
                   request,
-                  response -> responded(mark, "crm_attribute", response.exitCode(), () -> {})));
+                  response -> {
+                    if (!mayBeDeferred) {
+                      responded(mark, "crm_attribute", response.exitCode(), () -> {});
+                    }
+                  }));
     }
   }
 

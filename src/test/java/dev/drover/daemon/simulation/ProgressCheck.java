@@ -2,7 +2,6 @@ package dev.drover.daemon.simulation;
 
 import dev.drover.controller.ClusterController;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.controller.protocol.NodeReport;
 import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.format.report.FailedOperation;
@@ -252,7 +251,7 @@ final class ProgressCheck {
     for (FailedOperation failed : FailedOperation.of(state.status())) {
       String service = ResourceHistory.withoutInstanceNumber(failed.resource());
       if (!cluster.failedServices.contains(service)
-          && !failed.result().reason().equals(NodeReport.INTERRUPTED)) {
+          && !failed.result().reason().endsWith(" was interrupted")) {
         throw new Violation(
             Violation.Guarantee.STATUS_TRUTHFUL,
             time,
