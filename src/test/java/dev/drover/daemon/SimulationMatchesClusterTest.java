@@ -110,6 +110,8 @@ class SimulationMatchesClusterTest {
         .filter(performed -> !performed.isResultLost())
         .map(performed -> performed.executed().action())
         .filter(action -> action.kind() == ExecutorKind.RESOURCE)
+        // The daemon starts and monitors fencing devices itself, without a resource agent.
+        .filter(action -> !String.valueOf(action.resource()).startsWith("fence-"))
         .forEach(
             action ->
                 operations.add(

@@ -58,7 +58,7 @@ public final class TestScripts {
       done
       case "$action" in
         metadata) echo '<resource-agent name="fence_ring"><parameters>
-          <parameter name="port"/><parameter name="action"/></parameters>
+          <parameter name="port"/><parameter name="action"/><parameter name="ip"/></parameters>
           <actions><action name="off"/><action name="reboot"/><action name="on"/>
           <action name="monitor"/><action name="metadata"/></actions></resource-agent>' ;;
         off|reboot)

@@ -179,8 +179,7 @@ final class ProgressCheck {
   private boolean mustLead(List<SimulatedMachine> group) {
     List<SimulatedMachine> members =
         group.stream().filter(machine -> machine.site.role() == PeerRole.MEMBER).toList();
-    if (members.isEmpty()
-        || members.stream().noneMatch(member -> cluster.network.reachesPowerSwitch(member.name))) {
+    if (members.stream().noneMatch(this::canFence)) {
       return false;
     }
     if (setup.isPair()) {
@@ -191,6 +190,11 @@ final class ProgressCheck {
     }
     return cluster.raft.isMajority(namesOf(group))
         && (group.size() > 1 || setup.voterNames().size() == 1);
+  }
+
+  /** In a pair, only a member with a log fences the other one. */
+  private boolean canFence(SimulatedMachine member) {
+    return cluster.network.reachesPowerSwitch(member.name) && (!setup.isPair() || cluster.raft.hasLatestLog(member.name));
   }
 
   private static Optional<ActiveLeader> leaderIn(List<SimulatedMachine> group) {

@@ -1,0 +1,5 @@
+# The leader changes during the device's delay, and the node returns. The former leader fenced it nevertheless.
+seed 1, members 3, workers 0, device-delay
+60s move n3 web
+90s isolate n3 for 8s
+97s pause-daemon leader for 3s

@@ -1,0 +1,2 @@
+# No fault: with slow agents, a new plan started the address before the promotion had ended.
+seed 1034, members 3, workers 0, two-links, group, promotable, slow-agents, watchdogs

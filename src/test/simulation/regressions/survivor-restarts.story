@@ -1,0 +1,5 @@
+# The survivor of a pair restarts its daemon. It waited for the member that it had fenced.
+seed 1, members 2, workers 0, fencing-off
+60s power-loss n2
+120s kill-daemon n1
+150s kill-service n1 web
