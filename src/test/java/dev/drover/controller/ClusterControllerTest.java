@@ -13,7 +13,6 @@ import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationResult;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -286,7 +285,8 @@ class ClusterControllerTest {
     successor.controller.nodeReported(
         new NodeReport("pcmk2", "pcmk2-1", List.of(start), List.of()), ControllerFixture.NOW);
     successor.controller.start(ControllerFixture.NOW);
-    assertEquals(List.of("start ctzservice pcmk2"), successor.pendingOperationNames());
+    assertEquals(List.of(), successor.pendingOperationNames(), "the start is not sent again");
+    successor.continueOperation(start);
     successor.finishOperations();
     indexOfEvent(successor, "ctzservice on pcmk2: monitor succeeded");
   }
@@ -345,11 +345,15 @@ class ClusterControllerTest {
   @Test
   void restartedLeaderDoesNotConfuseOperationsWithSameNumber() throws Exception {
     ControllerFixture old = clusterStartingCtz();
-    ControllerFixture restarted =
-        restartedLeader(old, old.lastAssignment("start ctzservice pcmk2"));
-    assertEquals(Set.of(1L), restarted.pendingOperations.keySet());
+    OperationAssignment start = old.lastAssignment("start ctzservice pcmk2");
+    ControllerFixture restarted = restartedLeader(old, start);
+    restarted.continueOperation(start);
     restarted.controller.start(ControllerFixture.NOW);
-    restarted.sendResult(false, old.firstAssignment(1), OperationResult.exited(7));
+    OperationAssignment probe = old.firstAssignment(1);
+    restarted.sendResult(
+        false,
+        new OperationAssignment(start.token(), start.number(), probe.operation(), probe.call()),
+        OperationResult.exited(7));
     assertEquals(
         List.of("start ctzservice pcmk2"),
         restarted.pendingOperationNames(),

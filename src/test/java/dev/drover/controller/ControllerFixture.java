@@ -90,6 +90,11 @@ public class ControllerFixture implements ActionDispatcher {
     eventLines.addAll(lines);
   }
 
+  /** Lets a node continue an operation of an earlier leader, whose number may be used again. */
+  void continueOperation(OperationAssignment assignment) {
+    pendingOperations.put(-assignment.number(), assignment);
+  }
+
   /** Reports that nodes have started, and starts planning. */
   public void startNodes(String... nodes) {
     for (String node : nodes) {

@@ -65,7 +65,8 @@ class InterruptedPromotionTest {
   private List<String> finish() {
     List<String> calls = new ArrayList<>();
     while (!successor.pendingOperations.isEmpty()) {
-      OperationAssignment next = successor.pendingOperations.values().iterator().next();
+      long key = successor.pendingOperations.keySet().iterator().next();
+      OperationAssignment next = successor.pendingOperations.get(key);
       Notification notification = Notification.of(next.call().meta());
       String task = notification == null ? next.operation().entry().task() : notification.label();
       if (task.endsWith("promote")) {
@@ -74,7 +75,7 @@ class InterruptedPromotionTest {
       if (!task.equals("monitor")) {
         calls.add(task + " " + next.operation().entry().resource() + " " + next.operation().node());
       }
-      successor.finishOperation(next.number());
+      successor.finishOperation(key);
     }
     return calls;
   }
@@ -106,6 +107,7 @@ class InterruptedPromotionTest {
   @Test
   void runningPromotionIsAwaitedAndAnnounced() {
     report("a", promotion);
+    successor.continueOperation(promotion);
     report("b");
     report("c");
     successor.controller.start(ControllerFixture.NOW);
@@ -123,6 +125,7 @@ class InterruptedPromotionTest {
     successor.startNodes("b", "c");
     assertEquals(List.of(), finish());
     report("a", promotion);
+    successor.continueOperation(promotion);
     assertPromotionIsCompleted();
   }
 

@@ -194,7 +194,8 @@ final class ProgressCheck {
 
   /** In a pair, only a member with a log fences the other one. */
   private boolean canFence(SimulatedMachine member) {
-    return cluster.network.reachesPowerSwitch(member.name) && (!setup.isPair() || cluster.raft.hasLatestLog(member.name));
+    return cluster.network.reachesPowerSwitch(member.name)
+        && (!setup.isPair() || cluster.raft.hasLatestLog(member.name));
   }
 
   private static Optional<ActiveLeader> leaderIn(List<SimulatedMachine> group) {

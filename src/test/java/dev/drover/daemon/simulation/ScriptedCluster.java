@@ -280,7 +280,7 @@ final class ScriptedCluster implements AutoCloseable {
   @Override
   public void close() {
     try (simulation) {
-      // An internal error is reported at the next check.
+      // A violation may not have been thrown yet.
       runFor(FencingCheck.INTERVAL);
     }
   }

@@ -1,8 +1,9 @@
 package dev.drover.daemon.simulation;
 
 import dev.drover.virtual.VirtualTime;
+import java.time.Duration;
 
-/** A broken guarantee, which ends a run. */
+/** A broken guarantee. It ends the run, even if it is caught or never thrown. */
 final class Violation extends AssertionError {
   private static final long serialVersionUID = 1;
 
@@ -21,5 +22,11 @@ final class Violation extends AssertionError {
   Violation(Guarantee guarantee, VirtualTime time, String description) {
     super("%s at %.3fs: %s".formatted(Step.word(guarantee), time.millis() / 1000.0, description));
     this.guarantee = guarantee;
+    // A check may run inside a daemon, which catches what it throws.
+    time.after(
+        Duration.ZERO,
+        () -> {
+          throw this;
+        });
   }
 }
