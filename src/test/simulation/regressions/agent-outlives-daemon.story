@@ -1,5 +1,5 @@
 # The daemon is killed during a slow start, and the resource is moved. The old agent then started it a second time.
-seed 1, members 2, workers 0, slow-agents
+seed 4, members 2, workers 0, slow-agents
 60s move n1 web
 100s move n2 web
 100.5s on operation kill-daemon subject

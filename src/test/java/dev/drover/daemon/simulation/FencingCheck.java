@@ -109,6 +109,10 @@ final class FencingCheck {
     return isOnlyFault && elapsed < allowed;
   }
 
+  void deviceCallEnded(String member, String target) {
+    lastRequests.put(List.of(member, target), time.millis());
+  }
+
   void deviceAsked(String member, String target) {
     Long lastRequest = lastRequests.put(List.of(member, target), time.millis());
     // A request continues once a device was asked, and tries it again after a second.

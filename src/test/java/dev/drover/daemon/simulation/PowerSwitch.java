@@ -69,6 +69,15 @@ final class PowerSwitch {
       cluster.failedServices.add("power");
     }
     CompletableFuture<FenceAgentResult> result = new CompletableFuture<>();
+    if (isFencing) {
+      var unused =
+          result.thenAccept(
+              ended -> {
+                if (!ended.hasSucceeded()) {
+                  cluster.fencingCheck.deviceCallEnded(caller.machine.name, target);
+                }
+              });
+    }
     time.after(
         call.timeout(),
         () ->
