@@ -143,7 +143,8 @@ final class DeviceAttemptRunner {
                 return CompletableFuture.completedFuture(false);
               }
               return runner
-                  .run(device, action, request.node(), request.timeout())
+                  .run(
+                      device, action, request.node(), request.timeout(), this::startUnlessCancelled)
                   .thenApply(result -> recordResult(device, action, result, startTime));
             });
   }
@@ -173,15 +174,15 @@ final class DeviceAttemptRunner {
   private CompletableFuture<Boolean> delayFirstDevice(
       FencingDevice device, FenceAgentAction action) {
     if (!action.isFencing() || !beginDelay()) {
-      return CompletableFuture.completedFuture(mayContinue());
+      return CompletableFuture.completedFuture(isWanted());
     }
     Duration deviceDelay = device.options().delay().delayFor(request.node(), random);
     Duration delay = request.delay().plus(deviceDelay);
     if (delay.isZero()) {
-      return CompletableFuture.completedFuture(mayContinue());
+      return CompletableFuture.completedFuture(isWanted());
     }
     CompletableFuture<Boolean> delayEnded = new CompletableFuture<>();
-    Runnable endDelay = () -> delayEnded.complete(mayContinue());
+    Runnable endDelay = () -> delayEnded.complete(isWanted());
     timer.schedule(delay, endDelay);
     if (!request.skippableDelay().isZero()) {
       watchPower(() -> timer.schedule(deviceDelay, endDelay));
@@ -212,7 +213,11 @@ final class DeviceAttemptRunner {
     return !isCancelled && !hasStarted;
   }
 
-  private synchronized boolean mayContinue() {
+  private synchronized boolean isWanted() {
+    return !isCancelled;
+  }
+
+  private synchronized boolean startUnlessCancelled() {
     hasStarted |= !isCancelled;
     return !isCancelled;
   }

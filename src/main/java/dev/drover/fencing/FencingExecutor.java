@@ -182,8 +182,8 @@ public final class FencingExecutor {
   }
 
   /**
-   * Cancels requests to fence a node that are still delayed. They end with {@link
-   * Certainty#FAILED}. Requests continue if a device was asked already.
+   * Cancels requests to fence a node that are still delayed, or wait for a busy device. They end
+   * with {@link Certainty#FAILED}. Requests continue if a device was asked already.
    *
    * @param reason the reason of the result
    */

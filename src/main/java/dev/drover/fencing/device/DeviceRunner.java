@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -94,9 +95,23 @@ public final class DeviceRunner {
       FenceAgentAction action,
       @Nullable String node,
       Duration defaultTimeout) {
+    return run(device, action, node, defaultTimeout, () -> true);
+  }
+
+  /**
+   * Asks a device for an action that may be cancelled while it waits for the device.
+   *
+   * @param mayStart is called when the device is free, just before it is asked
+   */
+  public CompletableFuture<FenceAgentResult> run(
+      FencingDevice device,
+      FenceAgentAction action,
+      @Nullable String node,
+      Duration defaultTimeout,
+      BooleanSupplier mayStart) {
     Duration timeout = device.options().timeout(action, defaultTimeout);
     return metadata(device)
-        .thenCompose(metadata -> runWhenFree(device, action, node, metadata, timeout))
+        .thenCompose(metadata -> runWhenFree(device, action, node, metadata, timeout, mayStart))
         .exceptionally(failure -> FenceAgentResult.notStarted(describeFailure(failure)));
   }
 
@@ -105,7 +120,8 @@ public final class DeviceRunner {
       FenceAgentAction action,
       @Nullable String node,
       FenceAgentMetadata metadata,
-      Duration timeout) {
+      Duration timeout,
+      BooleanSupplier mayStart) {
     Function<Duration, FenceAgentCall> createCall =
         remaining -> FenceAgentCallBuilder.build(device, action, node, metadata, remaining);
     int attemptsLeft = device.options().maxAttempts(action);
@@ -118,6 +134,11 @@ public final class DeviceRunner {
             return CompletableFuture.completedFuture(
                 FenceAgentResult.notStarted(
                     "the device was busy with other actions until the timeout"));
+          }
+          if (!mayStart.getAsBoolean()) {
+            deviceQueues.release(device);
+            return CompletableFuture.completedFuture(
+                FenceAgentResult.notStarted("the request was cancelled"));
           }
           // Also catches exceptions of the call, so that the device is always released.
           return CompletableFuture.completedFuture(timeout)
