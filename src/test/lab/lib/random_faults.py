@@ -48,7 +48,7 @@ class Fault:
 
 
 class PowerLoss(Fault):
-    text = "{node} loses its power for {seconds} s"
+    text = "{node} loses power for {seconds} s"
     weight = 3
     stops_daemon = True
 
@@ -236,7 +236,7 @@ class Cut(LinkFault):
     def run(self):
         must("link", "cut", self.node, self.cable)
         time.sleep(self.seconds)
-        must("link", "mend", self.node, self.cable)
+        must("link", "restore", self.node, self.cable)
 
     def affected(self):
         # a node that still reaches the power switch may fence its partner

@@ -68,7 +68,7 @@ def is_fence_agent_running():
 
 
 class Machine:
-    """A node until it loses its power. Afterwards it has no files and no processes, and changes have no effect."""
+    """A node until it loses power. Afterwards it has no files and no processes, and changes have no effect."""
 
     def __init__(self, name):
         self.name = name

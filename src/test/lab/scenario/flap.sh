@@ -5,7 +5,7 @@ event() {
   for time in 1 2 3; do
     link cut "$active" all
     sleep 0.3
-    link mend "$active" all
+    link restore "$active" all
     sleep 0.7
   done
 }

@@ -79,6 +79,10 @@ final class NodeStateUpdates {
     node.markOnline();
   }
 
+  /**
+   * Records the changes without a result as failed, so that a stop follows. A probe cannot tell how
+   * far they got. They do not count as failures of the resource.
+   */
   private static void recordInterruptions(
       NodeDraft node,
       NodeState recorded,

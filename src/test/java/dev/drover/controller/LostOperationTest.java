@@ -2,6 +2,7 @@ package dev.drover.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.controller.protocol.LeaderToken;
@@ -24,6 +25,14 @@ class LostOperationTest {
         - {primitive: power, agent: "stonith:fence_test", parameters: {pcmk_host_list: "a,b"}}
       constraints:
         - {locate: web, on: a, score: 50}
+      """;
+
+  private static final String PROMOTABLE_CLUSTER =
+      """
+      nodes: [a, b]
+      resources:
+        - {clone: dbs, options: {promotable: true}, of: {primitive: db, agent: "ocf:test:database"}}
+        - {primitive: power, agent: "stonith:fence_test", parameters: {pcmk_host_list: "a,b"}}
       """;
 
   private ControllerFixture fixture;
@@ -137,5 +146,31 @@ class LostOperationTest {
         ControllerFixture.NOW);
 
     assertEquals(List.of(), fixture.pendingOperationNames());
+  }
+
+  @Test
+  void interruptedDemotionIsFollowedByAStop() throws InputException {
+    fixture =
+        new ControllerFixture(
+            ClusterFileReader.read(PROMOTABLE_CLUSTER, "cluster.yaml"), new LeaderToken(1, 1, 0));
+    report("a-1", LeaderToken.NONE);
+    fixture.startNodes("b");
+    fixture.controller.changeStatus(
+        status -> status.node("a").attributes().put("master-db", "10"),
+        "score",
+        ControllerFixture.NOW);
+    fixture.finishOperations();
+    fixture.controller.changeStatus(
+        status -> status.node("b").attributes().put("master-db", "1000"),
+        "score",
+        ControllerFixture.NOW);
+    fixture.finishOperationsExcept("demote db a");
+    assertEquals(List.of("demote db a"), fixture.pendingOperationNames());
+    fixture.pendingOperations.clear();
+
+    report("a-2", fixture.controller.token());
+    fixture.finishOperationsExcept("stop db a");
+
+    assertTrue(fixture.pendingOperationNames().contains("stop db a"), fixture.events::toString);
   }
 }

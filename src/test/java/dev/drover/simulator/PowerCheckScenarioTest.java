@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how many seconds {@code priority-fencing-power-check} saves in a scenario. */
 class PowerCheckScenarioTest {
-  /** Lets both delays coincide for a node that has lost its power. */
+  /** Lets both delays coincide for a node that has lost power. */
   private static final String RETURN_RULE =
       """
       import dev.drover.model.fact.*;

@@ -75,44 +75,30 @@ class ChecksTest {
         () -> cluster.operator.change("n1", "config-index", Map.of(), () -> {}));
   }
 
+  private void disable(String resource) {
+    cluster.operator.change(
+        "n1",
+        "amend",
+        Map.of(
+            "kind",
+            "RESOURCE_OPTION",
+            "subject",
+            resource,
+            "name",
+            "target-role",
+            "value",
+            "Stopped"),
+        () -> {});
+  }
+
   @Test
   void serviceThatStaysDown() {
-    assertViolated(
-        Violation.Guarantee.PROGRESS,
-        () ->
-            cluster.operator.change(
-                "n1",
-                "amend",
-                Map.of(
-                    "kind",
-                    "RESOURCE_OPTION",
-                    "subject",
-                    "stack",
-                    "name",
-                    "target-role",
-                    "value",
-                    "Stopped"),
-                () -> {}));
+    assertViolated(Violation.Guarantee.PROGRESS, () -> disable("stack"));
   }
 
   @Test
   void outageThatStatusDoesNotReport() {
-    assertViolated(
-        Violation.Guarantee.STATUS_TRUTHFUL,
-        () ->
-            cluster.operator.change(
-                "n1",
-                "amend",
-                Map.of(
-                    "kind",
-                    "RESOURCE_OPTION",
-                    "subject",
-                    "web",
-                    "name",
-                    "target-role",
-                    "value",
-                    "Stopped"),
-                () -> {}));
+    assertViolated(Violation.Guarantee.STATUS_TRUTHFUL, () -> disable("web"));
   }
 
   @Test

@@ -66,7 +66,7 @@ final class DaemonProcess implements DaemonEnvironment {
     this.networkThread = threads.newThread("network");
   }
 
-  /** Whether the machine has not lost its power since this process started. */
+  /** Whether the machine has not lost power since this process started. */
   boolean isBootRunning() {
     return machine.isOn() && machine.boot == boot;
   }
