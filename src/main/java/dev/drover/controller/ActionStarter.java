@@ -89,8 +89,7 @@ final class ActionStarter {
     StatusDraft status = new StatusDraft(current.state());
     PlannedOperation operation = transition.recorder.operationFor(status, action);
     NotificationRound round = transition.roundOf(action);
-    if (round != null
-        && NotificationRecorder.isAnswered(status, round, operation.instance(), action)) {
+    if (transition.isNeedless(action, operation.instance(), status)) {
       transition.finish(action, true);
       return;
     }

@@ -103,7 +103,13 @@ final class ActiveTransition {
     Set<Integer> held =
         HeldActionFinder.find(decision, recorder.names(), notifications, unfinished, begunRounds);
     transition.hold(held);
-    runningProbes = new RunningProbes(decision, recorder.names(), probes, unfinished);
+    runningProbes =
+        new RunningProbes(
+            decision,
+            recorder.names(),
+            probes,
+            RunningProbes.uncheckedInstances(state),
+            unfinished);
     transition.hold(runningProbes.heldActions());
     if (!held.isEmpty() || !runningProbes.heldActions().isEmpty()) {
       unfinished.forEach(operation -> awaitedResources.add(operation.instance().resource()));
@@ -146,9 +152,17 @@ final class ActiveTransition {
     return decision.agentCalls().containsKey(action.id()) ? notifications.roundOf(action) : null;
   }
 
+  /** Whether an action is a notification that was answered already, or announces nothing. */
+  boolean isNeedless(Action action, Instance instance, StatusDraft status) {
+    NotificationRound round = roundOf(action);
+    return round == null
+        ? decision.agentCalls().containsKey(action.id()) && notifications.announcesNothing(action)
+        : NotificationRecorder.isAnswered(status, round, instance, action);
+  }
+
   /** Notes the end of an operation, and returns whether a new plan may release held actions. */
   boolean releasesHeldActions(Action ended, Instance instance) {
-    return (ended.isProbe() && runningProbes.probeEnded(instance))
+    return (ended.task().equals("monitor") && runningProbes.probeEnded(instance))
         || awaitedResources.contains(instance.resource());
   }
 

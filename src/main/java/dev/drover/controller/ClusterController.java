@@ -9,10 +9,10 @@ import dev.drover.controller.protocol.OperationReport;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.NotificationRecorder;
 import dev.drover.controller.transition.OperationEffects;
-import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.controller.transition.PlannedNotifications;
 import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.controller.transition.RecordedResourceNames;
+import dev.drover.controller.transition.RunningProbes;
 import dev.drover.controller.transition.Transition;
 import dev.drover.controller.transition.UnfinishedOperation;
 import dev.drover.controller.transition.UnmanagedResourceRecorder;
@@ -58,6 +58,7 @@ public final class ClusterController {
   private final TransitionListener listener;
   private final OperationTracker operationTracker = new OperationTracker();
   private final RecordedOperations recordedOperations = new RecordedOperations();
+  private final SequelLimiter sequelLimiter = new SequelLimiter();
   private final WorkingState current;
   private final ActionStarter actionStarter;
   private TransitionPlanner transitionPlanner;
@@ -65,6 +66,9 @@ public final class ClusterController {
   private @Nullable ActiveTransition activeTransition;
   private @Nullable ActiveTransition latestTransition;
   private boolean needsPlan;
+
+  /** Whether expected results call for another plan. */
+  private boolean needsSequel;
 
   /** Whether something has happened that may or may not change the plan. */
   private boolean needsCheck;
@@ -207,7 +211,8 @@ public final class ClusterController {
   /** Notes what a change from outside the transition means for it. */
   private void stateChangedSince(ClusterState before) {
     if (activeTransition == null) {
-      needsPlan = true;
+      needsSequel = true;
+      needsPlan |= !state().equals(before);
     } else if (!state().equals(before)) {
       needsCheck = true;
       needsPlan |= !activeTransition.basis.apply(before, state());
@@ -279,8 +284,9 @@ public final class ClusterController {
         recorded != null
             && "online".equals(recorded.daemonStatus())
             && NodeStateUpdates.isInCluster(recorded);
-    List<OperationHistoryWriter.HistoryEntry> interrupted =
-        isNewStart ? operationTracker.removeOperationsOf(report.node()) : List.of();
+    if (isNewStart) {
+      operationTracker.removeOperationsOf(report.node());
+    }
     if (isNewStart || !wasOnline) {
       current.addEvent(
           EventLine.info(
@@ -292,9 +298,7 @@ public final class ClusterController {
       operationTracker.endRetryPauses();
     }
     ClusterState before = state();
-    current.edit(
-        status ->
-            NodeStateUpdates.markOnline(status, recorded, report, isNewStart, interrupted, now));
+    current.edit(status -> NodeStateUpdates.markOnline(status, recorded, report, isNewStart, now));
     stateChangedSince(before);
     for (OperationReport operationReport : report.unconfirmedResults()) {
       recordResult(operationReport, now);
@@ -475,17 +479,23 @@ public final class ClusterController {
           .guestsFencedByStopOf(operation.entry().resource())
           .forEach(guest -> actionStarter.recordGuestFencing(latest, guest));
     }
-    Action action = pending == null ? null : pending.action;
-    if (action == null || activeTransition == null) {
-      needsPlan = true;
-      return;
-    }
     // As in Pacemaker, an agent cannot stop a transition by failing a notification.
     boolean isAsExpected =
-        assignment.operation().isExpectedResult(result) || action.isWithoutEffect();
+        assignment.operation().isExpectedResult(result)
+            || operation.entry().task().equals("notify");
+    if (isAsExpected) {
+      sequelLimiter.operationEnded(operation);
+    }
+    Action action = pending == null ? null : pending.action;
+    if (action == null || activeTransition == null) {
+      needsSequel = true;
+      needsPlan |=
+          pending == null || !(isAsExpected || result.status() == OperationResult.CANCELLED);
+      return;
+    }
     activeTransition.finish(action, isAsExpected);
-    needsPlan |=
-        !isAsExpected || activeTransition.releasesHeldActions(action, operation.instance());
+    needsPlan |= !isAsExpected;
+    needsSequel |= activeTransition.releasesHeldActions(action, operation.instance());
   }
 
   /**
@@ -497,11 +507,15 @@ public final class ClusterController {
     }
     if (isPlanning && needsCheck) {
       needsCheck = false;
+      needsSequel |= activeTransition == null;
       needsPlan = needsPlan || !mayContinueTransition(now);
       hasDeferredChange = true;
     }
     for (int round = 0; isPlanning; round++) {
       if (needsPlan) {
+        sequelLimiter.reset();
+      }
+      if (isPlanDue()) {
         plan(now);
       }
       ActiveTransition transition = activeTransition;
@@ -514,8 +528,13 @@ public final class ClusterController {
       }
       Transition.State transitionState = transition.state();
       if (transitionState == Transition.State.ACTIVE) {
-        // What this transition has done may need a sequel, which must not wait for older ones.
-        needsPlan = transition.hasChangedAnything() && operationTracker.hasOnlyInherited();
+        // What this transition has done may need a sequel, which must not wait for older
+        // transitions
+        // or for delayed monitors.
+        needsSequel |=
+            transition.hasChangedAnything()
+                && (operationTracker.hasOnlyInherited()
+                    || operationTracker.hasOnlyDelayedMonitors());
       } else if (transitionState == Transition.State.DEADLOCKED) {
         activeTransition = null;
         needsPlan = hasDeferredChange;
@@ -524,27 +543,31 @@ public final class ClusterController {
             "transition: deadlocked, because its actions depend on each other (nothing starts until the next change)");
       } else {
         activeTransition = null;
-        needsPlan = hasDeferredChange || transition.hasEffect();
+        needsPlan = hasDeferredChange;
+        needsSequel |= transition.hasEffect();
       }
-      if (needsPlan && round >= MAX_TRANSITIONS) {
+      if (isPlanDue() && round >= MAX_TRANSITIONS) {
         needsPlan = false;
+        needsSequel = false;
         giveUp(
             TransitionListener.Failure.ENDLESS_LOOP,
             "planning: stopped after %d transitions without a stable state (continues at the next change)"
                 .formatted(MAX_TRANSITIONS));
       }
-      if (!needsPlan) {
+      if (!isPlanDue()) {
         break;
       }
     }
     current.replicate(dispatcher);
   }
 
+  private boolean isPlanDue() {
+    return needsPlan
+        || (needsSequel && sequelLimiter.allowsSequel(operationTracker.unfinishedOperations()));
+  }
+
   private boolean mayContinueTransition(Instant now) {
-    return activeTransition != null
-        // Such a transition may last for hours, and has nothing left to lose.
-        && !operationTracker.hasOnlyDelayedMonitors()
-        && activeTransition.basis.givesSamePlan(transitionPlanner, now);
+    return activeTransition == null || activeTransition.basis.givesSamePlan(transitionPlanner, now);
   }
 
   private void giveUp(TransitionListener.Failure failure, String eventText) {
@@ -575,7 +598,7 @@ public final class ClusterController {
             state(),
             status,
             unfinishedOperations(),
-            operationTracker.runningProbes());
+            operationTracker.runningProbes(RunningProbes.uncheckedInstances(state())));
     if (!state().status().notificationRounds().isEmpty()) {
       current.set(status.toState());
     }
@@ -583,6 +606,7 @@ public final class ClusterController {
     activeTransition = transition;
     latestTransition = transition;
     needsPlan = false;
+    needsSequel = false;
     hasDeferredChange = false;
   }
 

@@ -13,9 +13,8 @@ import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
 import java.time.Instant;
-import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and updates what nodes have reported about themselves. */
@@ -42,26 +41,21 @@ final class NodeStateUpdates {
    *
    * @param recorded the recorded state of the node; null if it has never reported
    * @param isNewStart whether the node's daemon was started since its last report
-   * @param interrupted the operations that this leader awaited from the last daemon
    */
   static void markOnline(
       StatusDraft status,
       @Nullable NodeState recorded,
       NodeReport report,
       boolean isNewStart,
-      List<OperationHistoryWriter.HistoryEntry> interrupted,
       Instant now) {
     NodeDraft node = status.node(report.node());
     if (isNewStart && hasOnlyRestartedDaemon(recorded, report)) {
-      node.daemonRestarted(
-          interrupted.stream()
-              .map(OperationHistoryWriter.HistoryEntry::historyName)
-              .collect(Collectors.toSet()));
+      node.daemonRestarted();
     } else if (isNewStart || recorded != null && recorded.hasLeftWithRunningResources()) {
       node.clearExceptLocked();
     }
     if (isNewStart && recorded != null && isSameMachineStart(recorded, report)) {
-      recordInterruptions(node, recorded, interrupted, now);
+      recordInterruptions(node, recorded, now);
     }
     if (isNewStart) {
       node.flags().put(NodeReport.DAEMON_START_ID, report.daemonStartId());
@@ -83,30 +77,21 @@ final class NodeStateUpdates {
    * Records the changes without a result as failed, so that a stop follows. A probe cannot tell how
    * far they got. They do not count as failures of the resource.
    */
-  private static void recordInterruptions(
-      NodeDraft node,
-      NodeState recorded,
-      List<OperationHistoryWriter.HistoryEntry> interrupted,
-      Instant now) {
+  private static void recordInterruptions(NodeDraft node, NodeState recorded, Instant now) {
     for (ResourceHistory history : recorded.history()) {
       for (OperationRecord operation : history.operations()) {
-        String task = operation.operation();
-        if (operation.awaitsResult() && (task.equals("start") || task.equals("promote"))) {
-          recordFailure(node, history, operation.resource(), task, NodeReport.INTERRUPTED, now);
-        }
-      }
-      // These are not recorded while they run. A failed stop would have the node fenced.
-      for (OperationHistoryWriter.HistoryEntry entry : interrupted) {
-        boolean isStop = entry.task().equals("stop");
-        if (entry.historyName().equals(history.resource())
-            && (isStop || entry.task().equals("demote"))) {
-          recordFailure(
-              node,
-              history,
-              entry.resource(),
-              isStop ? "start" : "promote",
-              isStop ? "its stop was interrupted" : "its demotion was interrupted",
-              now);
+        String resource = operation.resource();
+        String task = Objects.requireNonNullElse(operation.runningTask(), "");
+        switch (task) {
+          case "start", "promote" ->
+              recordFailure(node, history, resource, task, NodeReport.INTERRUPTED, now);
+          // A failed stop would have the node fenced.
+          case "stop" ->
+              recordFailure(node, history, resource, "start", NodeReport.STOP_INTERRUPTED, now);
+          case "demote" ->
+              recordFailure(
+                  node, history, resource, "promote", "its demotion was interrupted", now);
+          default -> {}
         }
       }
     }

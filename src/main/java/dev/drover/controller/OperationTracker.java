@@ -7,7 +7,6 @@ import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.transition.ConcurrencyLimits;
 import dev.drover.controller.transition.FencingActionDetails;
 import dev.drover.controller.transition.FencingRetry;
-import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.controller.transition.UnfinishedOperation;
 import dev.drover.model.plan.Action;
@@ -80,23 +79,12 @@ final class OperationTracker {
     }
   }
 
-  /**
-   * Removes the operations of a node that will never report their results.
-   *
-   * @return those that were not recurring, so that the state of their resources is unknown
-   */
-  List<OperationHistoryWriter.HistoryEntry> removeOperationsOf(String node) {
-    List<OperationHistoryWriter.HistoryEntry> interrupted =
-        plannedOperations()
-            .filter(operation -> operation.node().equals(node))
-            .map(PlannedOperation::entry)
-            .filter(entry -> entry.intervalMs() == 0)
-            .toList();
+  /** Removes the operations of a node that will never report their results. */
+  void removeOperationsOf(String node) {
     pending
         .values()
         .removeIf(
             entry -> entry.assignment != null && entry.assignment.operation().node().equals(node));
-    return interrupted;
   }
 
   /** Returns the operations that resource agents are running. */
@@ -117,12 +105,20 @@ final class OperationTracker {
         .toList();
   }
 
-  /** Returns the resources that are being probed, with their nodes. */
-  List<Instance> runningProbes() {
-    return plannedOperations()
-        .filter(operation -> operation.entry().task().equals("monitor"))
-        .filter(operation -> operation.entry().intervalMs() == 0)
-        .map(PlannedOperation::instance)
+  /**
+   * Returns the resources whose state is being determined, with their nodes.
+   *
+   * @param unchecked for these, the first run of a recurring monitor serves as the probe
+   */
+  List<Instance> runningProbes(Set<Instance> unchecked) {
+    return assignments().stream()
+        .filter(assignment -> assignment.operation().entry().task().equals("monitor"))
+        .filter(
+            assignment ->
+                assignment.operation().entry().intervalMs() == 0
+                    || (assignment.call().delayMs() == 0
+                        && unchecked.contains(assignment.operation().instance())))
+        .map(assignment -> assignment.operation().instance())
         .toList();
   }
 

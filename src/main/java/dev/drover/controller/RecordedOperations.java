@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -42,7 +43,8 @@ final class RecordedOperations {
               record ->
                   operations.add(
                       new UnfinishedOperation(
-                          new Instance(record.resource(), node.name()), record.operation())));
+                          new Instance(record.resource(), node.name()),
+                          Objects.requireNonNull(record.runningTask()))));
       for (NotificationRound round : state.status().notificationRounds()) {
         round.running().stream()
             .filter(target -> target.node().equals(node.name()))
@@ -53,7 +55,8 @@ final class RecordedOperations {
   }
 
   private static boolean isRunning(OperationRecord record) {
-    return record.awaitsResult() && !record.operation().equals("monitor");
+    String task = record.runningTask();
+    return task != null && !task.equals("monitor");
   }
 
   private static boolean isStopWithoutAgent(OperationRecord record) {

@@ -47,7 +47,10 @@ final class SafetyChecks {
       findStartsOnUncleanNodes(step, round, violations);
     }
     violations.addAll(OrderCheck.findViolations(step));
-    violations.addAll(NotificationCheck.findViolations(step));
+    if (step.errors().isEmpty()) {
+      // A step that was cut off may still owe notifications.
+      violations.addAll(NotificationCheck.findViolations(step));
+    }
     return List.copyOf(violations);
   }
 

@@ -7,11 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.state.StatusDraft;
+import dev.drover.controller.transition.PlannedOperation;
+import dev.drover.controller.transition.UnfinishedOperation;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.status.OperationResult;
 import dev.drover.simulator.scenario.ConfigurationChange;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -52,6 +57,52 @@ class UnfinishedOperationTest {
   }
 
   @Test
+  void promotionWaitsForTheProbeOfTheFormerPrimary() throws Exception {
+    start(state(DATABASE.formatted(false)));
+    cluster.finishOperations();
+
+    change(
+        status -> {
+          status.node("a").attributes().put("standby", "true");
+          status.node("a").removeHistory("db");
+        });
+
+    cluster.finishOperationsExcept("monitor db a");
+    assertFalse(cluster.events.contains("db on b: promote requested"), cluster.events::toString);
+    cluster.plannedResults.put("monitor db a", OperationResult.exited(OcfExitCode.PROMOTED));
+    cluster.finishOperationsExcept("demote db a");
+    assertEquals(List.of("demote db a"), cluster.pendingOperationNames());
+    assertFalse(cluster.events.contains("db on b: promote requested"), cluster.events::toString);
+  }
+
+  @Test
+  void cleanupOfPrimaryDoesNotRestartItsAddress() throws Exception {
+    start(
+        ClusterFileReader.read(
+            """
+            options: {fencing-enabled: false}
+            nodes: [a, b]
+            resources: [%s, {primitive: address, agent: "ocf:pacemaker:Dummy"}]
+            constraints:
+              - {colocate: address, with: dbs, with-role: Promoted, score: INFINITY}
+              - {order: [promote dbs, start address]}
+            """
+                .formatted(DATABASE.formatted(true)),
+            "cluster.yaml"));
+    cluster.finishOperations();
+    cluster.events.clear();
+    cluster.plannedResults.put("monitor db a", OperationResult.exited(OcfExitCode.PROMOTED));
+    cluster.plannedResults.put("monitor db b", OperationResult.exited(OcfExitCode.OK));
+
+    change(status -> List.of("a", "b").forEach(node -> status.node(node).removeHistory("db")));
+
+    assertEquals(
+        Set.of("monitor db a", "monitor db b"), Set.copyOf(cluster.pendingOperationNames()));
+    cluster.finishOperations();
+    assertFalse(cluster.events.toString().contains(": stop "), cluster.events::toString);
+  }
+
+  @Test
   void optionNamedLikeVariableDoesNotRepeatNotifications() throws Exception {
     ClusterState plain = state(DATABASE.formatted(true));
     start(
@@ -64,6 +115,46 @@ class UnfinishedOperationTest {
     }
     assertFalse(cluster.controller.isBusy(), cluster.events::toString);
     assertTrue(cluster.events.contains("db on a: promote succeeded"), cluster.events::toString);
+  }
+
+  @Test
+  void stopThatCannotBeCarriedOutIsNotAnnounced() throws Exception {
+    start(
+        ClusterFileReader.read(
+            """
+        options: {no-quorum-policy: freeze}
+        nodes: [a, b]
+        resources: [%s, {primitive: power, agent: "stonith:fence_dummy"}]
+        """
+                .formatted(DATABASE.formatted(true)),
+            "cluster.yaml"));
+    cluster.finishOperations();
+    assertTrue(cluster.events.contains("db on a: promote succeeded"), cluster.events::toString);
+
+    change(
+        status -> {
+          status.setQuorum(false);
+          status.node("a").markLost();
+        });
+
+    assertEquals(List.of(), cluster.pendingOperationNames());
+  }
+
+  @Test
+  void sequelWaitsForRunningOperationsAfterTheSecondStop() throws Exception {
+    start(state("{primitive: web, agent: \"ocf:pacemaker:Dummy\"}"));
+    cluster.finishOperations();
+    change(status -> status.node("a").attributes().put("standby", "true"));
+    PlannedOperation stop = cluster.lastAssignment("stop web a").operation();
+    List<UnfinishedOperation> running = List.of(new UnfinishedOperation(stop.instance(), "start"));
+    SequelLimiter limiter = new SequelLimiter();
+
+    limiter.operationEnded(stop);
+    assertTrue(limiter.allowsSequel(running));
+    limiter.operationEnded(stop);
+    assertFalse(limiter.allowsSequel(running));
+    assertTrue(limiter.allowsSequel(List.of()));
+    assertTrue(limiter.allowsSequel(running), "a new series has begun");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.drover.simulator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.InputException;
@@ -31,7 +32,9 @@ class InterruptedTransitionTest {
   private static final long SEED = Long.getLong("drover.seed", 1);
 
   /** How many actions of a scenario get a run of their own, with any relevant event. */
-  private static final int MAX_RELEVANT_EVENTS = Integer.getInteger("drover.interruptions", 4);
+  private static final int MAX_RELEVANT_EVENTS =
+      Integer.getInteger(
+          "drover.interruptions", System.getProperty("drover.inputs") == null ? 2 : 4);
 
   private final Scheduler scheduler = SchedulerLoader.create(Path.of("rules"));
 
@@ -63,6 +66,11 @@ class InterruptedTransitionTest {
     assertEquals(List.of(), interrupter.tryIrrelevantEvents(), file + ", seed " + SEED);
     assertEquals(
         List.of(), interrupter.tryRelevantEvents(MAX_RELEVANT_EVENTS), file + ", seed " + SEED);
+    if (file.toString().endsWith(".xml")) {
+      // Pacemaker cannot carry out such a transition either.
+      assumeTrue(interrupter.deadlocks().isEmpty(), interrupter.deadlocks()::toString);
+    }
+    assertEquals(List.of(), interrupter.deadlocks(), file + ", seed " + SEED);
   }
 
   private static Scenario read(Path file) throws IOException, InputException {

@@ -44,6 +44,7 @@ final class ScenarioInterrupter {
   private final TransitionPlanner planner;
   private final Random random;
   private final List<Position> positions = new ArrayList<>();
+  private final List<String> deadlocks = new ArrayList<>();
   private final List<StepReport> undisturbed;
 
   ScenarioInterrupter(TransitionPlanner planner, Scenario scenario, long seed) {
@@ -154,9 +155,11 @@ final class ScenarioInterrupter {
     List<StepReport> withNewLeaders =
         run(
             scenario.steps().size(),
-            // A new leader starts fencing anew, so that would never end.
+            // A new leader starts fencing anew, and may restart a container or move a resource
+            // again.
+            // So only a finite number of changes lets the cluster come to rest.
             (position, action) ->
-                action.action().kind() == ExecutorKind.FENCE
+                action.action().kind() == ExecutorKind.FENCE || !positions.contains(position)
                     ? Optional.empty()
                     : Optional.of(new ScenarioEvent.LeaderChanges()));
     for (int step = 0; step < withNewLeaders.size(); step++) {
@@ -183,6 +186,11 @@ final class ScenarioInterrupter {
       addProblems(reports, target.step, description.toString(), problems);
     }
     return problems.stream().limit(2).toList();
+  }
+
+  /** Returns the relevant events after which no order of the actions met all constraints. */
+  List<String> deadlocks() {
+    return deadlocks;
   }
 
   private ScenarioEvent relevantEvent(StartedAction action) {
@@ -220,7 +228,11 @@ final class ScenarioInterrupter {
     found.addAll(NotificationCheck.findViolations(report));
     found.addAll(findRepeatedPreNotifications(report));
     // A CIB may describe a cluster that is unsafe, or never settles, without any event.
-    if (undisturbed.get(step).holds()) {
+    if (undisturbed.get(step).holds()
+        && report.errors().stream().anyMatch(error -> error.endsWith(" waits for itself"))) {
+      found.addAll(report.violations());
+      deadlocks.add("the orders form a cycle after " + event);
+    } else if (undisturbed.get(step).holds()) {
       found.addAll(report.violations());
       // The event may prevent an action during which the scenario has events of its own.
       report.errors().stream()

@@ -46,6 +46,9 @@ public record NodeReport(
   /** The reason of an operation whose daemon ended, or discarded it, before it had a result. */
   public static final String INTERRUPTED = "the operation was interrupted";
 
+  /** The reason of a failure that stands for a stop without a result. */
+  public static final String STOP_INTERRUPTED = "its stop was interrupted";
+
   /** Creates a report of a machine whose start is unknown. */
   public NodeReport(
       String node,

@@ -204,20 +204,17 @@ public final class NodeDraft {
 
   /**
    * Keeps what is known about the node after only its daemon was restarted. Its recurring monitors
-   * have ended, and its resources must be checked again.
-   *
-   * @param interruptedResources the resources whose state is unknown, by their names in the node's
-   *     history
+   * have ended, and its resources must be checked again. The history of a resource whose change was
+   * interrupted is removed.
    */
-  public void daemonRestarted(Set<String> interruptedResources) {
+  public void daemonRestarted() {
     histories
         .entrySet()
         .removeIf(
             each ->
                 !isLocked(each.getValue())
-                    && (interruptedResources.contains(each.getKey())
-                        || each.getValue().operations.values().stream()
-                            .anyMatch(operation -> operation.callId() == -1)));
+                    && each.getValue().operations.values().stream()
+                        .anyMatch(operation -> operation.runningTask() != null));
     for (History history : histories.values()) {
       history
           .operations

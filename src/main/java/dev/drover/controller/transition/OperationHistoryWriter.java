@@ -149,11 +149,19 @@ public final class OperationHistoryWriter {
   }
 
   /**
-   * Records that an operation has started, if it may activate the service. The rules then count the
-   * service as active, so that it starts nowhere else before it is stopped. The result replaces
-   * this record.
+   * Records that an operation has started. If it may activate the service, the rules count that as
+   * active, so that it starts nowhere else before it is stopped. A stop or demotion is only noted,
+   * for later leaders. The result replaces this record.
    */
   public static void recordStart(NodeDraft node, HistoryEntry entry, Instant now) {
+    if (entry.task.equals("stop") || entry.task.equals("demote")) {
+      node.operations(entry.historyName).stream()
+          .filter(last -> last.id().equals(entry.resource + "_last_0"))
+          .forEach(
+              last ->
+                  node.recordOperation(
+                      entry.historyName, entry.agent, last.followedBy(entry.task)));
+    }
     if (!ACTIVATING.contains(entry.task)) {
       return;
     }
@@ -169,6 +177,10 @@ public final class OperationHistoryWriter {
    */
   public static void revertStart(
       NodeDraft node, String historyName, OperationRecord pending, Instant now) {
+    if (!pending.awaitsResult()) {
+      node.recordOperation(historyName, node.agent(historyName), pending.followedBy(null));
+      return;
+    }
     node.removeOperations(historyName, pending::equals);
     node.requestProbe(historyName);
     if (pending.operation().equals("start") || pending.operation().equals("promote")) {

@@ -129,6 +129,12 @@ public final class PlannedNotifications {
     return key == null ? null : rounds.get(key);
   }
 
+  /** Whether an action notifies an instance of a task that the decision cannot carry out. */
+  public boolean announcesNothing(Action action) {
+    CloneTask key = keyOf(action);
+    return key != null && action.task().equals("notify") && !rounds.containsKey(key);
+  }
+
   /**
    * Returns the rounds of the demotions and stops that the fencing of a node performs, in order.
    */

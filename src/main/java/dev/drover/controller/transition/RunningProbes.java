@@ -1,16 +1,26 @@
 package dev.drover.controller.transition;
 
+import dev.drover.model.Role;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision.ExecutableDecision;
+import dev.drover.model.plan.Notification;
 import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.plan.TransitionGraph;
+import dev.drover.model.plan.TransitionGraph.ActionDependency;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
 import dev.drover.model.status.NotificationRound.Instance;
+import dev.drover.model.status.ResourceHistory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A decision takes a resource for stopped until its probe has ended. After the first of several
  * probes, it could stop a service because it does not know yet that another one runs. So all
  * resources wait that are related to a probed one, by a group, a clone, an order or a colocation.
+ * Their stops, demotions and promotions also wait for the probes with which the new transition
+ * begins; the rules order only starts after them.
  */
 public final class RunningProbes {
   private final RecordedResourceNames names;
@@ -36,16 +48,35 @@ public final class RunningProbes {
       ExecutableDecision decision,
       RecordedResourceNames names,
       List<Instance> runningProbes,
+      Set<Instance> unchecked,
       List<UnfinishedOperation> unfinished) {
     this.names = names;
     List<Instance> probes = new ArrayList<>(runningProbes);
     if (!unfinished.isEmpty()) {
-      Set<Instance> active = names.activeInstances().keySet();
+      Map<Instance, String> active = names.activeInstances();
+      // After a failed migration, a resource can be listed on a node although it is stopped.
+      active
+          .values()
+          .removeIf(id -> Objects.requireNonNull(names.assessment(id)).role() == Role.STOPPED);
       unfinished.stream()
-          .filter(operation -> operation.changesRole() && !active.contains(operation.instance()))
+          .filter(operation -> operation.changesRole() && !active.containsKey(operation.instance()))
           .forEach(operation -> probes.add(operation.instance()));
     }
-    if (probes.isEmpty()) {
+    TransitionGraph transition = decision.decision().transition();
+    probes.addAll(
+        firstOf(
+            transition,
+            action ->
+                action.task().equals("monitor")
+                    && action.intervalMs() > 0
+                    && unchecked.contains(names.instanceOf(action))
+                    && !action.parameters().containsKey(Action.START_DELAY)));
+    List<Instance> firstProbes =
+        transition.executedActions().stream()
+                .anyMatch(action -> Set.of("stop", "demote", "promote").contains(action.task()))
+            ? firstOf(transition, Action::isProbe)
+            : List.of();
+    if (probes.isEmpty() && firstProbes.isEmpty()) {
       return;
     }
     for (ResourceAssessment root : decision.decision().assessment().resources()) {
@@ -59,21 +90,81 @@ public final class RunningProbes {
                 relate(
                     pair.first() == null ? pair.firstAnyOf() : pair.first(),
                     pair.next() == null ? pair.nextAnyOf() : pair.next()));
-    Map<String, Set<Instance>> running = new HashMap<>();
-    probes.forEach(
-        probe ->
-            running.computeIfAbsent(representativeOf(probe), unseen -> new HashSet<>()).add(probe));
-    for (Action action : decision.decision().transition().executedActions()) {
-      String resource = action.resource();
-      if (resource != null
-          && action.kind() == ExecutorKind.RESOURCE
-          && !action.task().equals("monitor")) {
-        String representative = representativeOf(resource);
-        Set<Instance> related = running.get(representative);
-        if (related != null) {
-          heldActions.add(action.id());
-          awaitedProbes.put(representative, related);
-        }
+    List<Action> operations =
+        decision.decision().transition().executedActions().stream()
+            .filter(
+                action ->
+                    action.kind() == ExecutorKind.RESOURCE && !action.task().equals("monitor"))
+            .toList();
+    hold(operations, probes);
+    hold(
+        operations.stream()
+            .filter(action -> isAbout(action, "stop") || isAbout(action, "demote"))
+            .toList(),
+        firstProbes);
+    // If an instance starts, the promotion follows it, and so the probes.
+    Set<String> probed =
+        firstProbes.stream().map(probe -> baseName(probe.resource())).collect(Collectors.toSet());
+    operations.stream()
+        .filter(action -> action.task().equals("start"))
+        .forEach(start -> probed.remove(baseName(start.resource())));
+    hold(
+        operations.stream()
+            .filter(
+                action ->
+                    isAbout(action, "promote") && probed.contains(baseName(action.resource())))
+            .toList(),
+        firstProbes);
+  }
+
+  /** Returns the resources that are marked to be probed again, as after a restart of the daemon. */
+  public static Set<Instance> uncheckedInstances(ClusterState state) {
+    Set<Instance> unchecked = new HashSet<>();
+    for (NodeState node : state.status().nodes()) {
+      node.history().stream()
+          .filter(history -> history.attributes().containsKey(ResourceHistory.PROBE_AGAIN))
+          .forEach(history -> unchecked.add(new Instance(history.resource(), node.name())));
+    }
+    return unchecked;
+  }
+
+  /** Returns the resources and nodes of the matching actions that wait for nothing. */
+  private List<Instance> firstOf(TransitionGraph transition, Predicate<Action> matches) {
+    List<Action> actions = transition.executedActions().stream().filter(matches).toList();
+    if (actions.isEmpty()) {
+      return List.of();
+    }
+    Set<Integer> waiting =
+        transition.dependencies().stream()
+            .filter(ActionDependency::isInGraph)
+            .map(ActionDependency::after)
+            .collect(Collectors.toSet());
+    return actions.stream()
+        .filter(action -> !waiting.contains(action.id()))
+        .map(action -> Objects.requireNonNull(names.instanceOf(action)))
+        .toList();
+  }
+
+  /** Whether an action is a task, or a notification about it. */
+  private static boolean isAbout(Action action, String task) {
+    Notification notification = Notification.of(action.parameters());
+    return task.equals(notification == null ? action.task() : notification.task());
+  }
+
+  private static String baseName(@Nullable String resource) {
+    return ResourceHistory.withoutInstanceNumber(String.valueOf(resource));
+  }
+
+  /** Holds the actions whose resources are related to one of the probes. */
+  private void hold(List<Action> actions, List<Instance> probes) {
+    Map<String, List<Instance>> running =
+        probes.stream().collect(Collectors.groupingBy(this::representativeOf));
+    for (Action action : actions) {
+      String representative = representativeOf(Objects.requireNonNull(action.resource()));
+      List<Instance> related = running.get(representative);
+      if (related != null) {
+        heldActions.add(action.id());
+        awaitedProbes.computeIfAbsent(representative, first -> new HashSet<>()).addAll(related);
       }
     }
   }

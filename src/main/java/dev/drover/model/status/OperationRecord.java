@@ -1,6 +1,7 @@
 package dev.drover.model.status;
 
 import dev.drover.model.StoredName;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,11 @@ public record OperationRecord(
   /** Ends the identifier of a resource's last failure. */
   public static final String LAST_FAILURE_SUFFIX = "_last_failure_0";
 
+  /**
+   * The attribute of a resource's latest record that names the stop or demotion that is running.
+   */
+  private static final String FOLLOWED_BY = "followed-by";
+
   /** Whether an operation is a part of a live migration. */
   public static boolean isMigration(String operation) {
     return operation.equals("migrate_to") || operation.equals("migrate_from");
@@ -70,6 +76,36 @@ public record OperationRecord(
   /** Whether this operation has started, and its result is not known yet. */
   public boolean awaitsResult() {
     return callId == -1;
+  }
+
+  /**
+   * Returns the task that has begun and has no result yet: this one, or a stop or demotion after
+   * it. Returns null if there is none.
+   */
+  public @Nullable String runningTask() {
+    return attributes.getOrDefault(FOLLOWED_BY, awaitsResult() ? operation : null);
+  }
+
+  /** Returns this record with the stop or demotion that has begun after it; null removes that. */
+  public OperationRecord followedBy(@Nullable String task) {
+    Map<String, String> changed = new LinkedHashMap<>(attributes);
+    changed.compute(FOLLOWED_BY, (name, previous) -> task);
+    return new OperationRecord(
+        id,
+        key,
+        operation,
+        intervalMs,
+        callId,
+        status,
+        exitCode,
+        expectedExitCode,
+        transitionKey,
+        lastRun,
+        lastChange,
+        exitReason,
+        migrateSource,
+        migrateTarget,
+        changed);
   }
 
   /** Whether this is a failed live migration, which is not recorded as the last failure. */

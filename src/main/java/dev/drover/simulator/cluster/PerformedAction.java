@@ -1,6 +1,7 @@
 package dev.drover.simulator.cluster;
 
 import dev.drover.model.plan.Action.ExecutedAction;
+import dev.drover.model.status.OcfExitCode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +23,15 @@ public record PerformedAction(
     Instant startTime,
     Instant endTime,
     boolean isResultLost) {
-  /** Returns whether the action ended with the expected result. */
+  /**
+   * Returns whether the action ended with the expected result, or is a probe that found a healthy
+   * service.
+   */
   public boolean succeeded() {
-    return !isResultLost && !executed.failed();
+    boolean isFoundRunning =
+        executed.action().isProbe()
+            && (executed.exitCode() == OcfExitCode.OK
+                || executed.exitCode() == OcfExitCode.PROMOTED);
+    return !isResultLost && (!executed.failed() || isFoundRunning);
   }
 }

@@ -186,12 +186,14 @@ class OperationEffectsTest {
   }
 
   @Test
-  void recordsBeginningOfActivatingOperationsOnly() throws Exception {
+  void runningStopKeepsTheResultOfTheStart() throws Exception {
     ClusterState state =
         stateAfter(cluster(), operation("start", 0, null), OperationResult.exited(0));
     StatusDraft draft = new StatusDraft(state);
     OperationHistoryWriter.recordStart(draft.node("quay"), operation("stop", 0, null).entry(), NOW);
-    assertEquals(state, draft.toState());
+    OperationRecord stopping = quay(draft.toState()).history().get(0).operations().get(0);
+    assertEquals("stop", stopping.runningTask());
+    assertEquals(quay(state).history().get(0).operations(), List.of(stopping.followedBy(null)));
     OperationHistoryWriter.recordStart(
         draft.node("quay"), operation("start", 0, null).entry(), NOW);
     OperationRecord recorded = quay(draft.toState()).history().get(0).operations().get(0);

@@ -237,7 +237,7 @@ class TransientAttributeUpdatesTest {
                 StatusPatch.between(before, state.status()), List.of(), List.of(), 0, List.of()));
     StatusPatch patch = ((LogEntry.StatusChange) MessageCodec.decodeEntry(entry)).patch();
     assertEquals(Map.of("pingd", "1"), patch.applyTo(before).nodes().get(0).privateAttributes());
-    leader.change(status -> status.node("a").daemonRestarted(Set.of()), "restarted");
+    leader.change(status -> status.node("a").daemonRestarted(), "restarted");
     assertEquals("pingd=1 (private)", showAttributes());
     leader.change(status -> status.node("a").clear(), "fenced");
     assertEquals("", showAttributes());
