@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Creates and closes the parts that members and worker nodes both have. */
 final class NodeRuntime implements AutoCloseable {
@@ -35,6 +36,7 @@ final class NodeRuntime implements AutoCloseable {
   final StopRequestHandler stopRequests;
   private final StartRecords startRecords;
   private final ResourceAgent resourceAgent;
+  private @Nullable NodeWorker worker;
 
   /**
    * Takes over an environment, which is closed last.
@@ -72,7 +74,7 @@ final class NodeRuntime implements AutoCloseable {
     this.watchdogFeeder =
         new WatchdogFeeder(
             this::healthCheck,
-            isShutDown,
+            () -> isShutDown.getAsBoolean() && !isResetExpected(),
             LeaseRequirement.in(site.dataFolder(), machine.kernelBootId()),
             leaseClock,
             logger,
@@ -80,7 +82,15 @@ final class NodeRuntime implements AutoCloseable {
   }
 
   NodeWorker createWorker(MessageSender messageSender, OperationLog operationListener) {
-    return new NodeWorker(context, resourceAgent, startRecords, messageSender, operationListener);
+    worker = new NodeWorker(context, resourceAgent, startRecords, messageSender, operationListener);
+    return worker;
+  }
+
+  /** Whether services stay on this node without the leader's knowledge, which relies on a reset. */
+  private boolean isResetExpected() {
+    return watchdogFeeder.isLeaseRequired()
+        && worker != null
+        && worker.hasLeftServicesWithoutLeader();
   }
 
   /** Arms the watchdog if the site file names one. */

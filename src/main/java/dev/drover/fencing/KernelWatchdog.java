@@ -84,6 +84,7 @@ public final class KernelWatchdog {
   private final WatchdogProperties properties;
   private final Duration interval;
   private final BooleanSupplier isHealthy;
+  private final BooleanSupplier isPaused;
   private final TaskTimer timer;
   private final Consumer<String> logger;
   private boolean isStopped;
@@ -93,12 +94,14 @@ public final class KernelWatchdog {
       WatchdogProperties properties,
       Duration interval,
       BooleanSupplier isHealthy,
+      BooleanSupplier isPaused,
       TaskTimer timer,
       Consumer<String> logger) {
     this.device = device;
     this.properties = properties;
     this.interval = interval;
     this.isHealthy = isHealthy;
+    this.isPaused = isPaused;
     this.timer = timer;
     this.logger = logger;
   }
@@ -110,6 +113,7 @@ public final class KernelWatchdog {
    * @param interval the time between two keepalives; at most half of the device's timeout
    * @param isHealthy is called at each interval and must not block; once it returns false, the
    *     reset cannot be prevented
+   * @param isPaused leaves out a keepalive; later ones prevent the reset if they come in time
    * @param timer should have no other tasks, because a long one would cause a reset
    * @param logger receives warnings; must not throw an exception
    * @throws WatchdogUnavailableException if there is no usable watchdog; then none is armed
@@ -120,6 +124,7 @@ public final class KernelWatchdog {
       WatchdogProperties properties,
       Duration interval,
       BooleanSupplier isHealthy,
+      BooleanSupplier isPaused,
       TaskTimer timer,
       Consumer<String> logger)
       throws WatchdogUnavailableException {
@@ -138,7 +143,8 @@ public final class KernelWatchdog {
     }
     try {
       KernelWatchdog watchdog =
-          new KernelWatchdog(opener.open(file), properties, interval, isHealthy, timer, logger);
+          new KernelWatchdog(
+              opener.open(file), properties, interval, isHealthy, isPaused, timer, logger);
       watchdog.sendKeepalive();
       return watchdog;
     } catch (IOException e) {
@@ -163,7 +169,9 @@ public final class KernelWatchdog {
       return;
     }
     try {
-      write(KEEPALIVE);
+      if (!isPaused.getAsBoolean()) {
+        write(KEEPALIVE);
+      }
     } catch (IOException e) {
       logger.accept("watchdog: sending a keepalive failed: " + e.getMessage());
     }

@@ -164,7 +164,14 @@ class KernelWatchdogTest {
   private KernelWatchdog armWatchdog(Path file, WatchdogProperties properties)
       throws WatchdogUnavailableException {
     return KernelWatchdog.arm(
-        file, DeviceOpener.KERNEL, properties, INTERVAL, isHealthy::get, timer, warnings::add);
+        file,
+        DeviceOpener.KERNEL,
+        properties,
+        INTERVAL,
+        isHealthy::get,
+        () -> false,
+        timer,
+        warnings::add);
   }
 
   private String findArmProblem(Path file, WatchdogProperties properties) {

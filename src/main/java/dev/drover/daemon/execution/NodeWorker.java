@@ -209,6 +209,11 @@ public final class NodeWorker implements AutoCloseable {
     return shutdownConfirmed.isDone();
   }
 
+  /** Whether this node decides for itself, and has not stopped all its services. */
+  public boolean hasLeftServicesWithoutLeader() {
+    return localListener != null && !startRecords.resources().isEmpty();
+  }
+
   /**
    * Asks the current or the next leader for permission to shut down.
    *

@@ -97,6 +97,12 @@ final class WatchdogFencing implements WatchdogLeaseGranter.Leader {
   void replicateLeases() {
     Map<String, Long> changes =
         leaseGranter.changedResetTimes(clusterController.state().status().nodes());
+    for (FencingAssignment assignment : List.copyOf(awaitedResets.keySet())) {
+      if (Long.valueOf(0).equals(changes.get(assignment.target()))
+          && awaitedResets.remove(assignment) != null) {
+        listener.fencingEnded(assignment, false, "it does not need a lease any more");
+      }
+    }
     if (!changes.isEmpty()) {
       clusterController.changeStatus(
           status -> changes.forEach((node, resetMillis) -> setResetTime(status, node, resetMillis)),

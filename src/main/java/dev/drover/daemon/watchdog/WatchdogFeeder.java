@@ -38,6 +38,7 @@ public final class WatchdogFeeder implements AutoCloseable {
   private final DaemonLogger daemonLogger;
   private final TaskTimer timer;
   private volatile boolean isLeaseRequired;
+  private volatile boolean isLeaseExpired;
   private volatile @Nullable ArmedDevice device;
   private volatile @Nullable KernelWatchdog watchdog;
 
@@ -110,7 +111,8 @@ public final class WatchdogFeeder implements AutoCloseable {
               current.opener,
               current.properties,
               interval.compareTo(MAX_FEED_INTERVAL) > 0 ? MAX_FEED_INTERVAL : interval,
-              () -> isHealthy.getAsBoolean() && mayFeed(current.lease),
+              isHealthy,
+              () -> checkExpiry(current.lease),
               timer,
               daemonLogger::warn);
       daemonLogger.log(
@@ -120,12 +122,21 @@ public final class WatchdogFeeder implements AutoCloseable {
     }
   }
 
-  private boolean mayFeed(WatchdogLease lease) {
-    if (!isLeaseRequired || lease.isValid()) {
-      return true;
+  /**
+   * Returns whether the lease has expired, and logs each change of that. A later lease prevents the
+   * reset. Otherwise two members that need each other for a majority could be reset in turn for
+   * ever.
+   */
+  private boolean checkExpiry(WatchdogLease lease) {
+    boolean wasExpired = isLeaseExpired;
+    isLeaseExpired = isLeaseRequired && !lease.isValid();
+    if (isLeaseExpired != wasExpired) {
+      daemonLogger.warn(
+          isLeaseExpired
+              ? "watchdog lease: expired (this machine will be reset)"
+              : "watchdog lease: renewed (this machine is not reset)");
     }
-    daemonLogger.warn("watchdog lease: expired (this machine will be reset)");
-    return false;
+    return isLeaseExpired;
   }
 
   /**
@@ -140,7 +151,7 @@ public final class WatchdogFeeder implements AutoCloseable {
   }
 
   /** Whether the machine is reset when its lease expires. */
-  boolean isLeaseRequired() {
+  public boolean isLeaseRequired() {
     return isLeaseRequired;
   }
 
@@ -185,6 +196,10 @@ public final class WatchdogFeeder implements AutoCloseable {
     if (!isLeaseRequired) {
       return;
     }
+    if (isLeaseExpired) {
+      // A leader of an earlier release may still rely on the reset.
+      letExpire();
+    }
     isLeaseRequired = false;
     daemonLogger.log("watchdog lease: no longer required");
     try {
@@ -211,7 +226,7 @@ public final class WatchdogFeeder implements AutoCloseable {
   public void close() {
     KernelWatchdog armed = watchdog;
     if (armed != null && isShutDown.getAsBoolean()) {
-      if (!armed.disarm()) {
+      if (isLeaseExpired || !armed.disarm()) {
         daemonLogger.warn("watchdog: cannot be stopped (this machine will be reset)");
       }
       dropLeaseRequirement();

@@ -56,6 +56,47 @@ class WatchdogFencingTest {
   }
 
   @Test
+  void memberThatShutsDownAloneIsResetIfAServiceKeepsRunning() {
+    try (ScriptedCluster cluster = startThreeMembers()) {
+      cluster.apply(cluster.configuration().replace("{priority: 10}", "{is-managed: false}"));
+      cluster.awaitIdle();
+      cluster.begin(Step.Kind.ISOLATE, "n1");
+      cluster.machine("n1").shutDown();
+
+      cluster.awaitLog("n1: the watchdog resets this machine");
+      cluster.assertLogged("web left running", "watchdog: stays armed");
+    }
+  }
+
+  @Test
+  void memberThatRegainsQuorumInTimeIsNotReset() {
+    try (ScriptedCluster cluster = startThreeMembers()) {
+      cluster.cutPower("n3");
+      Runnable reconnect = cluster.begin(Step.Kind.ISOLATE, "n2");
+      cluster.awaitLog("watchdog lease: expired", 2);
+      reconnect.run();
+
+      cluster.awaitLog("watchdog lease: renewed", 2);
+      cluster.awaitLog("n3: fencing succeeded");
+      assertFalse(cluster.isLogged("the watchdog resets this machine"), cluster::log);
+    }
+  }
+
+  @Test
+  void fencingFailsIfItsNodeIsReleasedMeanwhile() {
+    try (ScriptedCluster cluster = startThreeMembers()) {
+      String node = cluster.awaitFollower();
+      cluster.succeed("amend", Operator.nodeAttribute(node, "terminate", "true"));
+      cluster.awaitLog("no fencing device for " + node);
+      cluster.apply(cluster.configuration().replace("watchdog-timeout: -1", "watchdog-timeout: 0"));
+
+      cluster.awaitLog(node + ": fencing failed");
+      cluster.simulation.time.runFor(LEADER_WAIT);
+      assertFalse(cluster.isLogged("fencing succeeded"), cluster::log);
+    }
+  }
+
+  @Test
   void disabledOptionReleasesAllNodes() {
     try (ScriptedCluster cluster = startThreeMembers()) {
       cluster.apply(cluster.configuration().replace("watchdog-timeout: -1", "watchdog-timeout: 0"));

@@ -138,10 +138,14 @@ class WatchdogFeederTest {
     assertEquals(11, feedCount());
     clock.advance(5_000);
     assertEquals(15, feedCount(), "the last lease was requested half a second earlier");
+    clock.advance(3_000);
+    receiveGrant(LEADER, lastRequest().sentAt(), true);
+    clock.advance(1_000);
+    assertEquals(15, feedCount(), "an old request gives no lease");
+    assertTrue(log.toString().contains("watchdog lease: expired"), log::toString);
     receiveGrant(LEADER, leaseClock.now(), true);
     clock.advance(60_000);
-    assertEquals(15, feedCount(), "an expired lease cannot be renewed");
-    assertTrue(log.toString().contains("watchdog lease: expired"), log::toString);
+    assertEquals(20, feedCount(), "a new lease lasts as long as any other");
   }
 
   @Test
@@ -179,6 +183,18 @@ class WatchdogFeederTest {
     assertFalse(Files.exists(folder.resolve("promise")));
     clock.advance(60_000);
     assertEquals(61, feedCount());
+  }
+
+  @Test
+  void onlyNewLeasePreventsResetAfterExpiry() throws Exception {
+    requireLease();
+    clock.advance(8_000);
+    long feeds = feedCount();
+
+    receiveGrant(LEADER, 0, false);
+    clock.advance(60_000);
+
+    assertEquals(feeds, feedCount());
   }
 
   @Test
