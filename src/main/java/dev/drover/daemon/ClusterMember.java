@@ -392,7 +392,9 @@ public final class ClusterMember
     runtime.fencingService.useConfiguration(parts.replicatedState.current().state());
     ActiveLeader activeLeader = activeLeader();
     if (activeLeader == null) {
-      warmUp.scheduleOnce();
+      if (runtime.environment.needsWarmUp()) {
+        warmUp.scheduleOnce();
+      }
       return;
     }
     if (hasNewRules) {

@@ -12,13 +12,21 @@ import org.jspecify.annotations.Nullable;
  * @param digest the digest of the parameters, as the operation history stores it
  * @param metaAttributes the meta attributes, such as those of the clone that the resource was in;
  *     null if an earlier release started it
+ * @param stopBegun true while a stop is running; otherwise null
  */
 public record StartRecord(
     String resource,
     AgentId agent,
     Map<String, String> parameters,
     String digest,
-    @Nullable Map<String, String> metaAttributes) {
+    @Nullable Map<String, String> metaAttributes,
+    @Nullable Boolean stopBegun) {
+  /** Returns this record at the beginning of a stop, or after its failure. */
+  public StartRecord withStopBegun(boolean isStopping) {
+    return new StartRecord(
+        resource, agent, parameters, digest, metaAttributes, isStopping ? true : null);
+  }
+
   /** Omits the parameters, because they may contain passwords. */
   @Override
   public String toString() {

@@ -58,6 +58,7 @@ final class DeviceAttemptRunner {
   private boolean isDelayDone;
   private boolean isCancelled;
   private boolean hasStarted;
+  private volatile boolean isUnwanted;
   private volatile boolean isDelayShortened;
   private volatile List<FencingDevice> level = List.of();
 
@@ -84,11 +85,12 @@ final class DeviceAttemptRunner {
   }
 
   /**
-   * Cancels the request if no device was asked yet.
+   * Cancels the request if no device was asked yet. Otherwise no failed fencing call is repeated.
    *
    * @return false if a device was asked, because its effect is unknown
    */
   synchronized boolean cancelBeforeStart() {
+    isUnwanted = true;
     isCancelled |= !hasStarted;
     return !hasStarted;
   }
@@ -144,7 +146,12 @@ final class DeviceAttemptRunner {
               }
               return runner
                   .run(
-                      device, action, request.node(), request.timeout(), this::startUnlessCancelled)
+                      device,
+                      action,
+                      request.node(),
+                      request.timeout(),
+                      this::startUnlessCancelled,
+                      () -> !isUnwanted || !action.isFencing())
                   .thenApply(result -> recordResult(device, action, result, startTime));
             });
   }

@@ -82,7 +82,12 @@ public final class ReplicatedState implements ReplicatedStateMachine {
       for (GroupView.Entry entry : entries) {
         copy.apply(entry.index(), MessageCodec.decodeEntry(entry.content()));
       }
-      assumed = new View(copy.snapshot(), copy.state());
+      synchronized (this) {
+        // The replication may have applied later entries meanwhile.
+        if (current.snapshot().index() == applied.snapshot().index()) {
+          assumed = new View(copy.snapshot(), copy.state());
+        }
+      }
     }
   }
 
@@ -101,8 +106,7 @@ public final class ReplicatedState implements ReplicatedStateMachine {
     }
     byte[] reply = MessageCodec.encode(stateMachine.apply(index, entry));
     ClusterState before = current.state();
-    current = new View(stateMachine.snapshot(), stateMachine.state());
-    assumed = null;
+    publish();
     listener.entryApplied(entry, before);
     return reply;
   }
@@ -119,7 +123,12 @@ public final class ReplicatedState implements ReplicatedStateMachine {
     } catch (IOException e) {
       throw new UncheckedIOException("a snapshot cannot be read", e);
     }
+    publish();
+  }
+
+  private synchronized void publish() {
     current = new View(stateMachine.snapshot(), stateMachine.state());
+    assumed = null;
   }
 
   /**

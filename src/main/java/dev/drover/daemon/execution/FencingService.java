@@ -7,6 +7,7 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.process.SystemTimer;
+import dev.drover.executor.process.TaskTimer;
 import dev.drover.fencing.FencingExecutor;
 import dev.drover.fencing.FencingExecutor.FencingConfiguration;
 import dev.drover.fencing.FencingHistory;
@@ -71,16 +72,13 @@ public final class FencingService implements AutoCloseable {
     this.timer = machine.newTimer("fence-timer");
     this.daemonLogger = context.logger();
     history = new FencingHistory(MAX_HISTORY, clock);
+    TaskTimer waits = new StallAwareTimer(context, timer);
     runner =
         new DeviceRunner(
-            agents, new FenceAgentMetadataCache(agents, new XmlFenceAgentMetadataReader()), timer);
+            agents, new FenceAgentMetadataCache(agents, new XmlFenceAgentMetadataReader()), waits);
     fencingExecutor =
         new FencingExecutor(
-            runner,
-            new TargetCheck(runner, timer),
-            history,
-            new StallAwareTimer(context, timer),
-            machine.random());
+            runner, new TargetCheck(runner, timer), history, waits, machine.random());
   }
 
   /** Replaces the fencing devices and levels by those of a configuration. */

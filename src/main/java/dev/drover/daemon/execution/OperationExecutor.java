@@ -252,17 +252,19 @@ public final class OperationExecutor {
     if (queue != null && queue.isEmpty()) {
       queues.remove(resource);
     }
-    addResult(
-        new OperationReport(
-            ++lastSerial,
-            false,
-            assignment,
-            FailureReason.addTo(assignment, agentResult),
-            agentResult.nonReloadableParameters(),
-            agentResult.startRecord(),
-            runner.takeFoundStopped(resource) && !assignment.operation().isExpectedResult(result)
-                ? true
-                : null));
+    boolean wasStopped =
+        runner.takeFoundStopped(resource) && !assignment.operation().isExpectedResult(result);
+    if (!reportInterruptedStop(assignment, result)) {
+      addResult(
+          new OperationReport(
+              ++lastSerial,
+              false,
+              assignment,
+              FailureReason.addTo(assignment, agentResult),
+              agentResult.nonReloadableParameters(),
+              agentResult.startRecord(),
+              wasStopped ? true : null));
+    }
     if (changesState(assignment) && !isStillChanging) {
       monitors.resume(
           resource,
@@ -282,11 +284,33 @@ public final class OperationExecutor {
     return !READ_ONLY_TASKS.contains(assignment.operation().entry().task());
   }
 
+  /**
+   * Reports a failed probe in place of the first monitor after an interrupted stop, of which the
+   * leader may not know. So another stop follows, and no failure is counted.
+   *
+   * @return false if the result is to be reported as it is
+   */
+  private boolean reportInterruptedStop(OperationAssignment assignment, OperationResult result) {
+    OperationHistoryWriter.HistoryEntry entry = assignment.operation().entry();
+    if (!entry.task().equals("monitor")
+        || result.status() == OperationResult.CANCELLED
+        || !startRecords.takeInterruptedStop(entry.resource())) {
+      return false;
+    }
+    OperationResult failure =
+        new OperationResult(
+            OperationResult.ERROR, OcfExitCode.GENERIC_ERROR, NodeReport.STOP_INTERRUPTED);
+    addResult(new OperationReport(++lastSerial, false, assignment, failure, null, null, true));
+    return true;
+  }
+
   /** A first monitor of a service that was stopped here finds no failure, and is not repeated. */
   private void addMonitorResult(
       boolean isChange, OperationAssignment assignment, OperationResult result) {
     String resource = assignment.operation().entry().resource();
-    if (isChange
+    if (!isChange && reportInterruptedStop(assignment, result)) {
+      monitors.removeAll(resource);
+    } else if (isChange
         || assignment.operation().isExpectedResult(result)
         || !result.isAsExpected("monitor", OcfExitCode.NOT_RUNNING)
         || startRecords.find(resource) != null) {

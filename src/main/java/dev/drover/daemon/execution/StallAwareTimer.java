@@ -8,8 +8,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Ends the delay of a fencing on the event loop. If the daemon has just stood still, the delay
- * lasts a little longer: the target may have returned, or another member may lead by now.
+ * Ends the delays and waits of fencing on the event loop. If the daemon has just stood still, the
+ * delay lasts a little longer: the target may have returned, or another member may lead by now.
  */
 final class StallAwareTimer implements TaskTimer {
   private static final Duration TICK = Duration.ofMillis(500);

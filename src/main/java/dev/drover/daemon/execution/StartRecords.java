@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -31,10 +32,16 @@ public final class StartRecords {
    */
   private final Set<String> doubtful = new HashSet<>();
 
+  /** Resources that an earlier daemon was stopping when it ended, until the leader is told. */
+  private final Set<String> interruptedStops = new HashSet<>();
+
   /** Reads the records that a store has kept. */
   StartRecords(StartRecordStore store) {
     this.store = store;
     store.read().forEach(record -> records.put(record.resource(), record));
+    records.values().stream()
+        .filter(record -> record.stopBegun() != null)
+        .forEach(record -> interruptedStops.add(record.resource()));
   }
 
   /** Reads the records in a node's data directory. */
@@ -88,12 +95,22 @@ public final class StartRecords {
   }
 
   /**
-   * Records a start before it begins, because an interrupted start may have started the service.
+   * Records a start or stop before it begins, because it may take effect although it is
+   * interrupted.
    */
-  void operationStarting(OperationAssignment assignment) {
+  synchronized void operationStarting(OperationAssignment assignment) {
+    StartRecord startRecord = records.get(resource(assignment));
     if (STARTING.contains(task(assignment))) {
       recordRunning(assignment);
+    } else if (task(assignment).equals("stop") && startRecord != null) {
+      interruptedStops.remove(startRecord.resource());
+      put(startRecord.withStopBegun(true));
     }
+  }
+
+  /** Returns once whether the end of an earlier daemon has interrupted the stop of a resource. */
+  synchronized boolean takeInterruptedStop(String resource) {
+    return interruptedStops.remove(resource);
   }
 
   /** Updates the record after an operation other than a probe. */
@@ -107,6 +124,8 @@ public final class StartRecords {
         remove(resource);
       } else if (result.status() != OperationResult.CANCELLED) {
         doubtful.add(resource);
+        Optional.ofNullable(records.get(resource))
+            .ifPresent(kept -> put(kept.withStopBegun(false)));
       }
     } else if (STARTING.contains(task(assignment))
         && result.status() == OperationResult.NOT_INSTALLED) {
@@ -123,8 +142,13 @@ public final class StartRecords {
             call.agent(),
             resourceParameters(call),
             call.digest(),
-            call.meta());
+            call.meta(),
+            null);
     doubtful.remove(startRecord.resource());
+    put(startRecord);
+  }
+
+  private void put(StartRecord startRecord) {
     if (!startRecord.equals(records.put(startRecord.resource(), startRecord))) {
       store.write(startRecord);
     }

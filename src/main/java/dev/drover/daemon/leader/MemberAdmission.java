@@ -77,6 +77,8 @@ public final class MemberAdmission {
         && status.groupId().equals(replica.logIdentity().id().toString())
         && !membersBeingAdded.contains(status.node())
         && !replica.members().isEmpty()
+        // Until the removal is complete, the leader needs the vote of that member.
+        && !replica.isTwoMemberCluster()
         && replica.members().stream().noneMatch(voter -> voter.name().equals(status.node()));
   }
 

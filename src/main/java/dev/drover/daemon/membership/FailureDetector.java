@@ -157,12 +157,12 @@ public final class FailureDetector {
     if (reachable.contains(peer) || absences.getOrDefault(peer, 0) != absence) {
       return;
     }
-    if (result == Result.REFUSED) {
+    boolean isListener = site.member(peer.name()).isPresent();
+    if (isListener && result == Result.REFUSED) {
       endedDaemons.add(peer);
     }
     UnreachableDaemonState daemon =
-        UnreachableDaemonState.of(
-            result, endedDaemons.contains(peer), site.member(peer.name()).isPresent());
+        UnreachableDaemonState.of(result, endedDaemons.contains(peer), isListener);
     if (previous == UnreachableDaemonState.STARTING && daemon == UnreachableDaemonState.ENDED) {
       // Its port may be closed for a moment, or systemd may be starting the daemon once more.
       daemon = previous;
@@ -234,15 +234,14 @@ public final class FailureDetector {
      * Interprets the result of a probe.
      *
      * @param hasEnded whether the last reachable daemon is known to have ended
-     * @param isListener whether a daemon of that node listens at all; otherwise another program
-     *     answers
+     * @param isListener whether a daemon of that node listens at all; otherwise only the end of its
+     *     connections tells that it has ended
      */
     static UnreachableDaemonState of(Result result, boolean hasEnded, boolean isListener) {
-      return switch (result) {
-        case NO_ANSWER -> UNREACHABLE;
-        case REFUSED -> ENDED;
-        case ACCEPTED -> !isListener ? ENDED : hasEnded ? STARTING : HUNG;
-      };
+      if (result == Result.NO_ANSWER) {
+        return UNREACHABLE;
+      }
+      return !hasEnded ? HUNG : isListener && result == Result.ACCEPTED ? STARTING : ENDED;
     }
 
     /**

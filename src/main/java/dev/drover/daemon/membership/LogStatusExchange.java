@@ -3,6 +3,7 @@ package dev.drover.daemon.membership;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.messaging.MessageSender;
+import dev.drover.raft.replica.RaftReplica;
 import java.io.IOException;
 import java.net.BindException;
 import java.util.function.BooleanSupplier;
@@ -13,12 +14,16 @@ import java.util.function.Consumer;
  * only.
  */
 public final class LogStatusExchange {
+  /** A status arrives once a second, and an election takes far less time than so many. */
+  private static final int MAX_BLOCKED_ELECTIONS = 5;
+
   private final NodeContext context;
   private final StartupLogSelection logSelection;
   private final MessageSender messageSender;
   private final BooleanSupplier hasLeader;
   private final BooleanSupplier isShuttingDown;
   private final Consumer<String> onReplicationFailure;
+  private int blockedElections;
 
   /**
    * Creates an exchange that has sent nothing yet.
@@ -62,9 +67,9 @@ public final class LogStatusExchange {
     }
   }
 
-  /** Sends the status to all other members until this one follows a leader. */
+  /** Sends the status to all other members until this one follows a leader, and has a vote. */
   public void resendUntilFollowing() {
-    if (logSelection.replica() == null || logSelection.isJoining() || !hasLeader.getAsBoolean()) {
+    if (!logSelection.isMember() || !hasLeader.getAsBoolean()) {
       context.site().members().stream()
           .filter(member -> !member.name().equals(context.node()))
           .forEach(member -> send(member.name()));
@@ -99,10 +104,33 @@ public final class LogStatusExchange {
       dropLogAndRestart("`%s` has a later log, of epoch `%d`".formatted(from, status.epoch()));
       return false;
     }
+    blockedElections = blocksElectionOf(status) ? blockedElections + 1 : 0;
+    if (blockedElections >= MAX_BLOCKED_ELECTIONS) {
+      dropLogAndRestart("`%s` has failed while it was removing this member".formatted(from));
+      return false;
+    }
     if (logSelection.replica() != null && !status.isLogOpen()) {
       send(from);
     }
     return true;
+  }
+
+  /**
+   * Whether this member of a pair may be the only one that has the entry of its own removal. Then
+   * it neither votes for the other one nor stands for election. The other one has all committed
+   * entries.
+   */
+  private boolean blocksElectionOf(ClusterMessage.LogStatus other) {
+    RaftReplica replica = logSelection.replica();
+    return replica != null
+        && replica.isTwoMemberCluster()
+        && context.site().members().size() == 2
+        && !logSelection.isMember()
+        && !logSelection.isJoining()
+        && !hasLeader.getAsBoolean()
+        && other.isLogOpen()
+        && !other.asksToJoin()
+        && other.groupId().equals(replica.logIdentity().id().toString());
   }
 
   /** Drops the log after the leader has removed this member from the replication. */

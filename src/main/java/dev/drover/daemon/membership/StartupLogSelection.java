@@ -96,7 +96,8 @@ public final class StartupLogSelection implements OpenLog {
     return replica == null ? store.folder().readIdentity() : Optional.of(replica.logIdentity());
   }
 
-  private boolean isMember() {
+  /** Returns whether this member is a voter according to its own log. */
+  boolean isMember() {
     return replica != null
         && replica.members().stream().anyMatch(member -> member.name().equals(site.node()));
   }

@@ -132,12 +132,7 @@ public final class TwoMemberFailover {
    * @return whether the other member has no log, and still counts as a voter
    */
   public boolean logStatusReceived(String peer, boolean asksToJoin) {
-    RaftReplica replica = logSelection.replica();
-    boolean isVoterWithoutLog =
-        asksToJoin
-            && replica != null
-            && isTwoMemberCluster()
-            && replica.members().stream().anyMatch(voter -> voter.name().equals(peer));
+    boolean isVoterWithoutLog = asksToJoin && isTwoMemberCluster();
     noLogReports = isVoterWithoutLog ? noLogReports + 1 : 0;
     if (noLogReports >= NO_LOG_REPORT_LIMIT && state instanceof PairState.Together) {
       context.logger().warn("`%s` has lost its log and cannot vote".formatted(peer));

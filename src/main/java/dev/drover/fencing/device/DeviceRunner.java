@@ -95,23 +95,26 @@ public final class DeviceRunner {
       FenceAgentAction action,
       @Nullable String node,
       Duration defaultTimeout) {
-    return run(device, action, node, defaultTimeout, () -> true);
+    return run(device, action, node, defaultTimeout, () -> true, () -> true);
   }
 
   /**
    * Asks a device for an action that may be cancelled while it waits for the device.
    *
    * @param mayStart is called when the device is free, just before it is asked
+   * @param mayRetry is called before each further attempt
    */
   public CompletableFuture<FenceAgentResult> run(
       FencingDevice device,
       FenceAgentAction action,
       @Nullable String node,
       Duration defaultTimeout,
-      BooleanSupplier mayStart) {
+      BooleanSupplier mayStart,
+      BooleanSupplier mayRetry) {
     Duration timeout = device.options().timeout(action, defaultTimeout);
     return metadata(device)
-        .thenCompose(metadata -> runWhenFree(device, action, node, metadata, timeout, mayStart))
+        .thenCompose(
+            metadata -> runWhenFree(device, action, node, metadata, timeout, mayStart, mayRetry))
         .exceptionally(failure -> FenceAgentResult.notStarted(describeFailure(failure)));
   }
 
@@ -121,7 +124,8 @@ public final class DeviceRunner {
       @Nullable String node,
       FenceAgentMetadata metadata,
       Duration timeout,
-      BooleanSupplier mayStart) {
+      BooleanSupplier mayStart,
+      BooleanSupplier mayRetry) {
     Function<Duration, FenceAgentCall> createCall =
         remaining -> FenceAgentCallBuilder.build(device, action, node, metadata, remaining);
     int attemptsLeft = device.options().maxAttempts(action);
@@ -143,7 +147,8 @@ public final class DeviceRunner {
           // Also catches exceptions of the call, so that the device is always released.
           return CompletableFuture.completedFuture(timeout)
               .thenCompose(
-                  availableTime -> runWithRetries(createCall, action, availableTime, attemptsLeft))
+                  availableTime ->
+                      runWithRetries(createCall, action, availableTime, attemptsLeft, mayRetry))
               .whenComplete((result, failure) -> deviceQueues.release(device));
         });
   }
@@ -152,7 +157,8 @@ public final class DeviceRunner {
       Function<Duration, FenceAgentCall> createCall,
       FenceAgentAction action,
       Duration timeout,
-      int attemptsLeft) {
+      int attemptsLeft,
+      BooleanSupplier mayRetry) {
     Duration deadline = timer.now().plus(timeout);
     return fenceAgent
         .run(createCall.apply(timeout))
@@ -168,26 +174,17 @@ public final class DeviceRunner {
               }
               return pause()
                   .thenCompose(
-                      ignored ->
-                          retry(
-                              createCall,
-                              action,
-                              deadline.minus(timer.now()),
-                              attemptsLeft,
-                              result));
+                      ignored -> {
+                        // On a busy machine, the pause may have taken all of the remaining time.
+                        Duration remaining = deadline.minus(timer.now());
+                        return remaining.isNegative()
+                                || remaining.isZero()
+                                || !mayRetry.getAsBoolean()
+                            ? CompletableFuture.completedFuture(result)
+                            : runWithRetries(
+                                createCall, action, remaining, attemptsLeft - 1, mayRetry);
+                      });
             });
-  }
-
-  private CompletableFuture<FenceAgentResult> retry(
-      Function<Duration, FenceAgentCall> createCall,
-      FenceAgentAction action,
-      Duration remaining,
-      int attemptsLeft,
-      FenceAgentResult previousResult) {
-    // On a busy machine, the pause may have taken all of the remaining time.
-    return remaining.isNegative() || remaining.isZero()
-        ? CompletableFuture.completedFuture(previousResult)
-        : runWithRetries(createCall, action, remaining, attemptsLeft - 1);
   }
 
   private CompletableFuture<Boolean> pause() {

@@ -28,7 +28,8 @@ class StartRecordFilesTest {
         new AgentId("ocf", "test", "web"),
         Map.of("password", password),
         "d",
-        Map.of("clone-max", "2"));
+        Map.of("clone-max", "2"),
+        null);
   }
 
   private StartRecordFiles files(String boot) {

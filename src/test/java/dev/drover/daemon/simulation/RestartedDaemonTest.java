@@ -1,10 +1,12 @@
 package dev.drover.daemon.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Restarts daemons as an upgrade does: their services keep running, and no node is fenced. */
@@ -40,6 +42,24 @@ class RestartedDaemonTest {
       assertTrue(cluster.isRunning("web", "n1"), cluster::log);
       cluster.assertLogged("web on n1: start succeeded", "n1: the daemon ends");
       assertWebWasUndisturbed(cluster);
+    }
+  }
+
+  @Test
+  void interruptedStopIsRepeatedAlthoughNoLeaderKnewOfIt() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
+      cluster.machine("n1").services.callTimes.put("stop web", Duration.ofSeconds(1));
+      Runnable powerOn = cluster.cutPower("n2");
+      cluster.cutPower("n3");
+      cluster.awaitCall("stop web n1");
+
+      cluster.machine("n1").killDaemon();
+      powerOn.run();
+
+      cluster.await("web starts again", () -> cluster.countCalls("start web") == 2);
+      cluster.assertLogged("its stop was interrupted", "web on n1: stop succeeded");
+      assertFalse(
+          cluster.send("status", Map.of("full", "")).text().contains("fail-count"), cluster::log);
     }
   }
 
