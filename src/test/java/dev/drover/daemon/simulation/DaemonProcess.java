@@ -135,7 +135,9 @@ final class DaemonProcess implements DaemonEnvironment {
           ConnectionListener listener,
           Backoff backoff,
           ScheduledExecutorService scheduler) {
-        networkThread.execute(
+        // Any link may become the oldest one, which carries the messages.
+        networkThread.after(
+            cluster.time.between(0, 50),
             () -> cluster.network.dial(DaemonProcess.this, address, listener, backoff));
         return networkThread::shutdownNow;
       }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,6 +28,9 @@ final class FaultInjector {
 
   /** The faults under which the cluster need not recover, until they end. */
   private final List<Step> hindrances = new ArrayList<>();
+
+  /** The link over which each node got the latest assignment that a step waited for. */
+  private final Map<String, Integer> usedLinks = new HashMap<>();
 
   private int unfinishedCount;
 
@@ -73,13 +77,14 @@ final class FaultInjector {
         });
   }
 
-  void sending(String receiver, Frame frame) {
+  void sending(String receiver, int link, Frame frame) {
     if (frame.kind() == ASSIGNMENT && !waitingSteps.isEmpty()) {
       try {
         var message =
             (ClusterMessage.OperationAssignmentMessage)
                 MessageCodec.decodeMessage(frame.kind(), frame.payload());
         if (CHANGING_TASKS.contains(message.assignment().operation().entry().task())) {
+          usedLinks.put(receiver, link);
           triggered(Step.Trigger.ASSIGNMENT, receiver);
         }
       } catch (IOException e) {
@@ -106,9 +111,12 @@ final class FaultInjector {
 
   private void inject(Step step, String subject) {
     String node =
-        step.node().equals(Step.SUBJECT)
-            ? subject
-            : step.node().equals(Step.LEADER) ? cluster.lastLeader() : step.node();
+        switch (step.node()) {
+          case Step.SUBJECT -> subject;
+          case Step.LEADER -> cluster.lastLeader();
+          case Step.HOST -> cluster.lastHost();
+          default -> step.node();
+        };
     cluster.log("story", step + (node.equals(step.node()) ? "" : " (" + node + ")"));
     cluster.progress.disturbed();
     Runnable undo = begin(step, cluster.machine(node));
@@ -127,7 +135,10 @@ final class FaultInjector {
   /** Begins a step, and returns what ends it. */
   Runnable begin(Step step, SimulatedMachine machine) {
     String node = machine.name;
-    String argument = step.argument();
+    String argument =
+        step.argument().equals(Step.USED_LINK)
+            ? usedLinks.getOrDefault(node, 0).toString()
+            : step.argument();
     Duration duration = Duration.ofMillis(step.durationMillis());
     return switch (step.kind()) {
       case POWER_LOSS -> {

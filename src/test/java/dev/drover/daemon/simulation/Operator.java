@@ -197,7 +197,13 @@ final class Operator {
                     service ->
                         known.status().nodes().stream()
                             .anyMatch(node -> hasFinalFailure(node, service)))
-                .forEach(service -> change("", "cleanup", Map.of("resource", service), () -> {})));
+                .forEach(
+                    service ->
+                        change(
+                            cluster.lastLeader(),
+                            "cleanup",
+                            Map.of("resource", service),
+                            () -> {})));
     return state.isPresent();
   }
 

@@ -6,6 +6,7 @@ import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.format.report.FailedOperation;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.PeerRole;
@@ -13,6 +14,7 @@ import dev.drover.virtual.VirtualTime;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +48,12 @@ final class ProgressCheck {
   private final Map<String, Integer> bootsWithContact = new HashMap<>();
 
   private final Map<String, Integer> secondsWithLeader = new HashMap<>();
+
+  /** For how many seconds each node has been in the cluster, or was when it left. */
+  private final Map<String, Integer> secondsInCluster = new HashMap<>();
+
+  private final Set<String> absentNodes = new HashSet<>();
+
   private long lastFaultMillis;
   private long lastActivityMillis;
   private long webSeenMillis;
@@ -78,6 +86,7 @@ final class ProgressCheck {
   /** Is called once a second. */
   void observe() {
     observeContact();
+    observeMembership();
     checkStatusReportsOutage();
     long calmMillis = time.millis() - lastFaultMillis;
     if (!isCleanedUp && calmMillis >= CLEANUP_TIME.toMillis()) {
@@ -110,6 +119,29 @@ final class ProgressCheck {
         bootsWithContact.put(name, machine.boot);
       }
     }
+  }
+
+  private void observeMembership() {
+    for (NodeState node :
+        cluster.activeLeader().map(leader -> leader.state().status().nodes()).orElse(List.of())) {
+      if (!"true".equals(node.membershipStatus())) {
+        absentNodes.add(node.name());
+      } else if (absentNodes.remove(node.name())) {
+        secondsInCluster.put(node.name(), 1);
+      } else {
+        secondsInCluster.merge(node.name(), 1, Integer::sum);
+      }
+    }
+  }
+
+  /** Whether only its watchdog could fence a node, but it was lost right after it had joined. */
+  private boolean isLostBeforeFirstLease(NodeState node, List<SimulatedMachine> group) {
+    return setup.has(Setup.Feature.WATCHDOGS)
+        && !namesOf(group).contains(node.name())
+        && "false".equals(node.membershipStatus())
+        && "member".equals(node.expected())
+        && node.selfFencingTimeMs() == 0
+        && secondsInCluster.getOrDefault(node.name(), 0) <= 3;
   }
 
   /** Notes that an operator has shut a node down, after which it fences no absent member. */
@@ -213,6 +245,9 @@ final class ProgressCheck {
     ClusterState state = controller.state();
     cluster.operator.checkChangesKept(state);
     checkFailuresAreReal(state);
+    if (state.status().nodes().stream().anyMatch(node -> isLostBeforeFirstLease(node, group))) {
+      return Optional.empty();
+    }
     for (SimulatedMachine machine : group) {
       if (machine.process().isEnding) {
         return Optional.of("the daemon of " + machine.name + " does not end");

@@ -45,7 +45,9 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
     /** Each 40 entries are followed by a snapshot. */
     SNAPSHOTS,
     /** The priority delay ends when the power switch reports that the node is off. */
-    POWER_CHECK
+    POWER_CHECK,
+    /** Each sync of the log takes up to 200 ms. */
+    SLOW_DISKS
   }
 
   static final String WITNESS = "q";

@@ -59,6 +59,7 @@ final class SimulatedCluster implements AutoCloseable {
   private final Map<String, SimulatedMachine> machines = new LinkedHashMap<>();
   private final Consumer<String> trace;
   private String lastLeader = "n1";
+  private String lastHost = "n1";
 
   /**
    * Creates the machines, which have no power yet.
@@ -121,6 +122,10 @@ final class SimulatedCluster implements AutoCloseable {
     return lastLeader;
   }
 
+  String lastHost() {
+    return lastHost;
+  }
+
   Optional<ActiveLeader> activeLeader() {
     return machine(lastLeader).member().map(ClusterMember::activeLeader);
   }
@@ -128,6 +133,9 @@ final class SimulatedCluster implements AutoCloseable {
   void agentCalled(String node, String task, String service) {
     log(node, "agent: " + task + " " + service);
     agentCalls.add(task + " " + service + " " + node);
+    if (task.equals("start") && service.equals("web")) {
+      lastHost = node;
+    }
     progress.serviceChanging();
   }
 
@@ -178,6 +186,11 @@ final class SimulatedCluster implements AutoCloseable {
     @Override
     public boolean isDiskFull(String member) {
       return machine(member).isDiskFull;
+    }
+
+    @Override
+    public boolean hasSlowDisks() {
+      return setup.has(Setup.Feature.SLOW_DISKS);
     }
 
     @Override

@@ -79,7 +79,7 @@ final class SimulatedConnection implements Connection {
   @Override
   public boolean send(Frame frame) {
     if (isOpen) {
-      cluster.faults.sending(other.process.machine.name, frame);
+      cluster.faults.sending(other.process.machine.name, link, frame);
       enqueue(frame);
     }
     return isOpen;

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * A fault, or something that an operator does.
  *
  * @param trigger what the step waits for after its time, for at most {@link #TRIGGER_WAIT}
- * @param node a machine, {@link #LEADER} or {@link #SUBJECT}
+ * @param node a machine, {@link #LEADER}, {@link #HOST} or {@link #SUBJECT}
  * @param argument depends on the kind; empty if it has none
  * @param durationMillis when the fault ends; 0 if it has no end
  */
@@ -22,8 +22,14 @@ record Step(
   /** The member that led last. */
   static final String LEADER = "leader";
 
+  /** The node on which {@code web} started last. */
+  static final String HOST = "host";
+
   /** The node that the trigger concerns. */
   static final String SUBJECT = "subject";
+
+  /** In place of the number of a link, the one that carries the node's assignments. */
+  static final String USED_LINK = "used";
 
   /** The moments at which faults do most harm. */
   enum Trigger {

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * Draws a story from a seed: a cluster, a mix of faults, and three bursts of them with time to
- * recover in between. Each seed uses only some kinds of faults, so that rare ones meet often.
+ * recover in between. Each seed uses only some kinds of faults, so that rare ones meet often. Most
+ * bursts begin with an {@link Episode}.
  */
 final class StoryGenerator {
   static final Duration LENGTH = Duration.ofMinutes(10);
@@ -72,7 +73,11 @@ final class StoryGenerator {
                 Step.Kind.FADE_LINK)));
     List<Step> steps = new ArrayList<>();
     for (long start : BURST_STARTS) {
-      for (int count = 1 + random.nextInt(7); count > 0; count--) {
+      boolean hasEpisode = chance(0.7);
+      if (hasEpisode) {
+        steps.addAll(episode(pick(Episode.ALL), start));
+      }
+      for (int count = hasEpisode ? random.nextInt(4) : 1 + random.nextInt(7); count > 0; count--) {
         steps.add(step(pick(mix), start));
       }
       if (setup.has(Setup.Feature.FENCING_OFF) && chance(0.7)) {
@@ -89,6 +94,40 @@ final class StoryGenerator {
     return new Story(setup, steps);
   }
 
+  /** Draws a cause, faults at the moments that it brings about, and an operator's reactions. */
+  private List<Step> episode(Episode episode, long start) {
+    String target = chance(0.6) ? episode.target() : pick(setup.machineNames());
+    List<Step> steps = new ArrayList<>();
+    if (chance(0.3)) {
+      steps.add(step(start, Step.Trigger.NOW, Step.Kind.DEVICE_FAILS, target));
+    }
+    for (int count = 1 + random.nextInt(2); count > 0; count--) {
+      // A later step hits a later operation of the same recovery.
+      long at = start + (chance(0.6) ? 0 : 100 * random.nextLong(2, 12));
+      steps.add(
+          step(
+              at,
+              episode.trigger(),
+              pick(episode.faults()),
+              chance(0.8) ? Step.SUBJECT : Step.LEADER));
+    }
+    steps.add(step(start + 100, Step.Trigger.NOW, pick(episode.causes()), target));
+    for (int count = random.nextInt(3); count > 0; count--) {
+      long at = start + 100 * random.nextLong(20, 200);
+      steps.add(
+          step(
+              at,
+              Step.Trigger.NOW,
+              pick(Episode.REACTIONS),
+              chance(0.6) ? target : pick(setup.machineNames())));
+    }
+    return steps;
+  }
+
+  private Step step(long at, Step.Trigger trigger, Step.Kind kind, String node) {
+    return new Step(at, trigger, kind, node, argument(kind, trigger), duration(kind, at));
+  }
+
   private Step step(Step.Kind kind, long burstStart) {
     Step.Trigger trigger = chance(0.55) ? Step.Trigger.NOW : pick(List.of(Step.Trigger.values()));
     boolean isAimed = trigger != Step.Trigger.NOW;
@@ -97,16 +136,18 @@ final class StoryGenerator {
             ? Step.SUBJECT
             : chance(0.3) ? Step.LEADER : pick(setup.machineNames());
     long at = burstStart + (isAimed ? 0 : 100 * random.nextLong(BURST_MILLIS / 100));
-    return new Step(at, trigger, kind, node, argument(kind), duration(kind, burstStart));
+    return step(at, trigger, kind, node);
   }
 
-  private String argument(Step.Kind kind) {
+  private String argument(Step.Kind kind, Step.Trigger trigger) {
     return switch (kind) {
       case JUMP_CLOCK -> pick(List.of("-86400", "-3600", "-30", "30", "3600", "86400"));
       case PARTITION ->
           pick(setup.machineNames()) + (chance(0.3) ? "," + pick(setup.machineNames()) : "");
       case CUT_LINK, DROP_SENT, DROP_RECEIVED, FADE_LINK ->
-          setup.links() > 1 && chance(0.25) ? "1" : "0";
+          trigger == Step.Trigger.ASSIGNMENT
+              ? Step.USED_LINK
+              : setup.links() > 1 && chance(0.25) ? "1" : "0";
       case SEPARATE -> pick(setup.machineNames());
       case KILL_SERVICE, CLEANUP -> pick(setup.services());
       case MOVE -> setup.has(Setup.Feature.GROUP) && chance(0.4) ? "stack" : "web";
@@ -117,7 +158,7 @@ final class StoryGenerator {
     };
   }
 
-  private long duration(Step.Kind kind, long burstStart) {
+  private long duration(Step.Kind kind, long at) {
     long brief = 100 * (1 + random.nextLong(chance(0.5) ? 50 : 300));
     return switch (kind) {
       case POWER_LOSS,
@@ -132,7 +173,7 @@ final class StoryGenerator {
           SHUT_DOWN ->
           chance(0.7)
               ? brief
-              : burstStart == BURST_STARTS.get(BURST_STARTS.size() - 1) ? 0 : LASTING_MILLIS;
+              : at >= BURST_STARTS.get(BURST_STARTS.size() - 1) ? 0 : LASTING_MILLIS;
       case KILL_AND_START_SLOWLY -> 100 * random.nextLong(40, 160);
       case PAUSE_DAEMON, PAUSE_EVENT_LOOP -> chance(0.1) ? 31_000 : brief;
       case SEPARATE,

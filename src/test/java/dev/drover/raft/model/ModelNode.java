@@ -306,7 +306,7 @@ final class ModelNode implements RaftNode, GroupView {
     }
     ModelLog written = log;
     thread.after(
-        time.between(1, time.chance(0.02) ? 200 : 8),
+        time.between(1, raft.machines.hasSlowDisks() || time.chance(0.02) ? 200 : 8),
         () -> {
           if (isAlive() && log == written) {
             log.syncedIndex = log.lastIndex();

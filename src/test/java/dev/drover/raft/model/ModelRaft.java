@@ -36,6 +36,11 @@ public final class ModelRaft {
       return false;
     }
 
+    /** Returns whether a sync takes a tenth of a second or so, as on a busy machine. */
+    default boolean hasSlowDisks() {
+      return false;
+    }
+
     /** Returns whether a member's state machine is held up, so that it applies no entry. */
     default boolean isApplyingPaused(String member) {
       return false;
