@@ -361,7 +361,7 @@
               junit.jupiter.execution.parallel.mode.classes.default = concurrent
               junit.jupiter.execution.parallel.config.executor-service = WORKER_THREAD_POOL
               junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = 2
+              junit.jupiter.execution.parallel.config.fixed.parallelism = 4
             </configurationParameters>
           </properties>
           <systemPropertyVariables>
@@ -816,6 +816,11 @@
                   <goal>verify</goal>
                 </goals>
                 <configuration>
+                  <properties>
+                    <configurationParameters>
+                      junit.jupiter.execution.parallel.enabled = true
+                    </configurationParameters>
+                  </properties>
                   <systemPropertyVariables>
                     <drover.built>${project.build.directory}</drover.built>
                   </systemPropertyVariables>
@@ -863,6 +868,14 @@
               </execution>
             </executions>
           </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- `mvn -Pcoverage verify` writes target/site/jacoco -->
+      <id>coverage</id>
+      <build>
+        <plugins>
           <plugin>
             <groupId>org.jacoco</groupId>
             <artifactId>jacoco-maven-plugin</artifactId>

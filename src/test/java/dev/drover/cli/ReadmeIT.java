@@ -18,6 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -25,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs the commands in the README with the real launcher and jar. {@code DemoClusterTest} covers
  * the demo.
  */
+@Execution(ExecutionMode.CONCURRENT)
 final class ReadmeIT {
   private static final Path README = Path.of("README.md");
   private static final String PROMPT = "$ ";

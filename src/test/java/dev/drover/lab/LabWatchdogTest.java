@@ -78,6 +78,7 @@ class LabWatchdogTest {
         PROPERTIES,
         Duration.ofMillis(100),
         isHealthy::get,
+        () -> false,
         timer,
         words -> {});
   }

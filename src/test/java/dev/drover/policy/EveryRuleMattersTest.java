@@ -64,8 +64,9 @@ class EveryRuleMattersTest {
   private static boolean matters(
       RuleDescription rule, RuleEngine rules, Map<RecordedDecision, Set<String>> decisions) {
     List<RecordedDecision> smallestFirst =
-        decisions.keySet().stream()
-            .filter(recorded -> decisions.get(recorded).contains(rule.name()))
+        decisions.entrySet().stream()
+            .filter(recorded -> recorded.getValue().contains(rule.name()))
+            .map(Map.Entry::getKey)
             .sorted(Comparator.comparingInt(each -> each.decision().derivations().size()))
             .toList();
     Scheduler without = ShippedRules.scheduler(TestRuleEngines.withoutRule(rules, rule.name()));

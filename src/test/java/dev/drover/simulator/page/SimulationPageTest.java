@@ -24,7 +24,9 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -176,7 +178,7 @@ class SimulationPageTest {
 
   /** Opens all pages as frames of one page, which is faster. They contain no explanations. */
   @Test
-  void everyScenarioOpensWithoutErrorOrRequest() throws IOException, InputException {
+  void scenariosOfEveryDirectoryOpenWithoutErrorOrRequest() throws IOException, InputException {
     StringBuilder frames = new StringBuilder("<!doctype html>\n");
     try (HeadlessBrowser browser = startBrowser()) {
       Scheduler scheduler = SchedulerLoader.create(Path.of("rules"));
@@ -202,11 +204,17 @@ class SimulationPageTest {
     }
   }
 
+  /** Returns the first three scenarios of each directory, or all with {@code -Ddrover.pages}. */
   private static List<Path> findScenarios() throws IOException {
+    Map<Path, Integer> counts = new HashMap<>();
     try (Stream<Path> files = Files.walk(Path.of("scenarios"))) {
       return files
           .filter(file -> file.toString().endsWith(".yaml") && !file.endsWith("cluster.yaml"))
           .sorted()
+          .filter(
+              file ->
+                  Boolean.getBoolean("drover.pages")
+                      || counts.merge(file.getParent(), 1, Integer::sum) <= 3)
           .toList();
     }
   }
