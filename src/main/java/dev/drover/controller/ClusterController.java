@@ -528,9 +528,7 @@ public final class ClusterController {
       }
       Transition.State transitionState = transition.state();
       if (transitionState == Transition.State.ACTIVE) {
-        // What this transition has done may need a sequel, which must not wait for older
-        // transitions
-        // or for delayed monitors.
+        // A sequel to this transition must wait neither for older ones nor for delayed monitors.
         needsSequel |=
             transition.hasChangedAnything()
                 && (operationTracker.hasOnlyInherited()
