@@ -9,29 +9,14 @@ import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFolder;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Properties;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import org.drools.core.impl.RuleBaseFactory;
-import org.drools.model.AccumulatePattern;
-import org.drools.model.Condition;
-import org.drools.model.Constraint;
-import org.drools.model.Model;
-import org.drools.model.Pattern;
-import org.drools.model.Rule;
-import org.drools.model.constraints.AbstractSingleConstraint;
-import org.drools.model.index.AlphaIndexImpl;
-import org.drools.modelcompiler.KieBaseBuilder;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.kie.api.KieBase;
-import org.kie.api.KieBaseConfiguration;
 import org.kie.api.runtime.KieSession;
 import org.kie.api.runtime.KieSessionsPool;
 
@@ -94,34 +79,34 @@ public final class RuleEngine {
     RuleFolder folder = RuleFolder.read(rulesDir);
     PrecompiledRules packaged = PrecompiledRules.find();
     if (packaged == null) {
-      return fromCompiledRules(RuleCompiler.compile(folder), folder, coverage);
+      return fromCompiledRules(RuleCompiler.compile(folder), null, folder, coverage);
     }
-    String hash = folder.hash(packaged.compatibilityHash());
-    if (packaged.rulesHash().equals(hash)) {
+    if (packaged.rulesHash().equals(folder.hash(packaged.compatibilityHash()))) {
       return new RuleEngine(
-          buildKnowledgeBase(packaged.modelClasses(), RuleEngine.class.getClassLoader(), coverage),
+          RuleModels.precompiled(packaged).build(coverage),
           folder,
           settings(coverage),
           List.of(),
           true);
     }
-    return fromCompiledRules(
-        findOrCompile(folder, cache, hash, RuleCompiler::compile), folder, coverage);
+    CompiledRules edited =
+        findOrCompile(
+            cache,
+            folder.hash(packaged.toText()),
+            () -> RuleCompiler.compileEdited(folder, packaged::contains));
+    return fromCompiledRules(edited, packaged, folder, coverage);
   }
 
   private static CompiledRules findOrCompile(
-      RuleFolder folder,
-      @Nullable RuleCache cache,
-      String hash,
-      Function<RuleFolder, CompiledRules> compiler) {
+      @Nullable RuleCache cache, String hash, Supplier<CompiledRules> compiler) {
     if (cache == null) {
-      return compiler.apply(folder);
+      return compiler.get();
     }
     COMPILE_LOCK.lock();
     try {
       CompiledRules compiled = cache.find(hash);
       if (compiled == null) {
-        compiled = compiler.apply(folder);
+        compiled = compiler.get();
         cache.store(hash, compiled);
       }
       return compiled;
@@ -149,14 +134,14 @@ public final class RuleEngine {
       RuleFolder folder = RuleFolder.read(rulesDir);
       PrecompiledRules packaged = PrecompiledRules.find();
       CompiledRules compiled =
-          findOrCompile(
-              folder,
-              packaged == null ? null : cache,
-              folder.hash(
-                  "accepted before " + (packaged == null ? "" : packaged.compatibilityHash())),
-              RuleCompiler::compileAccepted);
+          packaged == null
+              ? RuleCompiler.compileAccepted(folder, file -> false)
+              : findOrCompile(
+                  cache,
+                  folder.hash("accepted before " + packaged.toText()),
+                  () -> RuleCompiler.compileAccepted(folder, packaged::contains));
       rejected.problems().forEach(warnings);
-      return fromCompiledRules(compiled, folder, null);
+      return fromCompiledRules(compiled, packaged, folder, null);
     }
   }
 
@@ -236,9 +221,13 @@ public final class RuleEngine {
   }
 
   private static RuleEngine fromCompiledRules(
-      CompiledRules rules, RuleFolder folder, @Nullable RuleCoverage coverage) {
+      CompiledRules rules,
+      @Nullable PrecompiledRules packaged,
+      RuleFolder folder,
+      @Nullable RuleCoverage coverage) {
+    RuleModels models = RuleModels.compiled(rules);
     return new RuleEngine(
-        buildKnowledgeBase(rules.modelClasses(), new RuleClassLoader(rules.classes()), coverage),
+        (packaged == null ? models : models.withUnchangedFiles(folder, packaged)).build(coverage),
         folder,
         settings(coverage),
         rules.renamingNotices(),
@@ -249,99 +238,5 @@ public final class RuleEngine {
     return coverage == null
         ? RuleSession.SessionSettings.DEFAULT
         : new RuleSession.SessionSettings(coverage::recordMatch, facts -> facts);
-  }
-
-  private static KieBase buildKnowledgeBase(
-      List<String> modelClasses, ClassLoader loader, @Nullable RuleCoverage coverage) {
-    KieBaseConfiguration configuration =
-        RuleBaseFactory.newKnowledgeBaseConfiguration(new Properties(), loader);
-    List<Model> models = new ArrayList<>();
-    ConditionIndexRepair indexes = new ConditionIndexRepair();
-    for (String name : modelClasses) {
-      try {
-        Model model = (Model) loader.loadClass(name).getDeclaredConstructor().newInstance();
-        indexes.repair(model);
-        models.add(model);
-        if (coverage != null) {
-          models.add(coverage.createCompanions(model));
-        }
-      } catch (ReflectiveOperationException notLoaded) {
-        throw new IllegalStateException("compiled rules without " + name, notLoaded);
-      }
-    }
-    return KieBaseBuilder.createKieBaseFromModel(models, configuration);
-  }
-
-  /**
-   * Loads the classes of one rule set before those of its parent. Each rule set needs its own
-   * loader, because all rule sets use the same names for generated classes.
-   */
-  private static final class RuleClassLoader extends ClassLoader {
-    static {
-      registerAsParallelCapable();
-    }
-
-    private final Map<String, byte[]> classes;
-
-    RuleClassLoader(Map<String, byte[]> classes) {
-      super(RuleClassLoader.class.getClassLoader());
-      this.classes = classes;
-    }
-
-    @Override
-    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-      byte[] bytes = classes.get(name);
-      if (bytes == null) {
-        return super.loadClass(name, resolve);
-      }
-      synchronized (getClassLoadingLock(name)) {
-        Class<?> loaded = findLoadedClass(name);
-        return loaded != null ? loaded : defineClass(name, bytes, 0, bytes.length);
-      }
-    }
-  }
-
-  /**
-   * Works around an index of Drools that can lose conditions.
-   *
-   * <p>Drools indexes the conditions {@code field == constant} of all rules by their constant, and
-   * keeps only one condition for each constant. It treats {@code value == "true"} and {@code value
-   * == true} as the same constant, so that only the later of these conditions would ever be true.
-   */
-  private static final class ConditionIndexRepair {
-    /** The id of the first condition for each fact, field and constant. */
-    private final Map<List<Object>, String> firstConditions = new HashMap<>();
-
-    /** Removes all but the first of such conditions from the index, so that each is evaluated. */
-    public void repair(Model model) {
-      for (Rule rule : model.getRules()) {
-        repair(rule.getView());
-      }
-    }
-
-    private void repair(Condition condition) {
-      if (condition instanceof Pattern<?> pattern) {
-        repair(pattern.getPatternVariable().getType(), pattern.getConstraint());
-      }
-      if (condition instanceof AccumulatePattern<?> accumulate
-          && accumulate.getCondition() != null) {
-        repair(accumulate.getCondition());
-      }
-      condition.getSubConditions().forEach(this::repair);
-    }
-
-    private void repair(Class<?> fact, Constraint constraint) {
-      if (constraint instanceof AbstractSingleConstraint single
-          && single.getIndex() instanceof AlphaIndexImpl<?, ?> index
-          && index.getRightValue() != null) {
-        List<Object> place =
-            List.of(fact, index.getIndexId(), index.getConstraintType(), index.getRightValue());
-        String known = firstConditions.putIfAbsent(place, single.getExprId());
-        if (known != null && !known.equals(single.getExprId())) {
-          single.setIndex(null);
-        }
-      }
-      constraint.getChildren().forEach(child -> repair(fact, child));
-    }
   }
 }

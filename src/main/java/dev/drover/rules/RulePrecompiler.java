@@ -5,6 +5,7 @@ import dev.drover.rules.compiler.CompiledRules;
 import dev.drover.rules.compiler.RuleCompiler;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.RuleFolder;
+import dev.drover.rules.source.RuleFolder.RuleFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -54,11 +55,14 @@ public final class RulePrecompiler {
     DurableFiles.deleteWithoutSync(generatedFolder);
     List<String> models = List.of();
     Set<String> classNames = Set.of();
+    List<String> fileHashes = List.of();
     if (folder != null) {
       CompiledRules compiled = compile(folder);
       models = compiled.modelClasses();
       classNames = compiled.classes().keySet();
       rulesHash = models.isEmpty() ? "" : rulesHash;
+      fileHashes =
+          models.isEmpty() ? List.of() : folder.files().stream().map(RuleFile::hash).toList();
       for (Map.Entry<String, byte[]> entry : compiled.classes().entrySet()) {
         Path file = classes.resolve(entry.getKey().replace('.', '/') + ".class");
         Files.createDirectories(file.getParent());
@@ -68,7 +72,7 @@ public final class RulePrecompiler {
     Files.createDirectories(listFile.getParent());
     Files.writeString(classListFile, String.join("\n", classNames));
     Files.writeString(
-        listFile, new PrecompiledRules(compatibilityHash, rulesHash, models).toText());
+        listFile, new PrecompiledRules(compatibilityHash, rulesHash, fileHashes, models).toText());
   }
 
   /**
@@ -109,12 +113,17 @@ public final class RulePrecompiler {
    * @param compatibilityHash a hash of everything that compiled rules depend on: the fact classes,
    *     the compiler and checks for rules, and the version of Drools
    * @param rulesHash the hash of the rule files; empty if the build had no rules
+   * @param fileHashes the hash of each rule file
    * @param modelClasses names of the classes that describe the rules
    */
-  record PrecompiledRules(String compatibilityHash, String rulesHash, List<String> modelClasses) {
+  record PrecompiledRules(
+      String compatibilityHash,
+      String rulesHash,
+      List<String> fileHashes,
+      List<String> modelClasses) {
     /**
-     * The resource with the list. Its lines are the compatibility hash, the rules hash, and the
-     * name of each model class.
+     * The resource with the list. Its lines are the compatibility hash, the rules hash, the hashes
+     * of the files, and the name of each model class.
      */
     static final String LIST_RESOURCE = "META-INF/drover/rules";
 
@@ -126,14 +135,29 @@ public final class RulePrecompiler {
         }
         List<String> lines =
             new String(list.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
-        return new PrecompiledRules(lines.get(0), lines.get(1), lines.subList(2, lines.size()));
+        return new PrecompiledRules(
+            lines.get(0),
+            lines.get(1),
+            List.of(lines.get(2).split(" ", -1)),
+            lines.subList(3, lines.size()));
       } catch (IOException unreadable) {
         return null;
       }
     }
 
+    /** Returns whether a file is one of the built-in rule files, unchanged. */
+    boolean contains(RuleFile file) {
+      return fileHashes.contains(file.hash());
+    }
+
     String toText() {
-      return compatibilityHash + "\n" + rulesHash + "\n" + String.join("\n", modelClasses) + "\n";
+      return String.join(
+              "\n",
+              compatibilityHash,
+              rulesHash,
+              String.join(" ", fileHashes),
+              String.join("\n", modelClasses))
+          + "\n";
     }
   }
 }

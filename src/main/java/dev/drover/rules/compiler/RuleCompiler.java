@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.drools.compiler.builder.impl.KnowledgeBuilderConfigurationImpl;
 import org.drools.compiler.builder.impl.KnowledgeBuilderImpl;
@@ -53,7 +54,17 @@ public final class RuleCompiler {
    * @throws InvalidRulesException with all problems that were found
    */
   public static CompiledRules compile(RuleFolder folder) {
-    return compile(folder, true);
+    return compile(folder, file -> false, true);
+  }
+
+  /**
+   * Compiles only the files of a folder that differ from the built-in ones. A rule never refers to
+   * another rule, so the result can be loaded together with the precompiled rules.
+   *
+   * @throws InvalidRulesException with all problems that were found
+   */
+  public static CompiledRules compileEdited(RuleFolder folder, Predicate<RuleFile> isPrecompiled) {
+    return compile(folder, isPrecompiled, true);
   }
 
   /**
@@ -62,17 +73,26 @@ public final class RuleCompiler {
    *
    * @throws InvalidRulesException with all problems that were found
    */
-  public static CompiledRules compileAccepted(RuleFolder folder) {
-    return compile(folder, false);
+  public static CompiledRules compileAccepted(
+      RuleFolder folder, Predicate<RuleFile> isPrecompiled) {
+    return compile(folder, isPrecompiled, false);
   }
 
-  private static CompiledRules compile(RuleFolder original, boolean checksConditions) {
+  private static CompiledRules compile(
+      RuleFolder original, Predicate<RuleFile> isPrecompiled, boolean checksConditions) {
     List<FormerNameUse> formerNameUses = new ArrayList<>();
     List<RuleProblem> problems = new ArrayList<>();
     Map<String, byte[]> declaredFacts = DeclaredFacts.compile(original, problems);
     FactVocabulary vocabulary = FactVocabulary.ofModel().with(declaredFacts);
-    RuleFolder folder = translate(original, formerNameUses);
+    RuleFolder edited =
+        new RuleFolder(
+            original.path(),
+            original.files().stream()
+                .map(file -> isPrecompiled.test(file) ? RuleLint.importsOf(file) : file)
+                .toList());
+    RuleFolder folder = translate(edited, formerNameUses);
     problems.addAll(RuleLint.check(folder));
+    problems.addAll(RuleLint.checkUniqueNames(original));
     List<DescrResource> files = parse(folder, problems);
     if (checksConditions) {
       problems.addAll(checkConditions(folder, files, vocabulary));
@@ -81,8 +101,9 @@ public final class RuleCompiler {
       throw new InvalidRulesException(problems);
     }
     try {
+      String artifact = edited.equals(original) ? "policy" : "edited-policy";
       CompiledRules rules =
-          compileSources(folder, generateSources(folder, files, vocabulary), vocabulary);
+          compileSources(folder, generateSources(folder, files, vocabulary, artifact), vocabulary);
       Map<String, byte[]> classes = new TreeMap<>(rules.classes());
       classes.putAll(declaredFacts);
       return new CompiledRules(
@@ -174,14 +195,18 @@ public final class RuleCompiler {
   /** The Java sources that Drools generates from rules. */
   private record JavaSources(MemoryFileSystem files, ModelWriter.Result modelResult) {}
 
+  /**
+   * Generates the sources of parsed files.
+   *
+   * @param artifact determines the names of the generated classes
+   */
   private static JavaSources generateSources(
-      RuleFolder folder, List<DescrResource> files, FactVocabulary vocabulary) {
-    // the id must not change, because the names of generated classes depend on it
+      RuleFolder folder, List<DescrResource> files, FactVocabulary vocabulary, String artifact) {
     ModelBuilderImpl<PackageSources> builder =
         new ModelBuilderImpl<>(
             PackageSources::dumpSources,
             builderConfiguration(vocabulary),
-            new ReleaseIdImpl("dev.drover", "policy", "1"),
+            new ReleaseIdImpl("dev.drover", artifact, "1"),
             false);
     build(builder, files);
     if (builder.hasErrors()) {

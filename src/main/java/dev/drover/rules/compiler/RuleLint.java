@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,8 +88,18 @@ final class RuleLint {
     for (RuleFile file : folder.files()) {
       checkFile(file, new RuleSourceText(file.text()), problems);
     }
-    checkUniqueNames(folder, problems);
     return problems;
+  }
+
+  /** Returns a file without its rules. Its imports remain, because all files share them. */
+  static RuleFile importsOf(RuleFile file) {
+    String imports =
+        IMPORT
+            .matcher(new RuleSourceText(file.text()).code())
+            .results()
+            .map(found -> found.group() + ";\n")
+            .collect(Collectors.joining());
+    return new RuleFile(file.stage(), file.name(), file.displayPath(), imports);
   }
 
   private static ForbiddenPattern forbidWords(
@@ -170,7 +181,8 @@ final class RuleLint {
   }
 
   /** Checks that no two rules have the same name, because explanations identify a rule by it. */
-  private static void checkUniqueNames(RuleFolder folder, List<RuleProblem> problems) {
+  static List<RuleProblem> checkUniqueNames(RuleFolder folder) {
+    List<RuleProblem> problems = new ArrayList<>();
     Map<String, RuleDescription> seen = new LinkedHashMap<>();
     List<RuleDescription> rules = RuleCatalogue.of(folder).rules();
     if (rules.size() > MAX_RULES) {
@@ -196,5 +208,6 @@ final class RuleLint {
                 null));
       }
     }
+    return problems;
   }
 }

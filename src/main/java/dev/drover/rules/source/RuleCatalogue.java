@@ -4,9 +4,11 @@ import dev.drover.rules.source.RuleFolder.RuleFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Lists all rules of a rules folder in the order of its files. It reads only their text, so that
@@ -15,8 +17,9 @@ import java.util.regex.Pattern;
  * @param stages the stages that have rules, in order
  */
 public record RuleCatalogue(List<String> stages, List<RuleDescription> rules) {
-  private static final Pattern RULE =
-      Pattern.compile("(?m)^[ \\t]*rule[ \\t]+(?:\"([^\"\\n]*)\"|([\\w-]+))");
+  private static final Pattern KEYWORD = Pattern.compile("(?m)(?:^|\\bend|;)[ \\t]*\\b(rule)\\b");
+  private static final Pattern NAME =
+      Pattern.compile("\\s+(?:\"([^\"\\n]*)\"|'([^'\\n]*)'|([\\w-]+))");
   private static final Pattern HEADER =
       Pattern.compile("\\A\\s*(?:/\\*(.*?)\\*/|((?:[ \\t]*//[^\\n]*\\n)+))", Pattern.DOTALL);
 
@@ -34,14 +37,19 @@ public record RuleCatalogue(List<String> stages, List<RuleDescription> rules) {
     for (RuleFile file : folder.files()) {
       RuleSourceText source = new RuleSourceText(file.text());
       String header = readHeader(file.text());
-      Matcher rule = RULE.matcher(file.text());
-      while (rule.find()) {
-        boolean inComment = source.code().substring(rule.start(), rule.end()).isBlank();
-        if (!inComment) {
-          String name = rule.group(1) != null ? rule.group(1) : rule.group(2);
-          int line = source.line(rule.end());
-          String text = file.text().substring(rule.start(), source.endOfRule(rule.end())).strip();
-          rules.add(new RuleDescription(file.stage(), file.name(), line, name, header, text));
+      Matcher keyword = KEYWORD.matcher(source.code());
+      Matcher name = NAME.matcher(file.text());
+      while (keyword.find()) {
+        if (name.region(keyword.end(), file.text().length()).lookingAt()) {
+          String found =
+              Stream.of(name.group(1), name.group(2), name.group(3))
+                  .filter(Objects::nonNull)
+                  .findFirst()
+                  .orElseThrow();
+          int line = source.line(name.end());
+          String text =
+              file.text().substring(keyword.start(1), source.endOfRule(name.end())).strip();
+          rules.add(new RuleDescription(file.stage(), file.name(), line, found, header, text));
         }
       }
     }

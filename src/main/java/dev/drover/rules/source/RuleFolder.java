@@ -67,6 +67,10 @@ public record RuleFolder(Path path, List<RuleFile> files) {
 
   /** Computes a hash of all names and texts, and of a salt. */
   public String hash(String salt) {
+    return hash(salt, files);
+  }
+
+  private static String hash(String salt, List<RuleFile> files) {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
       digest.update(salt.getBytes(StandardCharsets.UTF_8));
@@ -168,5 +172,10 @@ public record RuleFolder(Path path, List<RuleFile> files) {
    * @param name its path below the rules folder, such as {@code 3-score/location.drl}
    * @param displayPath its path as the user wrote it, for messages
    */
-  public record RuleFile(String stage, String name, String displayPath, String text) {}
+  public record RuleFile(String stage, String name, String displayPath, String text) {
+    /** Computes a hash of the name and the text. */
+    public String hash() {
+      return RuleFolder.hash("", List.of(this));
+    }
+  }
 }

@@ -96,7 +96,7 @@ class RuleLintTest {
             Path.of("rules"), List.of(file("1-a/a.drl", rule), file("2-b/b.drl", "\n" + rule)));
     assertEquals(
         "rules/2-b/b.drl:2: found `Twice`, expected a name that no other rule has; 1-a/a.drl:1 has it too",
-        RuleLint.check(folder).get(0).toString());
+        RuleLint.checkUniqueNames(folder).get(0).toString());
   }
 
   @Test
@@ -114,7 +114,11 @@ class RuleLintTest {
     }
     assertEquals(
         List.of("rules: found `10001 rules`, expected at most 10000"),
-        check(text.toString()).stream().map(RuleProblem::toString).toList());
+        RuleLint.checkUniqueNames(
+                new RuleFolder(Path.of("rules"), List.of(file("1-a/a.drl", text.toString()))))
+            .stream()
+            .map(RuleProblem::toString)
+            .toList());
   }
 
   private static List<RuleProblem> check(String text) {

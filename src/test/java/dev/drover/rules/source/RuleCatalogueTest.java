@@ -49,6 +49,16 @@ class RuleCatalogueTest {
   }
 
   @Test
+  void findsRulesInEveryLayout() {
+    String text =
+        "import a.B; rule 'one' when then\nend rule\n  \"two\" when then\nend\nrule three";
+    RuleFolder folder = new RuleFolder(SMALL, List.of(new RuleFile("1-a", "1-a/a.drl", "", text)));
+    assertEquals(
+        List.of("one", "two", "three"),
+        RuleCatalogue.of(folder).rules().stream().map(RuleDescription::name).toList());
+  }
+
+  @Test
   void ignoresRulesInComments() {
     RuleFile file =
         new RuleFile(
