@@ -290,7 +290,7 @@ public final class ClusterMember
     parts.logStatusExchange.openLogIfDecided();
     context.loop().repeat(CHECK_INTERVAL, parts.logStatusExchange::resendUntilFollowing);
     context.loop().repeat(CHECK_INTERVAL, parts.failover::check);
-    context.loop().repeat(CHECK_INTERVAL, () -> parts.rules.prepare(context.loop()));
+    context.loop().repeat(CHECK_INTERVAL, () -> parts.rules.prepare(context));
     if (runtime.environment.needsWarmUp()) {
       warmUp.start();
     }

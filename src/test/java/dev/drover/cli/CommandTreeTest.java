@@ -28,7 +28,7 @@ class CommandTreeTest {
           "cluster start", "starts a service of this machine; ClusterStartCommandTest tests it",
           "cluster stop", "ends the cluster; RealFailoverTest runs it",
           "daemon", "runs until it is stopped",
-          "demo", "runs until it is stopped; DemoClusterTest tests it",
+          "demo", "runs until it is stopped; DemoClusterIT tests it",
           "resource debug", "runs an agent of this machine; ResourceDebugCommandTest tests it");
 
   /** The commands with the option {@code --file} that reject it, with the reason. */

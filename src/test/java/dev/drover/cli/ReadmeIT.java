@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the commands in the README with the real launcher and jar. {@code DemoClusterTest} covers
- * the demo.
+ * Runs the commands in the README with the real launcher and jar. {@code DemoClusterIT} covers the
+ * demo.
  */
 @Execution(ExecutionMode.CONCURRENT)
 final class ReadmeIT {

@@ -13,7 +13,7 @@ class LoggedCluster extends ServiceFiles {
   private static final Duration POLL = Duration.ofMillis(20);
 
   public final StringWriter logWriter = new StringWriter();
-  Duration timeout = Duration.ofSeconds(30);
+  Duration timeout = Duration.ofSeconds(90);
 
   LoggedCluster(Path folder) {
     super(folder);

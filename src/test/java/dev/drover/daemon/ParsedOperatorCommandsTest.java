@@ -53,82 +53,6 @@ class ParsedOperatorCommandsTest {
   }
 
   @Test
-  void configurationIsAppliedOnlyWithExpectedIndexAndValidText() throws Exception {
-    long index = Long.parseLong(cluster.sendCommand("config-index", Map.of()).text());
-    Map<String, String> arguments =
-        new TreeMap<>(
-            Map.of("name", "c.yaml", "text", TestScripts.TWO_NODE_CONFIGURATION, "expected", "1"));
-    for (String member : List.of("a", "b")) {
-      ClusterMessage.CommandResponse stale =
-          cluster.sendCommandTo(member, "config-apply", arguments);
-      assertEquals(1, stale.exitCode(), "a follower forwards the command");
-      assertTrue(
-          stale.text().startsWith("the configuration has index `" + index + "`, expected `1`"),
-          stale::text);
-      arguments.put(
-          "text", TestScripts.TWO_NODE_CONFIGURATION.replace("monitor: 1s", "monitor: soon"));
-      ClusterMessage.CommandResponse nonsense =
-          cluster.sendCommandTo(member, "config-apply", arguments);
-      assertEquals(BAD_DATA, nonsense.exitCode());
-      assertTrue(nonsense.text().contains("c.yaml:6:"), nonsense::text);
-      assertTrue(nonsense.text().contains("`soon`"), nonsense::text);
-      arguments.put("text", TestScripts.TWO_NODE_CONFIGURATION);
-    }
-    assertEquals(Long.toString(index), cluster.sendCommand("config-index", Map.of()).text());
-    assertEquals(
-        TestScripts.TWO_NODE_CONFIGURATION,
-        cluster.sendCommandTo("b", "config-show", Map.of()).text());
-    arguments.put("expected", Long.toString(index));
-    arguments.put("text", TestScripts.TWO_NODE_CONFIGURATION + "# changed\n");
-    ClusterMessage.CommandResponse taken = cluster.sendCommandTo("b", "config-apply", arguments);
-    assertEquals(0, taken.exitCode(), taken::text);
-    assertTrue(Long.parseLong(taken.text()) > index);
-  }
-
-  @Test
-  void resourcesAreMovedAndFailuresCleanedUp() throws Exception {
-    overrideConfiguration("NODE_ATTRIBUTE", "a", "standby", "on");
-    cluster.waitUntil("web runs on b", () -> cluster.isRunning("web", "b"));
-    assertTrue(cluster.status().contains("Node a: standby"), cluster::status);
-    Map<String, String> same = Map.of("name", "c.yaml", "text", TestScripts.TWO_NODE_CONFIGURATION);
-    cluster.waitUntil(
-        "applying the file again would change nothing",
-        () ->
-            cluster
-                .sendCommand("config-plan", same)
-                .text()
-                .equals("Nothing that runs would change."));
-    overrideConfiguration("NODE_ATTRIBUTE", "a", "standby", "");
-    cluster.waitUntil("web is back", () -> cluster.isRunning("web", "a"));
-
-    overrideConfiguration("PLACE", "web", "a", "-INFINITY");
-    cluster.waitUntil("web runs on b", () -> cluster.isRunning("web", "b"));
-    assertEquals(BAD_DATA, cluster.sendCommand("clear", Map.of("resource", "wep")).exitCode());
-    assertEquals(0, cluster.sendCommand("clear", Map.of("resource", "web")).exitCode());
-    cluster.waitUntil("web is back", () -> cluster.isRunning("web", "a"));
-
-    cluster.waitUntil(
-        "it is monitored", () -> cluster.countLogLines("web on a: monitor succeeded") >= 3);
-    cluster.stopService("web", "a");
-    cluster.waitUntil("web is restarted", () -> cluster.isRunning("web", "a"));
-    cluster.waitUntil(
-        "the failure is counted", () -> cluster.status("full").contains("fail-count=1"));
-    ClusterMessage.CommandResponse unknown =
-        cluster.sendCommand("cleanup", Map.of("resource", "wep"));
-    assertEquals(BAD_DATA, unknown.exitCode());
-    assertTrue(unknown.text().contains("Maybe `web` is meant"), unknown::text);
-    assertEquals(0, cluster.sendCommand("cleanup", Map.of("resource", "web")).exitCode());
-    cluster.waitUntil(
-        "the failure is forgotten", () -> !cluster.status("full").contains("fail-count"));
-    cluster.waitUntil("the cleanup is logged", () -> cluster.isLogged("cleanup of web by ann"));
-    String events = cluster.events();
-    int failed = events.indexOf("web on a: monitor failed (exit 7, not running)");
-    assertTrue(failed > 0, events);
-    assertTrue(failed < events.indexOf("web on a: stop succeeded", failed), events);
-    assertTrue(events.indexOf("cleanup of web by ann") > failed, events);
-  }
-
-  @Test
   void rulesChangeOnAllMembersOrNone() throws Exception {
     Map<String, String> rules = ShippedRules.files();
     String file =
@@ -203,28 +127,6 @@ class ParsedOperatorCommandsTest {
         harmful.text());
     rules.put("force", "");
     assertEquals(0, cluster.sendCommand("policy-plan", rules).exitCode());
-  }
-
-  @Test
-  void memberWithoutLeaderShowsLastKnownStatus() throws Exception {
-    cluster.breakFencing();
-    cluster.powerOff("a");
-    cluster.waitUntil(
-        "the cluster has no leader", () -> cluster.status().contains("Coordinator: none"));
-    assertTrue(cluster.status().contains("1 of 2 votes"), cluster::status);
-    String json = cluster.sendCommand("status", Map.of("as", "json")).text();
-    assertFalse(json.contains("\"coordinator\""), json);
-    assertTrue(json.contains("\"present\" : 1"), json);
-    assertTrue(json.contains("\"quorate\" : false"), json);
-    cluster.waitUntil(
-        "a is given up", () -> cluster.status().contains("Node a: UNCLEAN (offline)"));
-    cluster.waitUntil(
-        "the status says what the fencing device answers",
-        () -> cluster.status().contains("a could not be fenced (`power`: reboot failed after"));
-    assertTrue(
-        cluster.status().contains("$ drover fence confirm --it-is-off a\n"), cluster::status);
-    ClusterMessage.CommandResponse refused = cluster.sendCommand("config-index", Map.of());
-    assertEquals(69, refused.exitCode(), refused::text);
   }
 
   /**

@@ -16,7 +16,6 @@ import dev.drover.daemon.rules.NodeLossRehearsal;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.daemon.rules.RulesComparison.RulesChanges;
 import dev.drover.daemon.rules.RulesTrial;
-import dev.drover.format.DaemonThreads;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -161,20 +160,22 @@ final class RulesUpdateHandler {
    * @param onProblem receives the problem on the event loop if the work fails
    */
   private void startOnOwnThread(Supplier<Runnable> work, Consumer<String> onProblem) {
-    DaemonThreads.start(
-        "rules",
-        () -> {
-          Runnable next;
-          try {
-            next = work.get();
-          } catch (RuntimeException invalid) {
-            next = () -> onProblem.accept(String.valueOf(invalid.getMessage()));
-          } catch (Throwable error) {
-            // For example, rules may be nested too deeply for the compiler's stack.
-            next = () -> onProblem.accept("the compiler ended with " + error);
-          }
-          context.loop().execute(next);
-        });
+    context
+        .machine()
+        .newThread("rules")
+        .execute(
+            () -> {
+              Runnable next;
+              try {
+                next = work.get();
+              } catch (RuntimeException invalid) {
+                next = () -> onProblem.accept(String.valueOf(invalid.getMessage()));
+              } catch (Throwable error) {
+                // For example, rules may be nested too deeply for the compiler's stack.
+                next = () -> onProblem.accept("the compiler ended with " + error);
+              }
+              context.loop().execute(next);
+            });
   }
 
   private NodeLossRehearsal rehearsal() {

@@ -2,9 +2,8 @@ package dev.drover.daemon.rules;
 
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.core.DaemonLogger;
-import dev.drover.daemon.core.NodeEventLoop;
+import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
-import dev.drover.format.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +71,7 @@ public final class ClusterRules {
    * happens to a member that was unreachable when they were applied. Otherwise the next decision
    * would compile them on the event loop, where nothing else is handled meanwhile.
    */
-  public void prepare(NodeEventLoop loop) {
+  public void prepare(NodeContext context) {
     Map<String, String> files = replicatedState.current().snapshot().rules();
     if (files.isEmpty()
         || files.equals(preparedFiles)
@@ -82,21 +81,25 @@ public final class ClusterRules {
     }
     preparedFiles = files;
     Map<String, String> formerCompiledFiles = compiledFiles;
-    DaemonThreads.start(
-        "rules",
-        () -> {
-          try {
-            TransitionPlanner planner = plannerLoader.loadAccepted(files);
-            loop.execute(
-                () -> {
-                  if (compiledFiles == formerCompiledFiles) {
-                    keepCompiled(files, planner);
-                  }
-                });
-          } catch (RuntimeException | StackOverflowError invalid) {
-            // The next decision finds the same problem, and reports it.
-          }
-        });
+    context
+        .machine()
+        .newThread("rules")
+        .execute(
+            () -> {
+              try {
+                TransitionPlanner planner = plannerLoader.loadAccepted(files);
+                context
+                    .loop()
+                    .execute(
+                        () -> {
+                          if (compiledFiles == formerCompiledFiles) {
+                            keepCompiled(files, planner);
+                          }
+                        });
+              } catch (RuntimeException | StackOverflowError invalid) {
+                // The next decision finds the same problem, and reports it.
+              }
+            });
   }
 
   /** Keeps compiled rules until the cluster switches to them, or others are compiled. */

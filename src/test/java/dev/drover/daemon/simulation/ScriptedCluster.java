@@ -126,9 +126,12 @@ final class ScriptedCluster implements AutoCloseable {
   /** Sends a command to the first member that runs, and returns its response. */
   CommandResponse send(String command, Map<String, String> arguments) {
     await("a member runs", () -> runningMembers().findAny().isPresent());
+    return sendTo(runningMembers().findFirst().orElseThrow(), command, arguments);
+  }
+
+  CommandResponse sendTo(String member, String command, Map<String, String> arguments) {
     CompletableFuture<CommandResponse> response = new CompletableFuture<>();
-    simulation.operator.send(
-        runningMembers().findFirst().orElseThrow(), command, arguments, response::complete);
+    simulation.operator.send(member, command, arguments, response::complete);
     await("`" + command + "` is answered", response::isDone);
     return response.join();
   }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.cli.common.SchedulerLoader;
-import dev.drover.format.InputException;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
@@ -12,14 +11,10 @@ import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.model.plan.SubjectExplanation.Cause;
 import dev.drover.model.status.ClusterState;
+import dev.drover.policy.ScenarioRun;
 import dev.drover.scheduler.Scheduler;
-import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.PartitionView;
-import dev.drover.simulator.TestPlanners;
-import dev.drover.simulator.reader.ScenarioReader;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,21 +34,11 @@ class CitedFactsTest {
   private final Scheduler scheduler = SchedulerLoader.create(Path.of("rules"));
 
   /** The end of a scenario. */
-  private record Ending(Path file, Instant time, PartitionView view) {}
+  private record Ending(String file, Instant time, PartitionView view) {}
 
   @Test
-  void everyCitedFactMatters() throws IOException {
-    List<Ending> endings;
-    try (Stream<Path> files = Files.walk(Path.of("scenarios"))) {
-      endings =
-          files
-              .filter(file -> file.toString().endsWith(".yaml") && !file.endsWith("cluster.yaml"))
-              .sorted()
-              .toList()
-              .parallelStream()
-              .flatMap(file -> play(file).stream())
-              .toList();
-    }
+  void everyCitedFactMatters() {
+    List<Ending> endings = ScenarioRun.all().stream().flatMap(CitedFactsTest::endings).toList();
     List<String> citations = new ArrayList<>();
     List<String> superfluous =
         endings.parallelStream().flatMap(ending -> findSuperfluous(ending, citations)).toList();
@@ -61,15 +46,9 @@ class CitedFactsTest {
     assertTrue(citations.size() > 100, () -> "few facts are cited: " + citations);
   }
 
-  private List<Ending> play(Path file) {
-    try {
-      List<StepReport> steps =
-          ScenarioSimulator.run(TestPlanners.withScores(scheduler), ScenarioReader.read(file));
-      StepReport last = steps.get(steps.size() - 1);
-      return last.views().stream().map(view -> new Ending(file, last.endTime(), view)).toList();
-    } catch (InputException invalid) {
-      throw new IllegalArgumentException(invalid);
-    }
+  private static Stream<Ending> endings(ScenarioRun run) {
+    StepReport last = run.reports().get(run.reports().size() - 1);
+    return last.views().stream().map(view -> new Ending(run.name(), last.endTime(), view));
   }
 
   private Stream<String> findSuperfluous(Ending ending, List<String> citations) {

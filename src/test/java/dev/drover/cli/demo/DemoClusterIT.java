@@ -11,8 +11,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the demo as the README shows it, with real processes. */
-class DemoClusterTest {
+/**
+ * Runs the demo as the README shows it. Its four processes must start within a minute, so no other
+ * test runs meanwhile.
+ */
+class DemoClusterIT {
   private static final String PROMPT = "demo> ";
 
   @TempDir Path folder;
