@@ -289,11 +289,16 @@ public final class ClusterMember
     parts.failureDetector.watchHeartbeats(timeSinceHeartbeat);
     parts.logStatusExchange.openLogIfDecided();
     context.loop().repeat(CHECK_INTERVAL, parts.logStatusExchange::resendUntilFollowing);
-    context.loop().repeat(CHECK_INTERVAL, parts.failover::check);
+    context.loop().repeat(CHECK_INTERVAL, this::checkLeadership);
     context.loop().repeat(CHECK_INTERVAL, () -> parts.rules.prepare(context));
     if (runtime.environment.needsWarmUp()) {
       warmUp.start();
     }
+  }
+
+  private void checkLeadership() {
+    parts.leadershipManager.checkLeaderWithoutVote(parts.membership.reachableNodes());
+    parts.failover.check();
   }
 
   private boolean isBusy() {

@@ -74,9 +74,19 @@ final class DeviceAttemptRunner {
     return request;
   }
 
-  /** Sets the devices that are used together from now on. */
-  void beginLevel(List<FencingDevice> devices) {
+  /**
+   * Sets the devices that are used together from now on.
+   *
+   * @return false if they must not be used, because the fencing is no longer wanted
+   */
+  boolean beginLevel(List<FencingDevice> devices) {
     level = devices;
+    if (isUnwanted && request.action().isFencing()) {
+      devices.forEach(
+          device -> recordSkipped(device.id(), request.action(), "the request was cancelled"));
+      return false;
+    }
+    return true;
   }
 
   /** Skips all further devices, because the request has ended in another way. */
@@ -85,7 +95,8 @@ final class DeviceAttemptRunner {
   }
 
   /**
-   * Cancels the request if no device was asked yet. Otherwise no failed fencing call is repeated.
+   * Cancels the request if no device was asked yet. Otherwise the present level ends without
+   * repeating a failed call, and no other one begins.
    *
    * @return false if a device was asked, because its effect is unknown
    */

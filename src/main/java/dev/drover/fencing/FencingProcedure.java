@@ -88,7 +88,9 @@ final class FencingProcedure {
 
   private CompletableFuture<Boolean> runTogether(List<FencingDevice> devices) {
     usedDevices = devices;
-    attempts.beginLevel(devices);
+    if (!attempts.beginLevel(devices)) {
+      return CompletableFuture.completedFuture(false);
+    }
     // The node has several power supplies or storage paths, so all must be off at the same time.
     return request.action() == FenceAgentAction.REBOOT && devices.size() > 1
         ? new PowerCycle(attempts).run(devices)

@@ -155,7 +155,20 @@ class FencingExecutorTest {
   }
 
   @Test
-  void doesNotCancelRequestAfterFirstDeviceWasAsked() {
+  void awaitsDeviceThatWasAskedBeforeTheCancellation() {
+    setup.addPowerSwitch("a");
+    setup.fenceAgents.setAnswers("fence_a reboot", FakeFenceAgents.successAfter(10));
+    FencingExecutor fencingExecutor = setup.createExecutor();
+    CompletableFuture<FencingResult> result = sendDelayedRequest(fencingExecutor);
+    setup.timer.advance(Duration.ofSeconds(16));
+    fencingExecutor.cancelBeforeStart("n1", "the node is reachable again");
+    assertFalse(result.isDone(), "the effect of the device is unknown");
+    setup.timer.advanceOneHour();
+    assertEquals(List.of("a"), result.join().devices());
+  }
+
+  @Test
+  void asksNoFurtherDeviceAfterTheCancellation() {
     setup.addPowerSwitch("a").addPowerSwitch("b");
     setup.fenceAgents.setAnswers("fence_a reboot", FakeFenceAgents.FAILURE);
     FencingExecutor fencingExecutor = setup.createExecutor();
@@ -163,8 +176,8 @@ class FencingExecutorTest {
     setup.timer.advance(Duration.ofSeconds(15));
     fencingExecutor.cancelBeforeStart("n1", "the node is reachable again");
     setup.timer.advanceOneHour();
-    assertEquals(
-        List.of("b"), result.join().devices(), "the effect of the first device is unknown");
+    assertEquals(Certainty.FAILED, result.join().certainty());
+    assertEquals(List.of("15 fence_a reboot n1"), setup.fenceAgents.calls());
   }
 
   @Test

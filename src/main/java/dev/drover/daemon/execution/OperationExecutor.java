@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Runs assigned operations, one per resource at a time, and keeps their results until the leader
@@ -294,8 +295,20 @@ public final class OperationExecutor {
     OperationHistoryWriter.HistoryEntry entry = assignment.operation().entry();
     if (!entry.task().equals("monitor")
         || result.status() == OperationResult.CANCELLED
-        || !startRecords.takeInterruptedStop(entry.resource())) {
+        || !startRecords.hasInterruptedStop(entry.resource())) {
       return false;
+    }
+    // The plain result of another probe or first monitor would replace this one.
+    boolean isLast =
+        Stream.concat(
+                queues.values().stream().flatMap(queue -> queue.assignments().stream()),
+                monitors.withoutResult().stream())
+            .noneMatch(
+                other ->
+                    !other.equals(assignment)
+                        && other.operation().entry().resource().equals(entry.resource()));
+    if (isLast) {
+      startRecords.forgetInterruptedStop(entry.resource());
     }
     OperationResult failure =
         new OperationResult(

@@ -108,9 +108,14 @@ public final class StartRecords {
     }
   }
 
-  /** Returns once whether the end of an earlier daemon has interrupted the stop of a resource. */
-  synchronized boolean takeInterruptedStop(String resource) {
-    return interruptedStops.remove(resource);
+  /** Returns whether the end of an earlier daemon has interrupted the stop of a resource. */
+  synchronized boolean hasInterruptedStop(String resource) {
+    return interruptedStops.contains(resource);
+  }
+
+  /** Forgets an interrupted stop, because the leader has been told. */
+  synchronized void forgetInterruptedStop(String resource) {
+    interruptedStops.remove(resource);
   }
 
   /** Updates the record after an operation other than a probe. */
@@ -143,7 +148,10 @@ public final class StartRecords {
             resourceParameters(call),
             call.digest(),
             call.meta(),
-            null);
+            // A probe changes nothing, and the leader may not have been told yet.
+            task(assignment).equals("monitor") && hasInterruptedStop(resource(assignment))
+                ? true
+                : null);
     doubtful.remove(startRecord.resource());
     put(startRecord);
   }

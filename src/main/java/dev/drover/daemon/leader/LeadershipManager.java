@@ -43,6 +43,9 @@ public final class LeadershipManager implements PausableLeadership {
   private @Nullable ActiveLeader activeLeader;
   private @Nullable String leader;
 
+  /** The other member that leads according to the log, even if it is not followed at present. */
+  private @Nullable String leaderInLog;
+
   /** The term in which this member leads, as the replication sees it; null if it does not lead. */
   private @Nullable EpochAndTerm epochAndTerm;
 
@@ -102,6 +105,7 @@ public final class LeadershipManager implements PausableLeadership {
     failover.leaderElected();
     TwoMemberFailover.LostMember lostMember = failover.finish(term.epoch());
     leader = context.node();
+    leaderInLog = null;
     leaderLossHandler.leadershipGained();
     context
         .logger()
@@ -147,6 +151,28 @@ public final class LeadershipManager implements PausableLeadership {
 
   /** Handles that the replication follows another leader, or none if the name is null. */
   public void leaderChanged(@Nullable String name) {
+    leaderInLog = name;
+    follow(name);
+  }
+
+  /**
+   * Lets a member without a vote follow its leader only while that is reachable. Its log has no
+   * election timer, and would name the last leader for ever.
+   */
+  public void checkLeaderWithoutVote(ReachableNodes reachableNodes) {
+    RaftReplica replica = log.replica();
+    if (leaderInLog == null || replica == null) {
+      return;
+    }
+    boolean mayFollow =
+        reachableNodes.contains(leaderInLog)
+            || replica.members().stream().anyMatch(voter -> voter.name().equals(context.node()));
+    if (mayFollow != (leader != null)) {
+      follow(mayFollow ? leaderInLog : null);
+    }
+  }
+
+  private void follow(@Nullable String name) {
     leader = name;
     epochAndTerm = null;
     if (name != null) {

@@ -40,7 +40,7 @@ public final class MemberAdmission {
 
   /** Handles the status of another member's log. */
   public void statusReceived(String from, ClusterMessage.LogStatus status) {
-    if (failover.logStatusReceived(from, status.asksToJoin())) {
+    if (failover.logStatusReceived(from, status.asksToJoin(), membersBeingAdded.contains(from))) {
       return;
     }
     ActiveLeader activeLeader = leadershipManager.activeLeader();
@@ -71,15 +71,16 @@ public final class MemberAdmission {
         && replica.members().stream().anyMatch(voter -> voter.name().equals(status.node()));
   }
 
-  /** Returns whether a member has this log and does not know yet that it was removed. */
+  /**
+   * Returns whether a member has this log but no vote, and does not ask for one. It was removed, or
+   * has restarted while it was being added.
+   */
   private boolean isRemovedMember(RaftReplica replica, ClusterMessage.LogStatus status) {
     return !status.asksToJoin()
         && status.groupId().equals(replica.logIdentity().id().toString())
         && !membersBeingAdded.contains(status.node())
         && !replica.members().isEmpty()
-        // Until the removal is complete, the leader needs the vote of that member.
-        && !replica.isTwoMemberCluster()
-        && replica.members().stream().noneMatch(voter -> voter.name().equals(status.node()));
+        && !replica.hasVote(status.node());
   }
 
   private void addMember(RaftReplica replica, SiteConfiguration.Member member) {
@@ -95,6 +96,7 @@ public final class MemberAdmission {
   private void additionEnded(String name, @Nullable Throwable problem) {
     membersBeingAdded.remove(name);
     if (problem == null) {
+      failover.memberAdded();
       context.logger().log(name + " is a member");
     } else {
       context.logger().warn(name + " is not a member yet: " + problem.getMessage());

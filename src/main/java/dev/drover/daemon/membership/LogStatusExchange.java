@@ -6,6 +6,7 @@ import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.raft.replica.RaftReplica;
 import java.io.IOException;
 import java.net.BindException;
+import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -14,8 +15,8 @@ import java.util.function.Consumer;
  * only.
  */
 public final class LogStatusExchange {
-  /** A status arrives once a second, and an election takes far less time than so many. */
-  private static final int MAX_BLOCKED_ELECTIONS = 5;
+  /** The time that a member waits for an election, besides three election timeouts. */
+  private static final Duration ELECTION_MARGIN = Duration.ofSeconds(2);
 
   private final NodeContext context;
   private final StartupLogSelection logSelection;
@@ -105,7 +106,15 @@ public final class LogStatusExchange {
       return false;
     }
     blockedElections = blocksElectionOf(status) ? blockedElections + 1 : 0;
-    if (blockedElections >= MAX_BLOCKED_ELECTIONS) {
+    // A status arrives once a second.
+    if (blockedElections
+        >= context
+            .site()
+            .electionTimeout()
+            .max()
+            .multipliedBy(3)
+            .plus(ELECTION_MARGIN)
+            .toSeconds()) {
       dropLogAndRestart("`%s` has failed while it was removing this member".formatted(from));
       return false;
     }

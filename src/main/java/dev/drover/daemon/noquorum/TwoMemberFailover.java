@@ -39,6 +39,9 @@ public final class TwoMemberFailover {
    */
   private static final int NO_LOG_REPORT_LIMIT = 5;
 
+  /** The limit while this leader adds the other member, which may be slow to receive the log. */
+  private static final int NO_LOG_REPORT_LIMIT_WHILE_ADDED = 30;
+
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
   private final NodeContext context;
@@ -129,16 +132,23 @@ public final class TwoMemberFailover {
    * Handles the status of the other member's log, which arrives once a second without a leader. A
    * voter without its log cannot vote, so after a while it is treated as lost.
    *
+   * @param isBeingAdded whether this member leads, and is sending its log to the other one
    * @return whether the other member has no log, and still counts as a voter
    */
-  public boolean logStatusReceived(String peer, boolean asksToJoin) {
+  public boolean logStatusReceived(String peer, boolean asksToJoin, boolean isBeingAdded) {
     boolean isVoterWithoutLog = asksToJoin && isTwoMemberCluster();
     noLogReports = isVoterWithoutLog ? noLogReports + 1 : 0;
-    if (noLogReports >= NO_LOG_REPORT_LIMIT && state instanceof PairState.Together) {
+    int limit = isBeingAdded ? NO_LOG_REPORT_LIMIT_WHILE_ADDED : NO_LOG_REPORT_LIMIT;
+    if (noLogReports >= limit && state instanceof PairState.Together) {
       context.logger().warn("`%s` has lost its log and cannot vote".formatted(peer));
       giveUp(new PairState.Loss(peer, PairState.Cause.NO_LOG));
     }
     return isVoterWithoutLog;
+  }
+
+  /** Handles that the other member has got its vote. Its earlier reports no longer count. */
+  public void memberAdded() {
+    noLogReports = 0;
   }
 
   /** Handles that heartbeats of a node arrive. */

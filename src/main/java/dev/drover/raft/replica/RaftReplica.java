@@ -242,6 +242,14 @@ public final class RaftReplica implements AutoCloseable {
         && ContinueAloneCheck.isTwoMemberCluster(openGroup, replicaDependencies.self());
   }
 
+  /** Checks whether a member has a vote, which it keeps until its removal is complete. */
+  public boolean hasVote(String member) {
+    GroupView openGroup = group();
+    return openGroup != null
+        && openGroup.currentAndPreviousVoters().stream()
+            .anyMatch(voter -> voter.name().equals(member));
+  }
+
   /** Checks whether no other member has a vote. */
   public boolean isOnlyVoter() {
     return members().equals(List.of(replicaDependencies.self()));

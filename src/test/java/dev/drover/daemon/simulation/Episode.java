@@ -66,4 +66,7 @@ record Episode(
   /** What an operator tries while the cluster is still recovering. */
   static final List<Step.Kind> REACTIONS =
       List.of(MOVE, STANDBY, CLEANUP, CLEANUP, RESTART, KILL_DAEMON, CONFIRM_OFF);
+
+  /** What an operator tries who does not wait for the end of a fencing. */
+  static final List<Step.Kind> HASTY_REACTIONS = List.of(CLEANUP, CLEANUP, CLEANUP, MOVE, STANDBY);
 }

@@ -74,7 +74,8 @@ final class FencingCheck {
   private boolean lacksLog(SimulatedMachine machine) {
     return cluster.setup.isPair()
         && machine.site.role() == PeerRole.MEMBER
-        && !cluster.raft.hasLatestLog(machine.name);
+        && (!cluster.raft.hasLatestLog(machine.name)
+            || cluster.raft.stalledVoters.contains(machine.name));
   }
 
   /** Returns whether a daemon is still within the time that the manual gives it to return. */

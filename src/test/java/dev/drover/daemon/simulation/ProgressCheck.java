@@ -49,7 +49,7 @@ final class ProgressCheck {
 
   private final Map<String, Integer> secondsWithLeader = new HashMap<>();
 
-  /** For how many seconds each node has been in the cluster, or was when it left. */
+  /** For how many seconds each node has reached the leader since it last joined. */
   private final Map<String, Integer> secondsInCluster = new HashMap<>();
 
   private final Set<String> absentNodes = new HashSet<>();
@@ -128,7 +128,8 @@ final class ProgressCheck {
         absentNodes.add(node.name());
       } else if (absentNodes.remove(node.name())) {
         secondsInCluster.put(node.name(), 1);
-      } else {
+      } else if (cluster.machine(node.name()).isRunning()
+          && cluster.network.isConnected(cluster.lastLeader(), node.name())) {
         secondsInCluster.merge(node.name(), 1, Integer::sum);
       }
     }
@@ -142,6 +143,11 @@ final class ProgressCheck {
         && "member".equals(node.expected())
         && node.selfFencingTimeMs() == 0
         && secondsInCluster.getOrDefault(node.name(), 0) <= 3;
+  }
+
+  /** Notes that a daemon has started. Its node joins again, even if it was never marked as lost. */
+  void daemonStarted(String name) {
+    secondsInCluster.remove(name);
   }
 
   /** Notes that an operator has shut a node down, after which it fences no absent member. */

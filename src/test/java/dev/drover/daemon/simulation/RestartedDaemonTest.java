@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restarts daemons as an upgrade does: their services keep running, and no node is fenced. */
 class RestartedDaemonTest {
@@ -60,6 +62,23 @@ class RestartedDaemonTest {
       cluster.assertLogged("its stop was interrupted", "web on n1: stop succeeded");
       assertFalse(
           cluster.send("status", Map.of("full", "")).text().contains("fail-count"), cluster::log);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"enabled: false", "role: Stopped", "start-delay: 1h"})
+  void serviceIsProbedIfNoMonitorChecksItAtOnce(String option) {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(1, 0))) {
+      cluster.boot("n1");
+      cluster.apply(
+          cluster
+              .configuration()
+              .replace("{monitor: 10s}", "[{operation: monitor, interval: 10s, " + option + "}]"));
+      cluster.awaitLog("web on n1: start succeeded");
+
+      cluster.machine("n1").killDaemon();
+
+      cluster.awaitLog("web on n1: probe requested", 2);
     }
   }
 

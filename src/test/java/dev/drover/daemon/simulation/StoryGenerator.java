@@ -90,6 +90,11 @@ final class StoryGenerator {
                             start + 40_000, Step.Trigger.NOW, Step.Kind.POWER_ON, node, "", 0)));
       }
     }
+    for (long start : BURST_STARTS) {
+      if (chance(0.5)) {
+        steps.add(step(start, Step.Trigger.FENCING, pick(Episode.HASTY_REACTIONS), Step.LEADER));
+      }
+    }
     steps.sort(Comparator.comparingLong(Step::atMillis));
     return new Story(setup, steps);
   }

@@ -45,6 +45,37 @@ class TwoMemberFailoverTest {
     }
   }
 
+  /** Boots n2 again, which does not receive the entry that makes it a voter. */
+  private static ScriptedCluster startWithStalledAddition() {
+    ScriptedCluster cluster = ScriptedCluster.started(2);
+    cluster.shutDown("n2");
+    cluster.simulation.raft.stalledVoters.add("n2");
+    cluster.boot("n2");
+    cluster.awaitLog("n2 is being added to the members");
+    return cluster;
+  }
+
+  @Test
+  void memberThatIsAddedSlowlyIsNotFenced() {
+    try (ScriptedCluster cluster = startWithStalledAddition()) {
+      cluster.runFor(Duration.ofSeconds(20));
+      assertFalse(cluster.isLogged("n2 is a member"), cluster::log);
+      cluster.simulation.raft.stalledVoters.clear();
+      cluster.awaitLog("n2 is a member");
+      cluster.assertFenced();
+    }
+  }
+
+  @Test
+  void memberWhoseAdditionNeverEndsIsFenced() {
+    try (ScriptedCluster cluster = startWithStalledAddition()) {
+      cluster.awaitLog("`n2` has lost its log and cannot vote");
+      cluster.simulation.raft.stalledVoters.clear();
+      cluster.awaitLog("n2 is a member");
+      cluster.assertFenced("n2");
+    }
+  }
+
   private static ScriptedCluster startWithConflictingResources() {
     ScriptedCluster cluster = ScriptedCluster.started(2, Setup.Feature.ANTI_COLOCATION);
     cluster.awaitLog("spare on n2: monitor succeeded");

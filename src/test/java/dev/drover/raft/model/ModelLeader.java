@@ -93,15 +93,16 @@ final class ModelLeader {
 
   private void replicate(String name, Follower follower) {
     int previous = follower.nextIndex - 1;
+    boolean isStalled = node.raft.stalledVoters.contains(name) && log.voters().isCurrent(name);
     ModelNode.AppendRequest request =
         new ModelNode.AppendRequest(
             node.name,
             log.term,
             previous,
             log.get(previous).term(),
-            log.from(previous + 1),
+            isStalled ? List.of() : log.from(previous + 1),
             node.commitIndex);
-    follower.nextIndex = log.lastIndex() + 1;
+    follower.nextIndex = isStalled ? follower.nextIndex : log.lastIndex() + 1;
     node.raft.send(node, name, other -> other.appendEntries(request));
   }
 

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +55,9 @@ public final class ModelRaft {
     /** Reports that a leader begins to add or remove a voter. */
     default void voterChanging(String member) {}
   }
+
+  /** The voters that receive heartbeats but no entries, as on a busy machine. */
+  public final Set<String> stalledVoters = new HashSet<>();
 
   final VirtualTime time;
   final Machines machines;
