@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.docs.ManualPage;
+import dev.drover.docs.ManualPage.CodeBlock;
 import dev.drover.executor.process.TimeLimitedProgram;
 import dev.drover.executor.process.TimeLimitedProgram.Result;
 import java.io.IOException;
@@ -39,12 +41,15 @@ final class ReadmeIT {
 
   @TempDir private Path folder;
 
-  /** Examples write into the current directory, so they run in a copy. */
+  /** Examples run in a copy of the project, which also contains the files that the README shows. */
   @BeforeEach
   void copyProject() throws Exception {
     Files.createSymbolicLink(folder.resolve("drover"), Path.of("drover").toAbsolutePath());
     Result copy = run(List.of("cp", "-r", "rules", "scenarios", "features", folder.toString()));
     assertEquals(0, copy.exitCode(), copy.output());
+    for (CodeBlock block : ManualPage.read(README).codeBlocks()) {
+      block.provideFileIn(folder);
+    }
   }
 
   /** JUnit would warn about each link that leaves the directory. */
@@ -88,17 +93,16 @@ final class ReadmeIT {
   }
 
   @Test
-  void examplesIncludeAllShippedTests() throws IOException {
+  void examplesIncludeAllShippedTests() {
     assertTrue(examples().anyMatch(example -> example.commands().equals("./drover test")));
   }
 
-  static Stream<Example> examples() throws IOException {
+  static Stream<Example> examples() {
     List<Example> examples = new ArrayList<>();
-    String[] parts = Files.readString(README).split("(?m)^```.*\\n", -1);
-    for (int block = 1; block < parts.length; block += 2) {
+    for (CodeBlock block : ManualPage.read(README).codeBlocks()) {
       List<String> commands = new ArrayList<>();
       List<String> output = new ArrayList<>();
-      for (String line : parts[block].lines().toList()) {
+      for (String line : block.text().lines().toList()) {
         if (line.startsWith(PROMPT)) {
           commands.add(line.substring(PROMPT.length()));
         } else if (line.startsWith("./drover ")) {

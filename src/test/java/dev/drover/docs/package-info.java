@@ -1,4 +1,4 @@
-/** Tests the reference documentation against rules, schemas and code. */
+/** Tests the links of the manual, and its reference against rules, schemas and code. */
 @NullMarked
 package dev.drover.docs;
 

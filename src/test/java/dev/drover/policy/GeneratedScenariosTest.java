@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
  * -Ddrover.scenario=17} selects one.
  *
  * <p>A group without capacity for all its members and a resource that uses the remaining capacity
- * may stop each other endlessly, as in Pacemaker; see {@code docs/parity.md}.
+ * may stop each other endlessly, as in Pacemaker; see {@code
+ * docs/reference/pacemaker-compatibility.md}.
  */
 class GeneratedScenariosTest {
   private static final int SCENARIOS = Integer.getInteger("drover.scenarios", 40);

@@ -16,11 +16,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads the rules in docs/rules.md, and runs their scenarios. All of them are added to the shipped
- * rules together, as an operator may do.
+ * Reads the rules in docs/recipes.md, and runs their scenarios. All of them are added to the
+ * shipped rules together, as an operator may do.
  */
 final class Recipes {
-  static final Path PAGE = Path.of("docs/rules.md");
+  static final Path PAGE = Path.of("docs/recipes.md");
   private static final Path SCENARIOS = Path.of("docs/recipes");
 
   /** A rule file in the page: its name, and the next block of code. */

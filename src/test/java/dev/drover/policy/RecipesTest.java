@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Tests that the rules in docs/rules.md do what the page says, exactly as they are written there.
+ * Tests that the rules in docs/recipes.md do what the page says, exactly as they are written there.
  */
 class RecipesTest {
   @TestFactory

@@ -143,7 +143,7 @@ public final class ClusterCommand implements Runnable {
       if (isInstalled && !workers.isEmpty()) {
         throw new ParameterException(
             spec.commandLine(),
-            "found `--agent` with `--install`, expected only members and witnesses: the service of a worker node needs another command, see docs/install.md");
+            "found `--agent` with `--install`, expected only members and witnesses: the service of a worker node needs another command, see docs/worker-nodes.md");
       }
       NewClusterNodes clusterNodes;
       try {

@@ -155,7 +155,7 @@ public final class SubjectExplanationReport {
     text.append("  ".repeat(depth)).append("* ").append(line).append('\n');
   }
 
-  /** Writes an explanation as JSON, as docs/output-json.md describes it. */
+  /** Writes an explanation as JSON, as docs/reference/json-output.md describes it. */
   private record JsonExplanation(JsonObjectWriter json, StatePositionFinder positions) {
     void write(SubjectExplanation explanation) throws IOException {
       json.writeNumber("format", DecisionJson.FORMAT);

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a cluster file. {@code docs/scenario-files.md} describes the format. */
+/** Reads a cluster file. {@code docs/reference/cluster-file.md} describes the format. */
 public final class ClusterFileReader {
   /** The keys of a cluster file, in their usual order. */
   public static final List<String> KEYS =

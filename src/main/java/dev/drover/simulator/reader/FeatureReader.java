@@ -34,7 +34,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Reads the scenarios of feature files. {@code docs/features.md} describes the sentences. */
+/**
+ * Reads the scenarios of feature files. {@code docs/reference/gherkin-steps.md} lists the steps.
+ */
 public final class FeatureReader {
   private static final List<String> KEYWORDS =
       List.of(

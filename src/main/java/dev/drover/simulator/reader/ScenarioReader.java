@@ -36,8 +36,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a scenario file and the cluster file it names. {@code docs/scenario-files.md} describes the
- * format.
+ * Reads a scenario file and the cluster file it names. {@code docs/reference/scenario-file.md}
+ * describes the format.
  */
 public final class ScenarioReader {
   private static final List<String> KEYS =

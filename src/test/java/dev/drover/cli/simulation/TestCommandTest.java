@@ -63,7 +63,7 @@ class TestCommandTest {
 
   @Test
   void exampleInTheManualPrintsWhatItShows() throws IOException {
-    String page = Files.readString(Path.of("docs/features.md"));
+    String page = Files.readString(Path.of("docs/policy-tests.md"));
     Files.writeString(folder.resolve("cluster.yaml"), codeBlock(page, "```yaml\n"));
     Path feature =
         Files.writeString(folder.resolve("web.feature"), codeBlock(page, "```gherkin\n"));

@@ -134,7 +134,7 @@ class FeatureSentencesTest {
           .map(sentence -> "| `%s` | `%s` |".formatted(sentence.line(), sentence.scenarioWord()))
           .forEach(expected::add);
     }
-    List<String> page = Files.readAllLines(Path.of("docs/features.md"));
+    List<String> page = Files.readAllLines(Path.of("docs/reference/gherkin-steps.md"));
     assertEquals(
         String.join("\n", expected),
         String.join("\n", page.stream().filter(line -> line.startsWith("| `")).toList()));

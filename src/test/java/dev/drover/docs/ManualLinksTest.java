@@ -1,0 +1,101 @@
+package dev.drover.docs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Tests that every reference to the manual leads somewhere, and that every page can be found. */
+class ManualLinksTest {
+  private static final Path INDEX = Path.of("docs/README.md");
+  private static final Path OPTIONS_INDEX = Path.of("docs/reference/README.md");
+  private static final Pattern PAGE_NAME = Pattern.compile("docs/[\\w/-]+\\.md");
+
+  @Test
+  void everyLinkHasItsFileAndAnchor() throws IOException {
+    List<ManualPage> pages = new ArrayList<>(ManualPage.readAll());
+    Stream.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "src/test/lab/README.md")
+        .forEach(name -> pages.add(ManualPage.read(Path.of(name))));
+    assertEquals(List.of(), pages.stream().flatMap(ManualLinksTest::brokenLinks).toList());
+  }
+
+  @Test
+  void missingFilesAndAnchorsAreReported() {
+    ManualPage page =
+        new ManualPage(
+            Path.of("src/new.md"),
+            """
+            # `site.yaml`, in short
+
+            [a](#siteyaml-in-short) [b](#comment) [c](../README.md#drover) [d](../README.md#none)
+            [e](none.md) [f](https://example.com/none.md)
+
+            ```
+            # comment [g](none.md)
+            ```
+            """);
+    assertEquals(
+        List.of("src/new.md: #comment", "src/new.md: ../README.md#none", "src/new.md: none.md"),
+        brokenLinks(page).toList());
+  }
+
+  @Test
+  void everyPageIsInAnIndex() throws IOException {
+    List<Path> unlisted =
+        new ArrayList<>(ManualPage.readAll().stream().map(ManualPage::path).toList());
+    unlisted.remove(INDEX);
+    for (Path path : List.of(INDEX, OPTIONS_INDEX)) {
+      ManualPage index = ManualPage.read(path);
+      index.localLinks().forEach(link -> unlisted.remove(index.resolve(link)));
+    }
+    assertEquals(List.of(), unlisted);
+  }
+
+  @Test
+  void pagesNamedInCommentsAndMessagesExist() throws IOException {
+    List<String> missing = new ArrayList<>();
+    for (String root : List.of("src", "rules", "scenarios", "features", "packaging")) {
+      for (Path file : filesBelow(root)) {
+        // any bytes are valid in this encoding, so binary files need no exception
+        String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+        PAGE_NAME
+            .matcher(text)
+            .results()
+            .map(MatchResult::group)
+            .filter(name -> !Files.exists(Path.of(name)))
+            .forEach(name -> missing.add(file + ": " + name));
+      }
+    }
+    assertEquals(List.of(), missing);
+  }
+
+  private static List<Path> filesBelow(String root) throws IOException {
+    try (Stream<Path> files = Files.walk(Path.of(root))) {
+      return files.filter(Files::isRegularFile).toList();
+    }
+  }
+
+  private static Stream<String> brokenLinks(ManualPage page) {
+    return page.localLinks().stream()
+        .filter(link -> !hasTarget(page, link))
+        .map(link -> page + ": " + link);
+  }
+
+  private static boolean hasTarget(ManualPage page, String link) {
+    int hash = link.indexOf('#');
+    if (hash == 0) {
+      return page.anchors().contains(link.substring(1));
+    }
+    Path file = page.resolve(link);
+    return Files.exists(file)
+        && (hash < 0 || ManualPage.read(file).anchors().contains(link.substring(hash + 1)));
+  }
+}
