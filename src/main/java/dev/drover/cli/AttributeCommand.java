@@ -2,11 +2,15 @@ package dev.drover.cli;
 
 import dev.drover.cli.common.NodeName;
 import dev.drover.cli.common.SiteOption;
+import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.SetAttribute;
+import dev.drover.controller.protocol.OperatorRequest.ShowAttributes;
+import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.format.InputException;
 import dev.drover.model.DurationParser;
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.Map;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -87,7 +91,7 @@ final class AttributeCommand implements Runnable {
       footerHeading = "%nExample:%n",
       footer = "  drover attribute show node1")
   int show(@Mixin SiteOption site, @Mixin NodeName node) throws IOException, InputException {
-    return site.createSender().sendAndPrint("attribute-show", Map.of("node", node.get()));
+    return site.createSender().sendAndPrint(new ShowAttributes(node.get()));
   }
 
   private int changeAttribute(
@@ -98,11 +102,6 @@ final class AttributeCommand implements Runnable {
       String name,
       @Nullable String value)
       throws IOException, InputException {
-    Map<String, String> arguments = new HashMap<>();
-    arguments.put("name", name);
-    if (value != null) {
-      arguments.put("value", value);
-    }
     long dampeningMs =
         DurationParser.parseMillis(dampening)
             .orElseThrow(
@@ -115,12 +114,12 @@ final class AttributeCommand implements Runnable {
           spec.commandLine(), "`--dampening` is for attributes with `--transient`");
     }
     if (isTransient) {
-      arguments.put("node", node);
-      arguments.put("dampening", Long.toString(dampeningMs));
-      return site.createSender().sendAction("attribute-set", arguments);
+      return site.createSender()
+          .sendAction(new SetAttribute(node, name, value, Duration.ofMillis(dampeningMs)));
     }
-    arguments.put("kind", "NODE_ATTRIBUTE");
-    arguments.put("subject", node);
-    return site.createSender().sendChange("amend", arguments);
+    return site.createSender()
+        .sendChange(
+            new OverrideConfiguration(
+                new ConfigurationOverride(Kind.NODE_ATTRIBUTE, node, name, value)));
   }
 }

@@ -4,6 +4,7 @@ import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.simulation.WhyCommand;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.format.InputException;
@@ -13,7 +14,6 @@ import dev.drover.model.config.ResourceConfig;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -51,7 +51,7 @@ final class CompletionNamesCommand implements Callable<Integer> {
   public Integer call() throws IOException, InputException {
     String label = nextLabel(spec.root(), words);
     if (label != null && LABELS.contains(label)) {
-      CommandResponse response = site.createSender().send("config-show", Map.of());
+      CommandResponse response = site.createSender().send(new ShowConfiguration());
       if (response.exitCode() != ExitCode.OK.number()) {
         return response.exitCode();
       }

@@ -7,6 +7,7 @@ import dev.drover.cli.common.ShownConfiguration;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UnknownWordErrors;
+import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.format.InputException;
 import dev.drover.format.InputFile;
@@ -19,7 +20,6 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -65,14 +65,12 @@ final class ConfigCommand implements Runnable {
       throws IOException, InputException {
     CommandSender sender = site.createSender();
     if (!isMarked) {
-      return sender.sendAndPrint("config-show", Map.of());
+      return sender.sendAndPrint(new ShowConfiguration());
     }
     try (CommandSession session = sender.openSession()) {
       ShownConfiguration present = ShownConfiguration.read(session);
       checkpoints(site).save(present);
       return sender.print(ShownConfiguration.withMark(present.text(), present.mark()));
-    } catch (ShownConfiguration.RejectedException e) {
-      return sender.print(e.response());
     }
   }
 
@@ -176,8 +174,6 @@ final class ConfigCommand implements Runnable {
     ShownConfiguration present;
     try (CommandSession session = sender.openSession()) {
       present = ShownConfiguration.read(session);
-    } catch (ShownConfiguration.RejectedException e) {
-      return sender.print(e.response());
     }
     if (file != null) {
       checkFile("diff", file);

@@ -3,6 +3,7 @@ package dev.drover.cli;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.ConfigurationCheckpoints;
 import dev.drover.cli.common.ConfigurationCheckpoints.Checkpoint;
+import dev.drover.cli.common.ConfigurationClient;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.ShownConfiguration;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
@@ -16,9 +17,7 @@ import dev.drover.format.yaml.YamlTreeReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -40,9 +39,9 @@ final class ConfigurationApplier {
   /** A text with the name that determines its format. */
   private record NamedText(String name, String text) {}
 
-  private final CommandSession session;
+  private final ConfigurationClient client;
   private final CommandSender sender;
-  private final ConfigurationCheckpoints checkpoints;
+
   private final Mode mode;
 
   /** Null until the cluster has accepted the configuration. */
@@ -53,9 +52,9 @@ final class ConfigurationApplier {
       CommandSender sender,
       ConfigurationCheckpoints checkpoints,
       Mode mode) {
-    this.session = session;
+    this.client = new ConfigurationClient(session, checkpoints, mode.isForced(), sender::warn);
     this.sender = sender;
-    this.checkpoints = checkpoints;
+
     this.mode = mode;
   }
 
@@ -90,13 +89,7 @@ final class ConfigurationApplier {
    * @return the exit code
    */
   int apply(String name, String markedText) throws IOException, InputException {
-    ShownConfiguration present;
-    try {
-      present = ShownConfiguration.read(session);
-    } catch (ShownConfiguration.RejectedException e) {
-      return sender.print(e.response());
-    }
-    keep(present);
+    ShownConfiguration present = ShownConfiguration.read(client.session());
     NamedText file = new NamedText(name, ShownConfiguration.withoutMark(markedText));
     String mark = ShownConfiguration.markIn(markedText).orElse(null);
     if (mode.isMerged() && mark == null) {
@@ -104,7 +97,7 @@ final class ConfigurationApplier {
           name + " has no mark: only a file from `drover config show --mark` can be merged");
     }
     if (mark != null && !present.hasSameText(mark) && (mode.isMerged() || !mode.isForced())) {
-      Optional<Checkpoint> base = checkpoints.find(mark);
+      Optional<Checkpoint> base = client.checkpoints().find(mark);
       if (!mode.isMerged()) {
         return reject(describeOutdated(name, mark, base, present));
       }
@@ -138,23 +131,19 @@ final class ConfigurationApplier {
     if (!present.text().isBlank()) {
       sender.print(describeDifference(present, file));
     }
-    Map<String, String> arguments = new HashMap<>(Map.of("name", file.name(), "text", file.text()));
-    if (mode.isForced()) {
-      arguments.put("force", "");
-    }
-    int planExitCode = sender.print(session.send("config-plan", arguments));
+    int planExitCode =
+        sender.print(client.preview(file.name(), file.text(), List.of(), !mode.isDryRun()));
     if (planExitCode != ExitCode.OK.number() || mode.isDryRun()) {
       return planExitCode;
     }
     long expected = mode.expectedIndex() == null ? present.index() : mode.expectedIndex();
-    arguments.put("expected", Long.toString(expected));
-    CommandResponse response = session.send("config-apply", arguments);
-    if (response.exitCode() != ExitCode.OK.number()) {
-      return sender.print(response);
+    CommandResponse response = client.apply(present, file.name(), file.text(), expected);
+    if (response.succeeded()) {
+      appliedConfiguration =
+          new ShownConfiguration(CommandSender.requireCommitted(response).index(), file.text());
+      client.keep(appliedConfiguration);
     }
-    appliedConfiguration = new ShownConfiguration(Long.parseLong(response.text()), file.text());
-    keep(appliedConfiguration);
-    return sender.print("applied, the configuration's index is " + response.text());
+    return sender.print(response);
   }
 
   private static String describeDifference(ShownConfiguration present, NamedText file)
@@ -182,14 +171,5 @@ final class ConfigurationApplier {
 
   private int reject(String reason) {
     return sender.print(CommandResponse.rejected(reason));
-  }
-
-  /** Keeps a configuration, so that it can be restored. That must not prevent a change. */
-  private void keep(ShownConfiguration configuration) {
-    try {
-      checkpoints.save(configuration);
-    } catch (IOException e) {
-      sender.warn("no checkpoint of the configuration was kept: " + e);
-    }
   }
 }

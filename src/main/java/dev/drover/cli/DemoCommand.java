@@ -1,13 +1,14 @@
 package dev.drover.cli;
 
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.FailedCommandException;
 import dev.drover.cli.demo.DemoCluster;
 import dev.drover.cli.demo.DemoCluster.CommandRunner;
 import dev.drover.cli.demo.DemoFolder;
 import dev.drover.cli.demo.FreePorts;
 import dev.drover.cli.setup.ClusterFolder;
 import dev.drover.cli.setup.NewClusterNodes;
-import dev.drover.controller.protocol.ClusterMessage;
+import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
 import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.format.InputException;
 import dev.drover.transport.peer.PeerRole;
@@ -25,7 +26,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -144,12 +144,8 @@ final class DemoCommand implements Callable<Integer> {
 
     @Override
     public String events(long afterIndex) throws IOException {
-      ClusterMessage.CommandResponse response =
-          client.send("events", Map.of("after", Long.toString(afterIndex)));
-      if (response.exitCode() != ExitCode.OK.number()) {
-        throw new IOException(response.text());
-      }
-      return response.text();
+      return FailedCommandException.requireSuccess(client.send(new ShowEvents(afterIndex, false)))
+          .text();
     }
   }
 }

@@ -1,9 +1,9 @@
 package dev.drover.cli;
 
 import dev.drover.cli.common.SiteOption;
+import dev.drover.controller.protocol.OperatorRequest.ConfirmPoweredOff;
 import dev.drover.format.InputException;
 import java.io.IOException;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,9 +39,6 @@ final class FenceConfirmCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InputException {
-    return site.createSender()
-        .sendAction(
-            "fence-confirm",
-            acceptsDataLoss ? Map.of("node", node, "lose", "true") : Map.of("node", node));
+    return site.createSender().sendAction(new ConfirmPoweredOff(node, acceptsDataLoss));
   }
 }

@@ -3,10 +3,11 @@ package dev.drover.cli;
 import dev.drover.cli.common.NodeName;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.configuration.NodeConfigurationCommands;
+import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
+import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.format.InputException;
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,13 +63,9 @@ final class NodeCommand extends NodeConfigurationCommands implements Runnable {
 
   private static int setAttribute(SiteOption site, String node, String name, @Nullable String value)
       throws IOException, InputException {
-    Map<String, String> arguments = new HashMap<>();
-    arguments.put("kind", "NODE_ATTRIBUTE");
-    arguments.put("subject", node);
-    arguments.put("name", name);
-    if (value != null) {
-      arguments.put("value", value);
-    }
-    return site.createSender().sendChange("amend", arguments);
+    return site.createSender()
+        .sendChange(
+            new OverrideConfiguration(
+                new ConfigurationOverride(Kind.NODE_ATTRIBUTE, node, name, value)));
   }
 }

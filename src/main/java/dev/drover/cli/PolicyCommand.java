@@ -5,6 +5,8 @@ import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.RuleWarnings;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.protocol.ClusterMessage;
+import dev.drover.controller.protocol.OperatorRequest.ApplyRules;
+import dev.drover.controller.protocol.OperatorRequest.PreviewRules;
 import dev.drover.format.InputException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -82,17 +84,11 @@ final class PolicyCommand implements Runnable {
     if (isDryRun) {
       return ExitCode.OK.number();
     }
-    Map<String, String> arguments = new TreeMap<>(files);
-    if (skipMissing) {
-      arguments.put("skip-missing", "");
-    }
-    ClusterMessage.CommandResponse response = sender.send("policy-apply", arguments);
-    if (response.exitCode() != ExitCode.OK.number()) {
-      return sender.print(response);
-    }
+    long index =
+        CommandSender.requireCommitted(sender.send(new ApplyRules(files, -1, skipMissing))).index();
     PrintWriter out = spec.commandLine().getOut();
     String members = skipMissing ? "all reachable members" : "all members";
-    out.println(members + " decide by these rules from index " + response.text() + " on");
+    out.println(members + " decide by these rules from index " + index + " on");
     out.flush();
     return ExitCode.OK.number();
   }
@@ -101,12 +97,8 @@ final class PolicyCommand implements Runnable {
   private static int preview(
       CommandSender sender, Map<String, String> files, boolean isForced, boolean isRequired)
       throws IOException {
-    Map<String, String> arguments = new TreeMap<>(files);
-    if (isForced) {
-      arguments.put("force", "");
-    }
-    ClusterMessage.CommandResponse response = sender.send("policy-plan", arguments);
-    return CommandSender.isUnknownCommand(response) && !isRequired
+    ClusterMessage.CommandResponse response = sender.send(new PreviewRules(files, isForced));
+    return response.result().isUnknownCommand() && !isRequired
         ? ExitCode.OK.number()
         : sender.print(response);
   }

@@ -8,8 +8,8 @@ import dev.drover.cli.configuration.FencingLevelCommand;
 import dev.drover.cli.configuration.StonithConfigurationCommands;
 import dev.drover.cli.status.StatusSections;
 import dev.drover.format.InputException;
+import dev.drover.format.report.ClusterStatusReport.Part;
 import java.io.IOException;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -45,9 +45,6 @@ final class StonithCommand extends StonithConfigurationCommands implements Runna
       footerHeading = "%nExample:%n",
       footer = "  drover stonith history")
   int history(@Mixin SiteOption site) throws IOException, InputException {
-    return StatusSections.print(
-        site,
-        List.of("Pending Fencing Actions", "Fencing History"),
-        "The cluster has fenced no node.");
+    return StatusSections.print(site, Part.FENCING, "The cluster has fenced no node.");
   }
 }

@@ -3,12 +3,12 @@ package dev.drover.cli;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest.TestDevice;
 import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.format.InputException;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,7 +54,7 @@ final class StonithTestCommand implements Callable<Integer> {
 
   private CommandResponse test(SiteConfiguration memberSite) {
     try {
-      return new CommandClient(memberSite).send("fence-test", Map.of("device", device));
+      return new CommandClient(memberSite).send(new TestDevice(device));
     } catch (IOException unreachable) {
       return CommandResponse.unavailable(String.valueOf(unreachable.getMessage()));
     }

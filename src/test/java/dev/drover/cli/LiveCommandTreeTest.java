@@ -133,14 +133,14 @@ class LiveCommandTreeTest {
   /** Applies the configuration again if it has changed, and returns it with all overrides. */
   private String replaceConfiguration() throws IOException {
     try (CommandSession session = client.open()) {
-      String shown = session.send("config-show", Map.of()).text();
+      String shown = session.sendRaw("config-show", Map.of()).text();
       if (shown.startsWith(CommandExamples.CLUSTER)) {
         return shown;
       }
       Map<String, String> configuration =
           Map.of("name", "cluster.yaml", "text", CommandExamples.CLUSTER, "force", "");
-      assertEquals(0, session.send("config-apply", configuration).exitCode());
-      return session.send("config-show", Map.of()).text();
+      assertEquals(0, session.sendRaw("config-apply", configuration).exitCode());
+      return session.sendRaw("config-show", Map.of()).text();
     }
   }
 

@@ -107,7 +107,7 @@ class ConfigurationDurabilityTest {
       clock.shutdown();
       assertTrue(clock.awaitTermination(2, TimeUnit.MINUTES), "the editors do not finish");
       assertNothingLost(
-          history, ConfigurationEditor.changes(observer.send("config-show", Map.of()).text()));
+          history, ConfigurationEditor.changes(observer.sendRaw("config-show", Map.of()).text()));
       int unsure = editors.stream().mapToInt(ConfigurationEditor::unknownCount).sum();
       System.out.printf(
           "changes for %.1f minutes: %d kills, %d changes acknowledged (%.0f a minute), %d unsure, 0 lost%n",
@@ -137,7 +137,7 @@ class ConfigurationDurabilityTest {
 
   private static boolean areAllMembersReachable(CommandSession observer) {
     try {
-      String status = observer.send("status", Map.of("as", "json")).text();
+      String status = observer.sendRaw("status", Map.of("as", "json")).text();
       return !status.contains("not reached") && status.contains("coordinates");
     } catch (IOException noMember) {
       return false;

@@ -79,7 +79,7 @@ final class ConfigurationEditor {
         LockSupport.parkNanos(PAUSE.toNanos());
       }
     }
-    return session.send(
+    return session.sendRaw(
         "config-apply",
         Map.of(
             "expected", index, "name", "fire.yaml", "text", text + CHANGE_PREFIX + entry + "\n"));
@@ -98,7 +98,7 @@ final class ConfigurationEditor {
   }
 
   private String request(String verb) throws IOException {
-    ClusterMessage.CommandResponse answer = session.send(verb, Map.of());
+    ClusterMessage.CommandResponse answer = session.sendRaw(verb, Map.of());
     if (answer.exitCode() != OK) {
       throw new IOException(answer.text());
     }

@@ -3,6 +3,7 @@ package dev.drover.daemon;
 import dev.drover.cli.demo.FreePorts;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.daemon.command.client.CommandClient;
+import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.transport.peer.Address;
@@ -394,7 +395,9 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
   /** Sends a command to the cluster. */
   public ClusterMessage.CommandResponse sendCommand(String command, Map<String, String> arguments)
       throws IOException {
-    return new CommandClient(site("ann", PeerRole.OPERATOR)).send(command, arguments);
+    try (CommandSession session = new CommandClient(site("ann", PeerRole.OPERATOR)).open()) {
+      return session.sendRaw(command, arguments);
+    }
   }
 
   /** Sends a command to one member. */
@@ -402,7 +405,9 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
       String member, String command, Map<String, String> arguments) throws IOException {
     List<SiteConfiguration.Member> one =
         members.stream().filter(m -> m.name().equals(member)).toList();
-    return new CommandClient(site("ann", PeerRole.OPERATOR, one)).send(command, arguments);
+    try (CommandSession session = new CommandClient(site("ann", PeerRole.OPERATOR, one)).open()) {
+      return session.sendRaw(command, arguments);
+    }
   }
 
   /** Waits for a leader, and applies a configuration. */

@@ -5,7 +5,9 @@ import dev.drover.cli.common.LocalAgents;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UnknownWordErrors;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.daemon.execution.AgentQuestionHandler;
+import dev.drover.controller.protocol.OperatorRequest;
+import dev.drover.controller.protocol.OperatorRequest.ListAgents;
+import dev.drover.controller.protocol.OperatorRequest.ShowAgentMetadata;
 import dev.drover.executor.AgentMetadata;
 import dev.drover.executor.InvalidMetadataException;
 import dev.drover.executor.XmlAgentMetadataReader;
@@ -49,7 +51,7 @@ final class AgentSource {
           .findAll()
           .forEach(agent -> agents.put(agent, List.of()));
     } else {
-      send(selected, "agent-list", Map.of())
+      send(selected, new ListAgents())
           .lines()
           .map(line -> List.of(line.split(" ")))
           .forEach(words -> agents.put(words.get(0), words.subList(1, words.size())));
@@ -105,7 +107,7 @@ final class AgentSource {
       throws IOException, InputException, InvalidMetadataException {
     Path selected = site;
     if (selected != null) {
-      return send(selected, "agent-metadata", Map.of(AgentQuestionHandler.AGENT, agent.toString()));
+      return send(selected, new ShowAgentMetadata(agent.toString()));
     }
     return LocalAgents.inUsualFolders().printMetadata(agent);
   }
@@ -115,10 +117,8 @@ final class AgentSource {
    *
    * @throws ParameterException if the cluster rejects it
    */
-  private String send(Path siteFile, String command, Map<String, String> arguments)
-      throws IOException, InputException {
-    CommandResponse response =
-        SiteOption.of(siteFile, spec).createSender().send(command, arguments);
+  private String send(Path siteFile, OperatorRequest request) throws IOException, InputException {
+    CommandResponse response = SiteOption.of(siteFile, spec).createSender().send(request);
     if (response.exitCode() != ExitCode.OK.number()) {
       throw new ParameterException(spec.commandLine(), response.text());
     }

@@ -1,10 +1,11 @@
 package dev.drover.cli.archive;
 
 import dev.drover.cli.common.CommandSender;
-import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.FailedCommandException;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.MessageCodec;
+import dev.drover.controller.protocol.OperatorRequest.ExportState;
 import dev.drover.format.InputException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -32,8 +33,6 @@ import picocli.CommandLine.Parameters;
     footerHeading = "%nExample:%n",
     footer = "  drover cluster backup validators.tar.gz")
 public final class BackupCommand implements Callable<Integer> {
-  /** The command that returns what a cluster knows. */
-  static final String VERB = "state-export";
 
   private static final int MAX_KEY_FILE_BYTES = 1 << 20;
 
@@ -51,13 +50,10 @@ public final class BackupCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InputException {
     CommandSender sender = site.createSender();
-    CommandResponse response = sender.send(VERB, Map.of());
-    if (response.exitCode() != ExitCode.OK.number()) {
-      return sender.print(response);
-    }
+    ClusterBackup backup = parse(sender.send(new ExportState()));
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     String cluster = site.readOperatorSite().cluster();
-    Map<String, String> files = parse(response).toFiles(cluster, now);
+    Map<String, String> files = backup.toFiles(cluster, now);
     if (hasKeys) {
       files.putAll(readKeys(site.file().toAbsolutePath().normalize().resolveSibling("")));
     }
@@ -67,10 +63,13 @@ public final class BackupCommand implements Callable<Integer> {
             .formatted(files.size(), file, hasKeys ? ", with private keys" : "", file));
   }
 
-  /** Reads the response to {@link #VERB}. */
+  /** Reads the response to {@link ExportState}. */
   static ClusterBackup parse(CommandResponse response) throws IOException {
     return ClusterBackup.of(
-        MessageCodec.decodeSnapshot(response.text().getBytes(StandardCharsets.UTF_8)));
+        MessageCodec.decodeSnapshot(
+            FailedCommandException.requireSuccess(response)
+                .text()
+                .getBytes(StandardCharsets.UTF_8)));
   }
 
   /** Reads the site files, certificates and keys in a folder, and in those below it. */

@@ -1,7 +1,7 @@
 package dev.drover.cli.archive;
 
-import dev.drover.cli.common.OverrideArguments;
 import dev.drover.cli.common.ShownConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
@@ -96,7 +96,8 @@ record ClusterBackup(
   }
 
   private static YamlNode toNode(ConfigurationOverride override) {
-    Map<String, String> values = new LinkedHashMap<>(OverrideArguments.of(override));
+    Map<String, String> values =
+        new LinkedHashMap<>(new OverrideConfiguration(override).arguments().values());
     Long end = override.endsAt();
     if (end != null) {
       values.put("until", Instant.ofEpochMilli(end).toString());

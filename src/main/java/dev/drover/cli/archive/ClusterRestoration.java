@@ -1,16 +1,25 @@
 package dev.drover.cli.archive;
 
+import dev.drover.cli.common.CommandSender;
+import dev.drover.cli.common.ConfigurationClient;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.OverrideArguments;
+import dev.drover.cli.common.FailedCommandException;
+import dev.drover.cli.common.ShownConfiguration;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.LocationRequest;
+import dev.drover.controller.protocol.OperatorRequest;
+import dev.drover.controller.protocol.OperatorRequest.ApplyRules;
+import dev.drover.controller.protocol.OperatorRequest.ChangeLocation;
+import dev.drover.controller.protocol.OperatorRequest.ExportState;
+import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
-import dev.drover.daemon.command.check.LocationRequest;
-import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.format.InputException;
+import dev.drover.model.Score;
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.Map;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -27,32 +36,27 @@ final class ClusterRestoration {
   /** The shortest time for which an override can be made. */
   private static final long MIN_OVERRIDE_MS = 1000;
 
-  private final CommandSession session;
+  private final ConfigurationClient client;
   private final ClusterBackup backup;
-  private final Map<String, String> configurationArguments;
+  private final RestorePlan plan;
 
-  /**
-   * Creates a restoration.
-   *
-   * @param configurationArguments the arguments of {@code config-apply}
-   */
-  ClusterRestoration(
-      CommandSession session, ClusterBackup backup, Map<String, String> configurationArguments) {
-    this.session = session;
+  ClusterRestoration(ConfigurationClient client, ClusterBackup backup, RestorePlan plan) {
+    this.client = client;
     this.backup = backup;
-    this.configurationArguments = configurationArguments;
+    this.plan = plan;
   }
 
-  /** Reports that the cluster rejected a change. */
-  private static final class RejectedChangeException extends IOException {
-    private static final long serialVersionUID = 1L;
+  /** Asks what the cluster would do with the configuration and the overrides of the backup. */
+  CommandResponse preview() throws IOException {
+    List<ConfigurationOverride> changes =
+        plan.overrides().stream()
+            .filter(each -> each.removalIfEnded(Instant.now()).isEmpty())
+            .toList();
+    return client.preview(fileName(), backup.configuration(), changes, true);
+  }
 
-    private final int exitCode;
-
-    RejectedChangeException(CommandResponse response) {
-      super(response.text());
-      this.exitCode = response.exitCode();
-    }
+  private String fileName() {
+    return new ShownConfiguration(0, backup.configuration()).fileName();
   }
 
   /**
@@ -61,10 +65,10 @@ final class ClusterRestoration {
    * @param present the state that the plan was made for
    * @return a response for people
    */
-  CommandResponse run(RestorePlan plan, ClusterBackup present) throws IOException {
+  CommandResponse run(ClusterBackup present) throws IOException {
     ConfigurationOverride formerMaintenance =
         maintenanceIn(present.overrides()).orElse(NO_MAINTENANCE);
-    String index = make(MAINTENANCE);
+    long index = commit(new OverrideConfiguration(MAINTENANCE));
     try {
       if (!isUnchanged(present)) {
         make(formerMaintenance);
@@ -73,12 +77,15 @@ final class ClusterRestoration {
                 .formatted());
       }
       if (plan.hasNewRules()) {
-        send("policy-apply", backup.rules());
+        commit(new ApplyRules(backup.rules(), -1, false));
       }
       if (plan.hasNewConfiguration()) {
-        Map<String, String> arguments = new HashMap<>(configurationArguments);
-        arguments.put("expected", index);
-        send("config-apply", arguments);
+        FailedCommandException.requireSuccess(
+            client.apply(
+                ShownConfiguration.read(client.session()),
+                fileName(),
+                backup.configuration(),
+                index));
       }
       for (ConfigurationOverride override : plan.overrides()) {
         if (!isMaintenance(override)) {
@@ -88,8 +95,8 @@ final class ClusterRestoration {
       make(maintenanceIn(backup.overrides()).orElse(NO_MAINTENANCE));
     } catch (IOException | InputException failure) {
       int exitCode =
-          failure instanceof RejectedChangeException rejected
-              ? rejected.exitCode
+          failure instanceof FailedCommandException rejected
+              ? rejected.exitCode().number()
               : ExitCode.MISSING_SOFTWARE.number();
       return CommandResponse.of(
           exitCode,
@@ -100,7 +107,7 @@ final class ClusterRestoration {
   }
 
   private boolean isUnchanged(ClusterBackup present) throws IOException, InputException {
-    ClusterBackup now = BackupCommand.parse(sendForResponse(BackupCommand.VERB, Map.of()));
+    ClusterBackup now = BackupCommand.parse(client.session().send(new ExportState()));
     return now.configuration().equals(present.configuration())
         && now.rules().equals(present.rules())
         && RestorePlan.create(now, present).overrides().stream()
@@ -121,31 +128,24 @@ final class ClusterRestoration {
     return Optional.empty();
   }
 
-  /** Makes or removes an override, unless its time has ended; returns the configuration's index. */
-  private String make(ConfigurationOverride override) throws IOException {
-    Map<String, String> arguments = OverrideArguments.of(override);
+  /** Makes or removes an override, unless it has expired. */
+  private void make(ConfigurationOverride override) throws IOException {
     Long end = override.endsAt();
-    if (end == null) {
-      return send(override.role() == null ? "amend" : LocationRequest.VERB, arguments);
+    Duration remaining = end == null ? null : Duration.ofMillis(end - System.currentTimeMillis());
+    if (remaining == null && override.role() == null) {
+      commit(new OverrideConfiguration(override));
+    } else if (remaining == null || remaining.toMillis() >= MIN_OVERRIDE_MS) {
+      Score score = Score.parse(String.valueOf(override.value()), Score.ZERO);
+      commit(
+          new ChangeLocation(
+              new LocationRequest(
+                  override.target(), override.name(), score, override.role(), remaining),
+              false));
     }
-    long remaining = end - System.currentTimeMillis();
-    if (remaining < MIN_OVERRIDE_MS) {
-      return "";
-    }
-    arguments.put("for", Long.toString(remaining));
-    return send(override.role() == null ? "amend-for" : LocationRequest.VERB, arguments);
   }
 
-  private String send(String command, Map<String, String> arguments) throws IOException {
-    return sendForResponse(command, arguments).text();
-  }
-
-  private CommandResponse sendForResponse(String command, Map<String, String> arguments)
-      throws IOException {
-    CommandResponse response = session.send(command, arguments);
-    if (response.exitCode() != ExitCode.OK.number()) {
-      throw new RejectedChangeException(response);
-    }
-    return response;
+  /** Makes a change, and returns its log index. */
+  private long commit(OperatorRequest request) throws IOException {
+    return CommandSender.requireCommitted(client.session().send(request)).index();
   }
 }

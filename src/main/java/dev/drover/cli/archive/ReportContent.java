@@ -1,7 +1,10 @@
 package dev.drover.cli.archive;
 
+import dev.drover.cli.common.FailedCommandException;
 import dev.drover.cli.common.ShownConfiguration;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest;
+import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
+import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.executor.process.SecretMasking;
@@ -70,8 +73,8 @@ final class ReportContent {
     texts.put("versions.txt", versions());
     try (CommandSession session = new CommandClient(operatorSite).open()) {
       add(texts, "configuration.yaml", () -> configuration(session));
-      add(texts, "status.txt", () -> send(session, "status", Map.of("full", "yes")));
-      add(texts, "status.json", () -> send(session, "status", Map.of("as", "json")));
+      add(texts, "status.txt", () -> send(session, ShowStatus.full(false)));
+      add(texts, "status.json", () -> send(session, ShowStatus.full(true)));
       add(texts, "events.txt", () -> events(session));
     }
     add(texts, "site.yaml", () -> Files.readString(siteFile, StandardCharsets.UTF_8));
@@ -121,7 +124,7 @@ final class ReportContent {
   }
 
   private String events(CommandSession session) throws IOException {
-    return send(session, "events", Map.of("after", "0"))
+    return send(session, new ShowEvents(0, false))
         .lines()
         .filter(this::isRecent)
         .collect(Collectors.joining("\n", "", "\n"));
@@ -137,13 +140,8 @@ final class ReportContent {
     }
   }
 
-  private static String send(CommandSession session, String command, Map<String, String> arguments)
-      throws IOException {
-    CommandResponse response = session.send(command, arguments);
-    if (response.exitCode() != CommandResponse.OK) {
-      throw new IOException(response.text());
-    }
-    return response.text();
+  private static String send(CommandSession session, OperatorRequest request) throws IOException {
+    return FailedCommandException.requireSuccess(session.send(request)).text();
   }
 
   /** Masks what the configuration keeps secret wherever it occurs, and what looks like a secret. */

@@ -2,18 +2,18 @@ package dev.drover.cli.archive;
 
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.ConfigurationCheckpoints;
+import dev.drover.cli.common.ConfigurationClient;
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.FailedCommandException;
 import dev.drover.cli.common.ShownConfiguration;
 import dev.drover.cli.common.SiteOption;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest.ExportState;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.format.InputException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,41 +49,22 @@ public final class RestoreCommand implements Callable<Integer> {
     ClusterBackup backup = ClusterBackup.parse(TextArchive.read(file), file.toString());
     CommandSender sender = site.createSender();
     try (CommandSession session = sender.openSession()) {
-      CommandResponse export = session.send(BackupCommand.VERB, Map.of());
-      if (export.exitCode() != ExitCode.OK.number()) {
-        return sender.print(export);
-      }
-      ClusterBackup present = BackupCommand.parse(export);
+      ClusterBackup present = BackupCommand.parse(session.send(new ExportState()));
       RestorePlan plan = RestorePlan.create(present, backup);
       sender.print(describe(plan, present, backup));
       if (plan.isEmpty()) {
         return ExitCode.OK.number();
       }
+      ConfigurationCheckpoints checkpoints =
+          ConfigurationCheckpoints.of(site.readOperatorSite().cluster(), System.getenv());
+      ClusterRestoration restoration =
+          new ClusterRestoration(
+              new ConfigurationClient(session, checkpoints, isForced, sender::warn), backup, plan);
       if (plan.hasNewConfiguration()) {
-        int exitCode = sender.print(session.send("config-plan", arguments(backup)));
-        if (exitCode != ExitCode.OK.number()) {
-          return exitCode;
-        }
+        sender.print(FailedCommandException.requireSuccess(restoration.preview()));
       }
-      if (isDryRun) {
-        return ExitCode.OK.number();
-      }
-      ConfigurationCheckpoints.of(site.readOperatorSite().cluster(), System.getenv())
-          .save(ShownConfiguration.read(session));
-      return sender.print(
-          new ClusterRestoration(session, backup, arguments(backup)).run(plan, present));
+      return isDryRun ? ExitCode.OK.number() : sender.print(restoration.run(present));
     }
-  }
-
-  private Map<String, String> arguments(ClusterBackup backup) {
-    ShownConfiguration configuration = new ShownConfiguration(0, backup.configuration());
-    Map<String, String> arguments = new HashMap<>();
-    arguments.put("name", configuration.fileName());
-    arguments.put("text", configuration.text());
-    if (isForced) {
-      arguments.put("force", "");
-    }
-    return arguments;
   }
 
   private static String describe(RestorePlan plan, ClusterBackup present, ClusterBackup backup)

@@ -1,9 +1,9 @@
 package dev.drover.cli.archive;
 
 import dev.drover.cli.common.ShownConfiguration;
+import dev.drover.controller.protocol.NameCheck;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.OperatorRevocation;
-import dev.drover.daemon.command.check.NameCheck;
 import dev.drover.format.InputException;
 import dev.drover.model.config.Configuration;
 import java.io.IOException;
@@ -25,8 +25,7 @@ record RestorePlan(
     for (ConfigurationOverride override : present.overrides()) {
       if (!OperatorRevocation.isRevocation(override)
           && backup.overrides().stream().noneMatch(override::hasSameSubject)) {
-        overrides.add(
-            new ConfigurationOverride(override.kind(), override.target(), override.name(), null));
+        overrides.add(override.removal());
       }
     }
     for (ConfigurationOverride override : backup.overrides()) {

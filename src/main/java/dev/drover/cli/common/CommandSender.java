@@ -1,11 +1,13 @@
 package dev.drover.cli.common;
 
 import dev.drover.controller.protocol.ClusterMessage;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest;
+import dev.drover.controller.protocol.ResponseData.CommittedChange;
 import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.Map;
 
 /** Sends an operator's commands to a running cluster, and prints the responses. */
 public final class CommandSender {
@@ -25,9 +27,8 @@ public final class CommandSender {
   }
 
   /** Sends a command to the first member that answers. */
-  public ClusterMessage.CommandResponse send(String command, Map<String, String> arguments)
-      throws IOException {
-    return client.send(command, arguments);
+  public ClusterMessage.CommandResponse send(OperatorRequest request) throws IOException {
+    return client.send(request);
   }
 
   /**
@@ -35,8 +36,8 @@ public final class CommandSender {
    *
    * @return the exit code of the response
    */
-  public int sendAndPrint(String command, Map<String, String> arguments) throws IOException {
-    return print(send(command, arguments));
+  public int sendAndPrint(OperatorRequest request) throws IOException {
+    return print(send(request));
   }
 
   /**
@@ -45,8 +46,8 @@ public final class CommandSender {
    *
    * @return the exit code of the response
    */
-  public int sendAction(String command, Map<String, String> arguments) throws IOException {
-    ClusterMessage.CommandResponse response = send(command, arguments);
+  public int sendAction(OperatorRequest request) throws IOException {
+    ClusterMessage.CommandResponse response = send(request);
     boolean isSilent = response.exitCode() == ExitCode.OK.number() && response.text().isEmpty();
     return isSilent ? print("done") : print(response);
   }
@@ -57,21 +58,30 @@ public final class CommandSender {
    *
    * @return the exit code of the response
    */
-  public int sendChange(String command, Map<String, String> arguments) throws IOException {
-    ClusterMessage.CommandResponse response = send(command, arguments);
-    if (response.exitCode() != ExitCode.OK.number()) {
-      return print(response);
-    }
-    return print(describeChange(response.text()));
+  public int sendChange(OperatorRequest request) throws IOException {
+    return print(describeChange(send(request)));
   }
 
   /** Describes the response to a change: an index, and possibly why the change has no effect. */
-  public static String describeChange(String response) {
-    String[] indexAndExplanation = response.split("\n", 2);
-    return indexAndExplanation.length == 1
-        ? "done, the configuration's index is " + response
-        : "%s%nThe command is stored, the configuration's index is %s"
-            .formatted(indexAndExplanation[1], indexAndExplanation[0]);
+  public static String describeChange(CommandResponse response) throws IOException {
+    CommittedChange change = requireCommitted(response);
+    return change.explanation().isEmpty()
+        ? "done, the configuration's index is " + change.index()
+        : "%s%nThe command is stored, the configuration's index is %d"
+            .formatted(change.explanation(), change.index());
+  }
+
+  /**
+   * Returns the change that a response confirms.
+   *
+   * @throws IOException if it confirms none
+   */
+  public static CommittedChange requireCommitted(CommandResponse response) throws IOException {
+    CommittedChange change = FailedCommandException.requireSuccess(response).result().change();
+    if (change == null) {
+      throw new IOException("the leader did not confirm the change: see `drover status`");
+    }
+    return change;
   }
 
   /**
@@ -83,24 +93,8 @@ public final class CommandSender {
     if (response.exitCode() == ExitCode.OK.number()) {
       return print(response.text());
     }
-    print(describeFailure(response), err);
+    print(FailedCommandException.describe(response), err);
     return response.exitCode();
-  }
-
-  /** Returns the text of a rejection, with a hint if the leader does not know the command. */
-  public static String describeFailure(ClusterMessage.CommandResponse response) {
-    return response.text()
-        + (isUnknownCommand(response)
-            ? "\nMaybe the leader runs an older release: update it first"
-            : "");
-  }
-
-  /** Returns whether the leader does not know a command, because it runs an older release. */
-  public static boolean isUnknownCommand(ClusterMessage.CommandResponse response) {
-    return response.exitCode() != ExitCode.OK.number()
-        && response
-            .text()
-            .matches("unknown command `.*|`.*` is not known here"); // as in the first release
   }
 
   /** Prints the result of a command that succeeded. */

@@ -12,7 +12,7 @@ public final class FailedCommandException extends IOException {
 
   /** Creates an exception with the text and exit code of a response. */
   public FailedCommandException(CommandResponse response) {
-    super(response.text().stripTrailing());
+    super(describe(response).stripTrailing());
     exitCode =
         Stream.of(ExitCode.values())
             .filter(code -> code.number() == response.exitCode())
@@ -20,8 +20,29 @@ public final class FailedCommandException extends IOException {
             .orElse(ExitCode.EXPECTATION_FAILED);
   }
 
+  /**
+   * Returns a response that reports success.
+   *
+   * @throws FailedCommandException if it does not
+   */
+  public static CommandResponse requireSuccess(CommandResponse response)
+      throws FailedCommandException {
+    if (!response.succeeded()) {
+      throw new FailedCommandException(response);
+    }
+    return response;
+  }
+
+  /** Returns the text of a rejection, with a hint if the leader does not know the command. */
+  static String describe(CommandResponse response) {
+    return response.text()
+        + (response.result().isUnknownCommand()
+            ? "\nMaybe the leader runs an older release: update it first"
+            : "");
+  }
+
   /** Returns the exit code for the command line. */
-  ExitCode exitCode() {
+  public ExitCode exitCode() {
     return exitCode;
   }
 }

@@ -1,6 +1,9 @@
 package dev.drover.cli.common;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
+import dev.drover.controller.protocol.ResponseData.ConfigurationState;
+import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.executor.process.SecretMasking;
 import dev.drover.format.InputException;
@@ -16,7 +19,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,65 +28,37 @@ import java.util.regex.Pattern;
  *
  * @param index the index of the last change, by a file or a command; 0 if unknown
  * @param text the text of the file, without the comments that {@code config show} adds
+ * @param overrides the settings that commands have overridden, without their values
  */
-public record ShownConfiguration(long index, String text) {
-  private static final int MAX_ATTEMPTS = 5;
-  private static final int HASH_LENGTH = 4;
+public record ShownConfiguration(long index, String text, List<ConfigurationOverride> overrides) {
 
-  /** What {@code config show} adds about changes that commands made beside the file. */
-  private static final Pattern OVERRIDES =
-      Pattern.compile(
-          "(?s)(?:# Beside this file, by commands:(?:\\n# - [^\\n]*)*\\s*"
-              + "|<!-- Beside this file, by commands:.*?-->\\s*)+$");
+  private static final int HASH_LENGTH = 4;
 
   private static final Pattern MARK =
       Pattern.compile("(?m)^(?:#|<!--) state (\\d{1,18}-[0-9a-f]{8})(?: -->)?\\s*$\\n?");
 
-  /** Reports that the cluster did not answer a question. */
-  public static final class RejectedException extends IOException {
-    private static final long serialVersionUID = 1L;
-
-    @SuppressWarnings("serial") // never serialized
-    private final CommandResponse response;
-
-    private RejectedException(CommandResponse response) {
-      super(response.text());
-      this.response = response;
-    }
-
-    public CommandResponse response() {
-      return response;
-    }
+  /** Creates a configuration without overrides. */
+  public ShownConfiguration(long index, String text) {
+    this(index, text, List.of());
   }
 
   /**
    * Reads the configuration of a running cluster.
    *
-   * @throws RejectedException if the cluster does not show it
+   * @throws FailedCommandException if the cluster does not show it
    */
   public static ShownConfiguration read(CommandSession session) throws IOException {
-    String index = send(session, "config-index");
-    for (int attempt = 1; ; attempt++) {
-      String shown = send(session, "config-show");
-      String indexAfterwards = send(session, "config-index");
-      if (index.equals(indexAfterwards) || attempt == MAX_ATTEMPTS) {
-        return new ShownConfiguration(Long.parseLong(index), withoutOverrides(shown));
-      }
-      index = indexAfterwards;
+    CommandResponse response =
+        FailedCommandException.requireSuccess(session.send(new ShowConfiguration()));
+    ConfigurationState state = response.result().configuration();
+    String shown = response.text();
+    if (state == null || state.commentLength() > shown.length()) {
+      throw new IOException("the leader's response contains no configuration");
     }
-  }
-
-  /** Removes what {@code config show} adds to the text of the file. */
-  public static String withoutOverrides(String shown) {
-    return OVERRIDES.matcher(shown).replaceFirst("");
-  }
-
-  private static String send(CommandSession session, String command) throws IOException {
-    CommandResponse response = session.send(command, Map.of());
-    if (response.exitCode() != ExitCode.OK.number()) {
-      throw new RejectedException(response);
-    }
-    return response.text();
+    return new ShownConfiguration(
+        state.index(),
+        shown.substring(0, shown.length() - state.commentLength()),
+        state.overrides());
   }
 
   /** Returns a name for the state of the file: its index, and a hash of its text. */

@@ -3,12 +3,11 @@ package dev.drover.cli.configuration;
 import dev.drover.cli.common.LocalAgents;
 import dev.drover.cli.configuration.edit.AgentAdvice;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.daemon.execution.AgentQuestionHandler;
+import dev.drover.controller.protocol.OperatorRequest.ShowAgentMetadata;
 import dev.drover.executor.InvalidMetadataException;
 import dev.drover.format.InputException;
 import dev.drover.model.AgentId;
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
 
 /** Asks an agent for its advice: on the nodes of a cluster, or for a file on this machine. */
@@ -31,8 +30,7 @@ record AgentAdviceReader(SourceOptions source) {
 
   private Optional<String> askCluster(AgentId agent) throws IOException, InputException {
     try (ClusterStore store = source.openCluster(false)) {
-      return Optional.of(
-              store.request("agent-metadata", Map.of(AgentQuestionHandler.AGENT, agent.toString())))
+      return Optional.of(store.request(new ShowAgentMetadata(agent.toString())))
           .filter(response -> response.exitCode() == CommandResponse.OK)
           .map(CommandResponse::text);
     }

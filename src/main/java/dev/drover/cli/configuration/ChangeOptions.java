@@ -7,7 +7,8 @@ import dev.drover.cli.configuration.ConfigurationChange.Result;
 import dev.drover.cli.configuration.edit.AgentAdvice;
 import dev.drover.cli.configuration.edit.ConfigurationEdit;
 import dev.drover.cli.configuration.edit.InvalidWordsException;
-import dev.drover.daemon.command.check.LocationRequest;
+import dev.drover.controller.protocol.LocationRequest;
+import dev.drover.controller.protocol.OperatorRequest.SetTicket;
 import dev.drover.format.InputException;
 import dev.drover.model.AgentId;
 import dev.drover.model.Role;
@@ -130,7 +131,7 @@ public final class ChangeOptions {
       throw usageError("`--simulate` and `--safe` work only with a file here");
     }
     try (ClusterStore store = source.openCluster(false)) {
-      String response = store.send("ticket-set", Map.of("ticket", ticket, "state", state));
+      String response = store.send(new SetTicket(ticket, state));
       spec.commandLine().getOut().println(response);
       spec.commandLine().getOut().flush();
       return ExitCode.OK.number();

@@ -6,6 +6,7 @@ import dev.drover.cli.configuration.ConfigurationChange.Result;
 import dev.drover.cli.configuration.ConfigurationStore.ConfigurationText;
 import dev.drover.cli.configuration.edit.ClusterDocument;
 import dev.drover.cli.configuration.edit.ResourceTree;
+import dev.drover.controller.protocol.OperatorRequest.CleanUpResource;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
@@ -154,7 +155,7 @@ public final class CleanupCommands {
         Collection<String> names =
             selected == null ? finder.find(store, selection) : List.of(selected);
         for (String name : names) {
-          store.send("cleanup", selection.cleanupArguments(name));
+          store.send(new CleanUpResource(name, selection.node()));
         }
         String message =
             names.isEmpty()

@@ -3,6 +3,7 @@ package dev.drover.cli.configuration;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.FailedCommandException;
 import dev.drover.cli.common.SiteOption;
+import dev.drover.controller.protocol.OperatorRequest.StopNodes;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
@@ -11,10 +12,8 @@ import dev.drover.transport.peer.SiteConfiguration.Member;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -72,12 +71,8 @@ public final class ClusterStopCommand implements Callable<Integer> {
           .forEach(stopping::add);
       stopping.addAll(operatorSite.workerNodes());
     }
-    Map<String, String> arguments = new HashMap<>();
-    arguments.put(isAll ? "all" : "nodes", isAll ? "" : String.join(" ", stopping));
-    if (isForced) {
-      arguments.put("force", "");
-    }
-    int exitCode = site.createSender().sendAndPrint("node-stop", arguments);
+    int exitCode =
+        site.createSender().sendAndPrint(new StopNodes(List.copyOf(stopping), isAll, isForced));
     if (exitCode != ExitCode.OK.number()) {
       return exitCode;
     }

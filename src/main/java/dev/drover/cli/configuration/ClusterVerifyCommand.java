@@ -1,11 +1,11 @@
 package dev.drover.cli.configuration;
 
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.FailedCommandException;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.configuration.ConfigurationStore.ConfigurationText;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.format.InputException;
-import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.format.yaml.ClusterFileReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -52,15 +52,12 @@ public final class ClusterVerifyCommand implements Callable<Integer> {
       } else {
         ClusterFileReader.read(configuration.text(), configuration.name());
       }
-      CommandResponse preview = store.preview(configuration, List.of());
-      PrintWriter out = spec.commandLine().getOut();
-      if (preview.exitCode() != ExitCode.OK.number()) {
-        PrintWriter err = spec.commandLine().getErr();
-        err.println(preview.text().stripTrailing());
-        err.flush();
-        return preview.exitCode();
+      ChangePreview preview =
+          FailedCommandException.requireSuccess(store.preview(configuration)).result().preview();
+      if (preview != null) {
+        warnings.addAll(preview.warnings());
       }
-      warnings.addAll(warnings(preview.text()));
+      PrintWriter out = spec.commandLine().getOut();
       warnings.addAll(
           PromotedMonitorCheck.findWarnings(FileStore.readState(configuration).configuration()));
       warnings.forEach(out::println);
@@ -71,14 +68,5 @@ public final class ClusterVerifyCommand implements Callable<Integer> {
       out.flush();
       return ExitCode.OK.number();
     }
-  }
-
-  /** Returns what a preview contains beside the changes. */
-  static List<String> warnings(String preview) {
-    return preview
-        .lines()
-        .filter(line -> !line.isBlank() && !line.startsWith("  * "))
-        .filter(line -> !line.equals("Transition Summary:") && !line.equals(ChangeReport.NO_CHANGE))
-        .toList();
   }
 }

@@ -1,9 +1,8 @@
 package dev.drover.cli.configuration;
 
 import dev.drover.cli.configuration.ConfigurationStore.ConfigurationText;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.format.InputException;
-import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.Role;
@@ -62,9 +61,9 @@ final class ClusterWait {
 
   private boolean isCompleted(ConfigurationText configuration) throws InputException {
     try {
-      CommandResponse preview = store.preview(configuration, List.of());
-      return preview.exitCode() == 0
-          && preview.text().startsWith(ChangeReport.NO_CHANGE)
+      ChangePreview preview = store.preview(configuration).result().preview();
+      return preview != null
+          && !preview.hasActions()
           && primitives(readStatus()).stream().noneMatch(ClusterWait::hasOperation);
     } catch (IOException leaderChanges) {
       return false;

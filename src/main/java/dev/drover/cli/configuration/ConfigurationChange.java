@@ -1,20 +1,19 @@
 package dev.drover.cli.configuration;
 
-import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.configuration.ConfigurationStore.ConfigurationText;
 import dev.drover.cli.configuration.edit.ClusterDocument;
 import dev.drover.cli.configuration.edit.ConfigurationEdit;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.daemon.command.check.OperatingSettings;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.YamlEditor;
-import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.config.Configuration;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** Applies an edit to the configuration of a file or cluster. */
 final class ConfigurationChange {
@@ -49,17 +48,12 @@ final class ConfigurationChange {
       Set<String> subjects,
       ConfigurationText configuration) {}
 
-  private record EditedText(ConfigurationText configuration, ClusterDocument document) {}
+  private record EditedText(
+      ConfigurationText configuration, ClusterDocument document, boolean isForAdministrators) {}
 
   static final String SIMULATED = "nothing was changed: this is a simulation";
 
   private static final int MAX_ATTEMPTS = 5;
-
-  /** A line of a preview about something that stops, restarts or moves. */
-  private static final Pattern DISTURBANCE =
-      Pattern.compile(
-          "(?m)^ *\\* (?:Fence \\(\\S+\\) (\\S+).*"
-              + "|(?:Stop|Move|Migrate|Recover|Restart|Demote|Re-promote) +(\\S+) +\\( .*)$");
 
   private final ConfigurationStore store;
   private final Mode mode;
@@ -94,17 +88,19 @@ final class ConfigurationChange {
     }
     String effect = "";
     if (mode.showsEffect || mode.isSimulation || mode.isSafe) {
-      CommandResponse preview = preview(after, overrides);
-      if (preview.exitCode() != 0) {
+      boolean isForAdministrators = edited.isForAdministrators && !mode.isSimulation;
+      CommandResponse preview = store.preview(after, overrides, isForAdministrators);
+      boolean isUnknown = preview.result().isUnknownCommand();
+      if (isUnknown && !mode.isSafe) {
+        preview = store.preview(after);
+      }
+      if (mode.isSafe && (preview.succeeded() || isUnknown)) {
+        preview = store.checkSafety(after, preview, edited.document.subjects()).orElse(preview);
+      }
+      if (!preview.succeeded()) {
         return result(preview, false, "", edited);
       }
       effect = preview.text().stripTrailing();
-    }
-    if (mode.isSafe) {
-      List<String> disturbed = disturbedResources(effect, edited.document.subjects());
-      if (!disturbed.isEmpty()) {
-        return result(rejectionOf(disturbed), false, effect, edited);
-      }
     }
     if (mode.isSimulation) {
       return result(CommandResponse.ok(SIMULATED), false, effect, edited);
@@ -115,27 +111,6 @@ final class ConfigurationChange {
       store.removeOverrides(overrides);
     }
     return result(response, true, effect, edited);
-  }
-
-  /** Returns the response to a change that {@code --safe} rejects. */
-  static CommandResponse rejectionOf(List<String> disturbed) {
-    return CommandResponse.rejected(
-        "nothing was changed, because `%s` would stop or move"
-            .formatted(String.join("`, `", disturbed)));
-  }
-
-  private CommandResponse preview(
-      ConfigurationText after, List<ConfigurationOverride> removedOverrides)
-      throws IOException, InputException {
-    CommandResponse preview = store.preview(after, removedOverrides);
-    if (removedOverrides.isEmpty() || !CommandSender.isUnknownCommand(preview)) {
-      return preview;
-    }
-    return mode.isSafe
-        ? CommandResponse.rejected(
-            "nothing was changed: the leader runs an older release, which cannot tell what would stop or move%nMaybe update it first"
-                .formatted())
-        : store.preview(after, List.of());
   }
 
   private static Result result(
@@ -150,25 +125,10 @@ final class ConfigurationChange {
         edited.configuration);
   }
 
-  /**
-   * Finds what a change disturbs beside the resources that it is about.
-   *
-   * @param effect a preview in the form of {@code config apply --dry-run}
-   */
-  static List<String> disturbedResources(String effect, Set<String> subjects) {
-    return DISTURBANCE
-        .matcher(effect)
-        .results()
-        .map(line -> line.group(1) == null ? line.group(2) : line.group(1))
-        .filter(name -> !subjects.contains(ResourceHistory.withoutInstanceNumber(name)))
-        .distinct()
-        .toList();
-  }
-
   private static EditedText edit(ConfigurationText before, ConfigurationEdit edit)
       throws IOException, InputException {
     // Problems of the old text are reported with their positions in it.
-    FileStore.readState(before);
+    Configuration former = FileStore.readState(before).configuration();
     ClusterDocument[] document = new ClusterDocument[1];
     YamlEditor.Change change =
         root -> {
@@ -185,18 +145,21 @@ final class ConfigurationChange {
           .forEach(omission -> document[0].addNote("no longer in the CIB: " + omission));
     }
     ConfigurationText after = new ConfigurationText(before.name(), text);
-    checkEdited(before, after);
-    return new EditedText(after, document[0]);
+    return new EditedText(
+        after,
+        document[0],
+        !OperatingSettings.isOnlyDifference(former, checkEdited(before, after)));
   }
 
   /** Reads an edited text. Its problems have no positions, because nobody sees that text. */
-  private static void checkEdited(ConfigurationText before, ConfigurationText edited)
+  private static Configuration checkEdited(ConfigurationText before, ConfigurationText edited)
       throws IOException, InputException {
     try {
-      FileStore.readState(edited);
+      Configuration configuration = FileStore.readState(edited).configuration();
       if (!edited.isCib()) {
         ClusterFileReader.rejectNewMistakes(before.text(), edited.text(), edited.name());
       }
+      return configuration;
     } catch (InputException invalid) {
       throw new InputException(
           invalid.problems().stream()

@@ -4,8 +4,10 @@ import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.configuration.ConfigurationStore.ConfigurationText;
 import dev.drover.cli.configuration.edit.ClusterDocument;
 import dev.drover.cli.configuration.edit.InvalidWordsException;
+import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.format.InputException;
 import dev.drover.format.report.ClusterStatusData.FailCountEntry;
+import dev.drover.format.report.ClusterStatusReport.Part;
 import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.format.yaml.YamlNode;
 import java.io.IOException;
@@ -59,7 +61,7 @@ final class ConfigurationPrinter {
     }
     try (ClusterStore store = source.openCluster(false)) {
       PrintWriter out = command.getOut();
-      store.resourceStatus().forEach(out::println);
+      store.send(new ShowStatus(false, false, false, Part.RESOURCES)).lines().forEach(out::println);
       out.flush();
       return ExitCode.OK.number();
     }

@@ -10,6 +10,8 @@ import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlTreeReader;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** Port: reads, tries and replaces a configuration. */
 interface ConfigurationStore extends AutoCloseable {
@@ -40,10 +42,31 @@ interface ConfigurationStore extends AutoCloseable {
    * Returns what a configuration would change, as {@code config apply --dry-run} prints it.
    *
    * @param removedOverrides what would no longer count beside the configuration
+   * @param isForAdministrators whether a change follows that needs the role {@code administer}
    */
   CommandResponse preview(
-      ConfigurationText configuration, List<ConfigurationOverride> removedOverrides)
+      ConfigurationText configuration,
+      List<ConfigurationOverride> removedOverrides,
+      boolean isForAdministrators)
       throws IOException, InputException;
+
+  /** Returns what a configuration would change by itself. */
+  default CommandResponse preview(ConfigurationText configuration)
+      throws IOException, InputException {
+    return preview(configuration, List.of(), false);
+  }
+
+  /**
+   * Checks that a configuration would stop or move nothing but the subjects of the command.
+   *
+   * @param preview the preview of this configuration
+   * @return the rejection; empty if the change is safe
+   */
+  default Optional<CommandResponse> checkSafety(
+      ConfigurationText configuration, CommandResponse preview, Set<String> subjects)
+      throws IOException, InputException {
+    return new DisturbanceCheck(subjects).check(preview);
+  }
 
   /** Replaces the configuration, unless it has changed since it was read. */
   CommandResponse replace(ConfigurationText configuration) throws IOException, InputException;

@@ -3,16 +3,18 @@ package dev.drover.cli.configuration;
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.ShownConfiguration;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.cib.CibReader;
-import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlTreeReader;
+import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
+import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.reader.ScenarioReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -23,6 +25,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +35,7 @@ final class FileStore implements ConfigurationStore {
   private final Path file;
   private final @Nullable LocalParameterCheck parameterCheck;
   private String text = "";
+  private @Nullable Scheduler scheduler;
 
   /** Creates a store that does not check parameters. */
   FileStore(Path file) {
@@ -67,17 +72,37 @@ final class FileStore implements ConfigurationStore {
   /** Returns what the cluster would do if it had this configuration and the state in the file. */
   @Override
   public CommandResponse preview(
-      ConfigurationText configuration, List<ConfigurationOverride> removedOverrides)
+      ConfigurationText configuration,
+      List<ConfigurationOverride> removedOverrides,
+      boolean isForAdministrators)
       throws IOException, InputException {
     LocalParameterCheck.Outcome check = checkParameters(configuration);
     if (!check.error().isEmpty()) {
       return CommandResponse.invalid(check.error());
     }
     ClusterState state = readState(configuration);
+    return ChangePreview.responseFor(decide(state, timeOf(state)), List.of());
+  }
+
+  @Override
+  public Optional<CommandResponse> checkSafety(
+      ConfigurationText configuration, CommandResponse preview, Set<String> subjects)
+      throws IOException, InputException {
+    ClusterState before = readState(new ConfigurationText(configuration.name(), text));
+    return new DisturbanceCheck(subjects)
+        .check(this::decide, before, readState(configuration), timeOf(before));
+  }
+
+  private Decision decide(ClusterState state, Instant now) {
+    if (scheduler == null) {
+      scheduler = DefaultScheduler.create();
+    }
+    return scheduler.decide(state, now);
+  }
+
+  private static Instant timeOf(ClusterState state) {
     Long recordedTime = state.status().executionDate();
-    Instant now = recordedTime == null ? Instant.now() : Instant.ofEpochSecond(recordedTime);
-    return CommandResponse.ok(
-        ChangeReport.withWarnings(DefaultScheduler.create().decide(state, now)));
+    return recordedTime == null ? Instant.now() : Instant.ofEpochSecond(recordedTime);
   }
 
   private LocalParameterCheck.Outcome checkParameters(ConfigurationText configuration)

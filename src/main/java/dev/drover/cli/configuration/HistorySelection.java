@@ -4,7 +4,6 @@ import dev.drover.cli.configuration.edit.ClusterDocument;
 import dev.drover.format.InputException;
 import dev.drover.model.config.NodeConfig;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -57,11 +56,6 @@ record HistorySelection(@Nullable String resource, @Nullable String node) {
     if (node != null && !nodes.contains(node)) {
       throw document.unknownName(node, "the name of a node", nodes);
     }
-  }
-
-  /** Returns the arguments of the command {@code cleanup} for a resource. */
-  Map<String, String> cleanupArguments(String name) {
-    return node == null ? Map.of("resource", name) : Map.of("resource", name, "node", node);
   }
 
   /** Returns the end of a sentence about the selected nodes. */

@@ -9,9 +9,10 @@ import dev.drover.cli.configuration.ConfigurationStore.ConfigurationText;
 import dev.drover.cli.configuration.edit.ConfigurationEdit;
 import dev.drover.cli.configuration.edit.LocationChanges;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.LocationRequest;
+import dev.drover.controller.protocol.NameCheck;
+import dev.drover.controller.protocol.OperatorRequest.ChangeLocation;
 import dev.drover.controller.state.ConfigurationOverride;
-import dev.drover.daemon.command.check.LocationRequest;
-import dev.drover.daemon.command.check.NameCheck;
 import dev.drover.format.InputException;
 import dev.drover.format.cib.PacemakerMoves;
 import dev.drover.model.Role;
@@ -19,9 +20,7 @@ import dev.drover.model.Score;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.status.ClusterState;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -62,65 +61,18 @@ record LocationChange(LocationRequest request) {
     Set<String> subjects = subjects(store.read());
     String effect = "";
     if (mode.isSimulation() || mode.isSafe()) {
-      Map<String, String> arguments = arguments();
-      arguments.put("simulate", "");
-      effect = send(store, LocationRequest.VERB, arguments).stripTrailing();
-    }
-    if (mode.isSafe()) {
-      List<String> disturbed = ConfigurationChange.disturbedResources(effect, subjects);
-      if (!disturbed.isEmpty()) {
-        throw new FailedCommandException(ConfigurationChange.rejectionOf(disturbed));
+      CommandResponse preview =
+          FailedCommandException.requireSuccess(store.request(new ChangeLocation(request, true)));
+      if (mode.isSafe()) {
+        preview = new DisturbanceCheck(subjects).check(preview).orElse(preview);
       }
+      effect = FailedCommandException.requireSuccess(preview).text().stripTrailing();
     }
     String message =
         mode.isSimulation()
             ? ConfigurationChange.SIMULATED
-            : CommandSender.describeChange(sendChange(store));
+            : CommandSender.describeChange(store.request(new ChangeLocation(request, false)));
     return new Result(0, !mode.isSimulation(), message, effect, List.of(), subjects, store.read());
-  }
-
-  /** Uses the oldest command that expresses the request, so that older leaders carry it out. */
-  private String sendChange(ClusterStore store) throws IOException {
-    boolean isClear = request.score() == null;
-    if (request.role() != null || isClear == (request.node() != null)) {
-      return send(store, LocationRequest.VERB, arguments());
-    }
-    return isClear
-        ? send(store, "clear", Map.of("resource", request.resource()))
-        : send(store, request.duration() == null ? "amend" : "amend-for", arguments());
-  }
-
-  private static String send(ClusterStore store, String command, Map<String, String> arguments)
-      throws IOException {
-    CommandResponse response = store.request(command, arguments);
-    if (response.exitCode() != CommandResponse.OK) {
-      throw new FailedCommandException(
-          CommandResponse.of(response.exitCode(), CommandSender.describeFailure(response)));
-    }
-    return response.text();
-  }
-
-  private Map<String, String> arguments() {
-    Map<String, String> arguments = new HashMap<>();
-    arguments.put("kind", "PLACE");
-    arguments.put("subject", request.resource());
-    String node = request.node();
-    if (node != null) {
-      arguments.put("name", node);
-    }
-    Score score = request.score();
-    if (score != null) {
-      arguments.put("value", score.toString());
-    }
-    Role role = request.role();
-    if (role != null) {
-      arguments.put("role", role.label());
-    }
-    Duration duration = request.duration();
-    if (duration != null) {
-      arguments.put("for", Long.toString(duration.toMillis()));
-    }
-    return arguments;
   }
 
   /** Returns the resource with its members. */

@@ -1,7 +1,7 @@
 package dev.drover.cli.configuration;
 
 import dev.drover.cli.common.ResourceName;
-import dev.drover.daemon.command.check.LocationRequest;
+import dev.drover.controller.protocol.LocationRequest;
 import dev.drover.format.InputException;
 import dev.drover.model.DurationParser;
 import dev.drover.model.Role;

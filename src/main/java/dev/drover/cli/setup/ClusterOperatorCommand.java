@@ -1,8 +1,8 @@
 package dev.drover.cli.setup;
 
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.OverrideArguments;
 import dev.drover.cli.common.SiteOption;
+import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.state.OperatorRevocation;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
@@ -107,8 +107,7 @@ final class ClusterOperatorCommand implements Runnable {
           spec.commandLine(),
           "found `%s`, expected the name of another operator than you".formatted(name));
     }
-    return site.createSender()
-        .sendChange("amend", OverrideArguments.of(OperatorRevocation.of(name)));
+    return site.createSender().sendChange(new OverrideConfiguration(OperatorRevocation.of(name)));
   }
 
   private void checkName(ClusterFolder clusterFolder, String name) {

@@ -1,6 +1,6 @@
 package dev.drover.cli.setup;
 
-import dev.drover.cli.common.ExitCode;
+import dev.drover.controller.protocol.OperatorRequest.ShowConfigurationIndex;
 import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.executor.process.TimeLimitedProgram;
@@ -15,7 +15,6 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -178,7 +177,7 @@ final class NodeInstaller {
 
   private static boolean hasLeader(CommandSession session) {
     try {
-      return session.send("config-index", Map.of()).exitCode() == ExitCode.OK.number();
+      return session.send(new ShowConfigurationIndex()).succeeded();
     } catch (IOException notReachedYet) {
       return false;
     }

@@ -6,6 +6,7 @@ import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.StatePositionReader;
+import dev.drover.controller.protocol.OperatorRequest.ExplainSubject;
 import dev.drover.format.InputException;
 import dev.drover.format.StatePositionFinder;
 import dev.drover.format.report.SubjectExplanationReport;
@@ -24,9 +25,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -100,11 +99,7 @@ public final class WhyCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "expected a file with `--at` or `--rules`, found none");
     }
-    Map<String, String> arguments = new HashMap<>(Map.of("subject", subject));
-    if (output.isJson()) {
-      arguments.put("as", "json");
-    }
-    return site.createSender().sendAndPrint("why", arguments);
+    return site.createSender().sendAndPrint(new ExplainSubject(subject, output.isJson()));
   }
 
   /** Returns the only file that the input contains, or the input itself if it is a file. */

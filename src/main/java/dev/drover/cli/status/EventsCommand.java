@@ -7,6 +7,7 @@ import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.StartTime;
 import dev.drover.cli.status.EventSelection.ReceivedEvent;
 import dev.drover.controller.protocol.ClusterMessage;
+import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.format.InputException;
 import dev.drover.format.PrintableText;
@@ -14,7 +15,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -84,9 +84,11 @@ public final class EventsCommand implements Callable<Integer> {
     long lastIndex = 0;
     while (true) {
       try {
-        ClusterMessage.CommandResponse response =
-            session.send("events", Map.of("after", Long.toString(lastIndex), "marked", "yes"));
-        if (response.exitCode() != ExitCode.OK.number() && !follow) {
+        ClusterMessage.CommandResponse response = session.send(new ShowEvents(lastIndex, true));
+        // Only a missing leader is worth waiting for; a removed operator stays removed.
+        boolean isRetried =
+            follow && response.exitCode() == ClusterMessage.CommandResponse.UNAVAILABLE;
+        if (!response.succeeded() && !isRetried) {
           return sender.print(response);
         }
         if (response.exitCode() == ExitCode.OK.number() && !response.text().isEmpty()) {

@@ -2,8 +2,8 @@ package dev.drover.cli.status;
 
 import dev.drover.cli.common.SiteOption;
 import dev.drover.format.InputException;
+import dev.drover.format.report.ClusterStatusReport.Part;
 import java.io.IOException;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -27,6 +27,6 @@ public final class QuorumCommand implements Runnable {
       footerHeading = "%nExample:%n",
       footer = "  drover quorum status")
   int status(@Mixin SiteOption site) throws IOException, InputException {
-    return StatusSections.print(site, List.of("Cluster Summary", "Daemon Status"), "");
+    return StatusSections.print(site, Part.QUORUM, "");
   }
 }

@@ -4,15 +4,13 @@ import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.format.InputException;
 import dev.drover.format.PrintableText;
-import dev.drover.format.report.ProblemReport;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -61,20 +59,11 @@ public final class StatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InputException, InterruptedException {
-    Map<String, String> arguments = new HashMap<>();
-    if (full) {
-      arguments.put("full", "yes");
-    }
-    if (check) {
-      arguments.put("check", "yes");
-    }
-    if (output.isJson()) {
-      arguments.put("as", "json");
-    }
+    ShowStatus request = new ShowStatus(output.isJson(), full, check, null);
     Integer seconds = watchSeconds;
     CommandSender sender = site.createSender();
     if (seconds == null) {
-      return print(sender, sender.send("status", arguments));
+      return print(sender, sender.send(request));
     }
     if (seconds < 1 || seconds > MAX_SECONDS) {
       throw new ParameterException(
@@ -82,25 +71,14 @@ public final class StatusCommand implements Callable<Integer> {
           "found `%d` after `--watch`, expected 1 to %d seconds".formatted(seconds, MAX_SECONDS));
     }
     try (CommandSession session = sender.openSession()) {
-      return watch(sender, session, arguments, Duration.ofSeconds(seconds));
+      return watch(sender, session, request, Duration.ofSeconds(seconds));
     }
   }
 
   private int print(CommandSender sender, CommandResponse received) {
-    CommandResponse response =
-        new CommandResponse(
-            received.requestId(), received.exitCode(), PrintableText.of(received.text()));
+    CommandResponse response = received.withText(PrintableText.of(received.text()));
     if (!check || response.exitCode() > CommandResponse.REJECTED) {
       return sender.print(response);
-    }
-    // A leader of the first release ignores the option, and sends the whole status.
-    if (!response.text().startsWith(ProblemReport.NOTHING)
-        && !response.text().contains("\"problems\"")
-        && response.exitCode() == CommandResponse.OK) {
-      return sender.print(
-          CommandResponse.unavailable(
-              "the leader runs an older release, which does not know `--check`%nMaybe update it first, or leave out `--check`"
-                  .formatted()));
     }
     sender.print(response.text());
     return response.exitCode();
@@ -108,17 +86,14 @@ public final class StatusCommand implements Callable<Integer> {
 
   /** Prints the status again and again, on a terminal always in the same place. */
   private int watch(
-      CommandSender sender,
-      CommandSession session,
-      Map<String, String> arguments,
-      Duration interval)
+      CommandSender sender, CommandSession session, ShowStatus request, Duration interval)
       throws InterruptedException {
     boolean isTerminal = System.console() != null;
     PrintWriter out = spec.commandLine().getOut();
     for (boolean isFirst = true; ; isFirst = false) {
       CommandResponse response;
       try {
-        response = session.send("status", arguments);
+        response = session.send(request);
       } catch (IOException unreachable) {
         response = CommandResponse.unavailable(String.valueOf(unreachable.getMessage()));
       }

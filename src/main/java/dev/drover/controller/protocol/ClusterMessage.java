@@ -177,9 +177,14 @@ public sealed interface ClusterMessage {
    *
    * @param exitCode the exit code of the operator's program
    * @param text readable text, or JSON
+   * @param data what programs need to know of the result; null if there is nothing, or if a member
+   *     of an older release sent or forwarded the response
    */
   record CommandResponse(
-      @StoredName("number") long requestId, @StoredName("exit") int exitCode, String text)
+      @StoredName("number") long requestId,
+      @StoredName("exit") int exitCode,
+      String text,
+      @Nullable ResponseData data)
       implements ClusterMessage {
     public static final int OK = 0;
     public static final int REJECTED = 1;
@@ -189,6 +194,28 @@ public sealed interface ClusterMessage {
 
     /** No member can carry out the command now; {@code EX_UNAVAILABLE} in {@code sysexits.h}. */
     public static final int UNAVAILABLE = 69;
+
+    /** Creates a response without data. */
+    public CommandResponse(long requestId, int exitCode, String text) {
+      this(requestId, exitCode, text, null);
+    }
+
+    public boolean succeeded() {
+      return exitCode == OK;
+    }
+
+    public CommandResponse withText(String newText) {
+      return new CommandResponse(requestId, exitCode, newText, data);
+    }
+
+    public CommandResponse withData(ResponseData newData) {
+      return new CommandResponse(requestId, exitCode, text, newData);
+    }
+
+    /** Returns the data, which are empty if there are none. */
+    public ResponseData result() {
+      return data == null ? ResponseData.EMPTY : data;
+    }
 
     /** Creates a response whose request number is set when it is sent. */
     public static CommandResponse of(int exitCode, @Nullable String text) {

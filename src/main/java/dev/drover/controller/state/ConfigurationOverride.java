@@ -85,6 +85,11 @@ public record ConfigurationOverride(
     return new ConfigurationOverride(kind, target, name, value, changedAt, endsAt, onlyRole);
   }
 
+  /** Returns the change that removes this override. */
+  public ConfigurationOverride removal() {
+    return new ConfigurationOverride(kind, target, name, null);
+  }
+
   /**
    * Returns the removal of this override if its time has ended. It removes no override that
    * replaces this one meanwhile.

@@ -1,6 +1,8 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.NameCheck;
+import dev.drover.controller.protocol.OperatorRequest.SetAttribute;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.controller.state.LogEntry;
@@ -12,8 +14,6 @@ import dev.drover.daemon.command.AgentToolRequests.ListAttributeValues;
 import dev.drover.daemon.command.AgentToolRequests.ReadAttribute;
 import dev.drover.daemon.command.AgentToolRequests.ReadMetaOption;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
-import dev.drover.daemon.command.ParsedOperatorCommands.SetAttribute;
-import dev.drover.daemon.command.check.NameCheck;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.executor.tools.ToolRequestFolder.AgentToolResponse;

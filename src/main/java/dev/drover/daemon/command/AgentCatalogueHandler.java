@@ -1,10 +1,10 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest.ListAgents;
+import dev.drover.controller.protocol.OperatorRequest.ShowAgentMetadata;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.NodeSurvey.Question;
-import dev.drover.daemon.command.ParsedOperatorCommands.ListAgents;
-import dev.drover.daemon.command.ParsedOperatorCommands.ShowAgentMetadata;
 import dev.drover.daemon.execution.AgentQuestionHandler;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest.ConfigurationFile;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.NodeSurvey.Question;
-import dev.drover.daemon.command.ParsedOperatorCommands.ConfigurationFile;
 import dev.drover.daemon.command.check.ChangedResources;
 import dev.drover.daemon.command.check.ParameterProblemFinder.ParameterProblem;
 import dev.drover.daemon.execution.AgentQuestionHandler;

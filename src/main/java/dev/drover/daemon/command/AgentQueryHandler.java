@@ -2,6 +2,7 @@ package dev.drover.daemon.command;
 
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.NameCheck;
 import dev.drover.daemon.command.AgentToolRequests.ListNodes;
 import dev.drover.daemon.command.AgentToolRequests.ListOperations;
 import dev.drover.daemon.command.AgentToolRequests.ListReachableNodes;
@@ -11,7 +12,6 @@ import dev.drover.daemon.command.AgentToolRequests.ShowClusterStatus;
 import dev.drover.daemon.command.AgentToolRequests.ShowNodeNumber;
 import dev.drover.daemon.command.AgentToolRequests.ShowPlannedActions;
 import dev.drover.daemon.command.AgentToolRequests.ShowQuorum;
-import dev.drover.daemon.command.check.NameCheck;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.membership.ReachableNodes;
 import dev.drover.daemon.rules.ClusterRules;

@@ -1,7 +1,7 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.daemon.command.ParsedOperatorCommands.CommandArguments;
+import dev.drover.controller.protocol.CommandArguments;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;

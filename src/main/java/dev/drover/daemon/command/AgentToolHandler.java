@@ -2,6 +2,7 @@ package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.CommandArguments;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.daemon.command.AgentToolRequests.AttributeScope;
 import dev.drover.daemon.command.AgentToolRequests.BanResource;
@@ -20,7 +21,6 @@ import dev.drover.daemon.command.AgentToolRequests.ShowPlannedActions;
 import dev.drover.daemon.command.AgentToolRequests.ShowQuorum;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandDispatcher;
-import dev.drover.daemon.command.ParsedOperatorCommands.CommandArguments;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.membership.ReachableNodes;
 import dev.drover.model.status.ClusterState;

@@ -1,6 +1,6 @@
 package dev.drover.daemon.command;
 
-import dev.drover.daemon.command.ParsedOperatorCommands.CommandArguments;
+import dev.drover.controller.protocol.CommandArguments;
 import dev.drover.executor.tools.AgentToolRequestParser;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.NameCheck;
+import dev.drover.controller.protocol.OperatorRequest.SetAttribute;
+import dev.drover.controller.protocol.OperatorRequest.ShowAttributes;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
-import dev.drover.daemon.command.ParsedOperatorCommands.SetAttribute;
-import dev.drover.daemon.command.ParsedOperatorCommands.ShowAttributes;
-import dev.drover.daemon.command.check.NameCheck;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.LeadershipManager;

@@ -1,10 +1,10 @@
 package dev.drover.daemon.command;
 
+import dev.drover.controller.protocol.NameCheck;
+import dev.drover.controller.protocol.OperatorRequest.CleanUpResource;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.transition.ClusterActionEffects;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
-import dev.drover.daemon.command.ParsedOperatorCommands.CleanUpResource;
-import dev.drover.daemon.command.check.NameCheck;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;

@@ -2,9 +2,10 @@ package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.CommandArguments;
+import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
+import dev.drover.controller.protocol.OperatorRequest.TestDevice;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
-import dev.drover.daemon.command.ParsedOperatorCommands.CommandArguments;
-import dev.drover.daemon.command.ParsedOperatorCommands.ShowEvents;
 import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
@@ -131,6 +132,6 @@ final class CommandHandlers {
   }
 
   void testDevice(CommandRequest command, Consumer<CommandResponse> respond) {
-    deviceTester.run(new CommandArguments(command.arguments()), respond);
+    deviceTester.run(TestDevice.read(new CommandArguments(command.arguments())), respond);
   }
 }

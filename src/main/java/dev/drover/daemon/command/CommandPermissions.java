@@ -1,12 +1,14 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
+import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.controller.state.ConfigurationOverride;
-import dev.drover.daemon.command.check.ResourceStateComparison;
+import dev.drover.daemon.command.check.OperatingSettings;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerIdentity;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,11 +19,8 @@ final class CommandPermissions {
   /** Shows the configuration without passwords. */
   static final String SHOW_MASKED_CONFIGURATION = "config-show-masked";
 
-  /** Applies a configuration file that changes nothing but whether resources run. */
+  /** Applies a configuration file that changes nothing but {@link OperatingSettings}. */
   static final String APPLY_RESOURCE_STATES = "config-apply-states";
-
-  /** Node attributes by which a node is fenced, or is not fenced when it is lost. */
-  private static final Set<String> FENCING_ATTRIBUTES = Set.of("terminate", "shutdown");
 
   /**
    * What stands in for a command of operators with fewer rights. Leaders of older releases do not
@@ -29,16 +28,24 @@ final class CommandPermissions {
    */
   private static final Map<OperatorRole, Map<String, String>> SUBSTITUTES =
       Map.of(
-          OperatorRole.READ, Map.of("config-show", SHOW_MASKED_CONFIGURATION),
-          OperatorRole.OPERATE, Map.of("config-apply", APPLY_RESOURCE_STATES));
+          OperatorRole.READ, Map.of(ShowConfiguration.VERB, SHOW_MASKED_CONFIGURATION),
+          OperatorRole.OPERATE, Map.of(ApplyConfiguration.VERB, APPLY_RESOURCE_STATES));
 
   private CommandPermissions() {}
 
   /** Returns why an operator may not send a command; null if that is allowed. */
   static @Nullable String rejectionReason(PeerIdentity from, CommandRequest command) {
     OperatorRole role = OperatorRole.of(from.role()).orElseThrow();
-    OperatorRole requiredRole = CommandTable.requiredRole(command);
-    return role.includes(requiredRole) ? null : rejection(from.name(), role, requiredRole);
+    OperatorRole requiredRole =
+        CommandTable.requiredRole(permittedVerb(from, command.command()), command.arguments());
+    if (role.includes(requiredRole)) {
+      return null;
+    }
+    // A role that allows only the preview would not help an operator who wants the change.
+    boolean isForAdministrators =
+        command.arguments().containsKey(PreviewConfiguration.FOR_ADMINISTRATORS);
+    return rejection(
+        from.name(), role, isForAdministrators ? OperatorRole.ADMINISTER : requiredRole);
   }
 
   /** Returns the text for an operator whose role does not suffice. */
@@ -48,13 +55,9 @@ final class CommandPermissions {
   }
 
   static OperatorRole roleForAttribute(Map<String, String> arguments) {
-    return isAboutFencing(arguments) ? OperatorRole.ADMINISTER : OperatorRole.OPERATE;
-  }
-
-  /** Returns whether a node attribute could fence a node, or keep it from being fenced. */
-  private static boolean isAboutFencing(Map<String, String> arguments) {
-    String name = arguments.getOrDefault("name", "");
-    return name.startsWith("#") || FENCING_ATTRIBUTES.contains(name);
+    return OperatingSettings.isAboutFencing(arguments.getOrDefault("name", ""))
+        ? OperatorRole.ADMINISTER
+        : OperatorRole.OPERATE;
   }
 
   /** Other options of resources and the cluster could, for example, switch fencing off. */
@@ -63,9 +66,9 @@ final class CommandPermissions {
     boolean isAboutPlacement =
         kind.equals("PLACE")
             || (kind.equals(ConfigurationOverride.Kind.NODE_ATTRIBUTE.name())
-                && !isAboutFencing(arguments))
+                && !OperatingSettings.isAboutFencing(arguments.getOrDefault("name", "")))
             || (kind.equals(ConfigurationOverride.Kind.RESOURCE_OPTION.name())
-                && ResourceStateComparison.isStateOption(arguments.getOrDefault("name", "")));
+                && OperatingSettings.isStateOption(arguments.getOrDefault("name", "")));
     return isAboutPlacement ? OperatorRole.OPERATE : OperatorRole.ADMINISTER;
   }
 

@@ -2,11 +2,12 @@ package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.CommandArguments;
+import dev.drover.controller.protocol.OperatorRequest.ConfirmPoweredOff;
+import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
+import dev.drover.controller.protocol.ResponseData;
 import dev.drover.controller.state.OperatorRevocation;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
-import dev.drover.daemon.command.ParsedOperatorCommands.CommandArguments;
-import dev.drover.daemon.command.ParsedOperatorCommands.ConfirmPoweredOff;
-import dev.drover.daemon.command.ParsedOperatorCommands.ShowStatus;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.leader.ActiveLeader;
@@ -92,7 +93,8 @@ public final class CommandRouter {
         response -> {
           CommandResponse visible = ReaderResponseMasking.mask(from, command.command(), response);
           CommandResponse numbered =
-              new CommandResponse(command.requestId(), visible.exitCode(), visible.text());
+              new CommandResponse(
+                  command.requestId(), visible.exitCode(), visible.text(), response.data());
           if (connection != null) {
             NodeConnections.send(connection, numbered);
           } else {
@@ -185,7 +187,7 @@ public final class CommandRouter {
               new CommandArguments(command.arguments()),
               new LeaderCommandContext(activeLeader, command.requester(), respond));
     } else {
-      respond.accept(CommandResponse.rejected("unknown command `" + command.command() + "`"));
+      respond.accept(unknown(command.command()));
     }
   }
 
@@ -195,9 +197,7 @@ public final class CommandRouter {
       Consumer<CommandResponse> respond,
       int finishedLeaderPolls) {
     CommandResponse confirmation =
-        command.command().equals(FencingConfirmationHandler.VERB)
-            ? confirmPoweredOff(command)
-            : null;
+        command.command().equals(ConfirmPoweredOff.VERB) ? confirmPoweredOff(command) : null;
     String leader = leadershipManager.reachableLeader();
     if (confirmation != null && confirmation.exitCode() == CommandResponse.OK) {
       respondOnceLeading(command.requester(), respond, 0);
@@ -205,7 +205,7 @@ public final class CommandRouter {
       respond.accept(confirmation);
     } else if (leader != null && !leader.equals(context.node())) {
       forward(leader, command, respond);
-    } else if (command.command().equals(StatusReporter.VERB)) {
+    } else if (command.command().equals(ShowStatus.VERB)) {
       showLastKnownStatus(command, respond);
     } else if (finishedLeaderPolls < MAX_LEADER_POLLS
         && !command.command().equals(AgentToolHandler.VERB)) {
@@ -255,7 +255,7 @@ public final class CommandRouter {
         response -> {
           boolean isStatusMissing =
               response.exitCode() == CommandResponse.UNAVAILABLE
-                  && command.command().equals(StatusReporter.VERB);
+                  && command.command().equals(ShowStatus.VERB);
           if (isStatusMissing) {
             showLastKnownStatus(command, respond);
           } else {
@@ -268,6 +268,11 @@ public final class CommandRouter {
       ClusterMessage.CommandRequest command, Consumer<CommandResponse> respond) {
     handlers.status.respond(
         ShowStatus.read(new CommandArguments(command.arguments())), null, respond);
+  }
+
+  private static CommandResponse unknown(String verb) {
+    return CommandResponse.rejected("unknown command `" + verb + "`")
+        .withData(ResponseData.UNKNOWN_COMMAND);
   }
 
   /** Finds the handler of each command that the leader carries out. On the event loop only. */
@@ -307,7 +312,7 @@ public final class CommandRouter {
     void execute(String verb, CommandArguments arguments, LeaderCommandContext request) {
       RawHandler handler = handlers.get(verb);
       if (handler == null) {
-        request.respond().accept(CommandResponse.rejected("unknown command `" + verb + "`"));
+        request.respond().accept(unknown(verb));
       } else {
         handler.handle(arguments, request);
       }

@@ -2,34 +2,36 @@ package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.CommandArguments;
+import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.ApplyRules;
+import dev.drover.controller.protocol.OperatorRequest.ChangeLocation;
+import dev.drover.controller.protocol.OperatorRequest.CleanUpResource;
+import dev.drover.controller.protocol.OperatorRequest.ConfirmPoweredOff;
+import dev.drover.controller.protocol.OperatorRequest.ExplainSubject;
+import dev.drover.controller.protocol.OperatorRequest.ExportState;
+import dev.drover.controller.protocol.OperatorRequest.ListAgents;
+import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.PreviewRules;
+import dev.drover.controller.protocol.OperatorRequest.SetAttribute;
+import dev.drover.controller.protocol.OperatorRequest.SetTicket;
+import dev.drover.controller.protocol.OperatorRequest.ShowAgentMetadata;
+import dev.drover.controller.protocol.OperatorRequest.ShowAttributes;
+import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.ShowConfigurationIndex;
+import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
+import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
+import dev.drover.controller.protocol.OperatorRequest.StopNodes;
+import dev.drover.controller.protocol.OperatorRequest.TestDevice;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandDispatcher;
-import dev.drover.daemon.command.ExplanationHandler.ExplainSubject;
-import dev.drover.daemon.command.ParsedOperatorCommands.ApplyConfiguration;
-import dev.drover.daemon.command.ParsedOperatorCommands.ApplyRules;
-import dev.drover.daemon.command.ParsedOperatorCommands.ChangeLocation;
-import dev.drover.daemon.command.ParsedOperatorCommands.CleanUpResource;
-import dev.drover.daemon.command.ParsedOperatorCommands.CommandArguments;
-import dev.drover.daemon.command.ParsedOperatorCommands.ConfirmPoweredOff;
-import dev.drover.daemon.command.ParsedOperatorCommands.ListAgents;
-import dev.drover.daemon.command.ParsedOperatorCommands.OverrideConfiguration;
-import dev.drover.daemon.command.ParsedOperatorCommands.PreviewConfiguration;
-import dev.drover.daemon.command.ParsedOperatorCommands.PreviewRules;
-import dev.drover.daemon.command.ParsedOperatorCommands.SetAttribute;
-import dev.drover.daemon.command.ParsedOperatorCommands.SetTicket;
-import dev.drover.daemon.command.ParsedOperatorCommands.ShowAgentMetadata;
-import dev.drover.daemon.command.ParsedOperatorCommands.ShowAttributes;
-import dev.drover.daemon.command.ParsedOperatorCommands.ShowConfiguration;
-import dev.drover.daemon.command.ParsedOperatorCommands.ShowConfigurationIndex;
-import dev.drover.daemon.command.ParsedOperatorCommands.ShowEvents;
-import dev.drover.daemon.command.ParsedOperatorCommands.ShowStatus;
-import dev.drover.daemon.command.ParsedOperatorCommands.StopNodes;
-import dev.drover.daemon.command.check.LocationRequest;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.execution.AgentQuestionHandler;
 import dev.drover.daemon.execution.StopRequestHandler;
 import dev.drover.transport.peer.OperatorRole;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -68,74 +70,89 @@ final class CommandTable {
   private static final Map<String, Command> COMMANDS = new HashMap<>();
 
   static {
-    onLeader(StatusReporter.VERB, READ, ShowStatus::read, all -> all.status::show);
-    onLeader(ExplanationHandler.VERB, READ, ExplainSubject::read, all -> all.explanations::explain);
-    onLeader("events", READ, ShowEvents::read, all -> all::showEvents);
+    onLeader(ShowStatus.VERB, READ, ShowStatus::read, all -> all.status::show);
+    onLeader(ExplainSubject.VERB, READ, ExplainSubject::read, all -> all.explanations::explain);
+    onLeader(ShowEvents.VERB, READ, ShowEvents::read, all -> all::showEvents);
     onLeader(
-        "config-show", READ, arguments -> new ShowConfiguration(), all -> all.configuration::show);
+        ShowConfiguration.VERB,
+        READ,
+        arguments -> new ShowConfiguration(),
+        all -> all.configuration::show);
     onLeader(
         CommandPermissions.SHOW_MASKED_CONFIGURATION,
         READ,
         arguments -> new ShowConfiguration(),
         all -> all.configuration::showMasked);
     onLeader(
-        "config-index",
+        ShowConfigurationIndex.VERB,
         READ,
         arguments -> new ShowConfigurationIndex(),
         all -> all.configuration::showIndex);
-    onLeader("attribute-show", READ, ShowAttributes::read, all -> all.attributes::show);
-    onLeader("agent-list", READ, arguments -> new ListAgents(), all -> all.agentCatalogue::list);
+    onLeader(ShowAttributes.VERB, READ, ShowAttributes::read, all -> all.attributes::show);
+    onLeader(ListAgents.VERB, READ, arguments -> new ListAgents(), all -> all.agentCatalogue::list);
     onLeader(
-        "agent-metadata", READ, ShowAgentMetadata::read, all -> all.agentCatalogue::showMetadata);
+        ShowAgentMetadata.VERB,
+        READ,
+        ShowAgentMetadata::read,
+        all -> all.agentCatalogue::showMetadata);
     // With masked passwords, a preview would contain restarts because of them.
-    onLeader("config-plan", OPERATE, PreviewConfiguration::read, all -> all.configuration::preview);
     onLeader(
-        "config-plan-without",
+        PreviewConfiguration.VERB,
         OPERATE,
-        PreviewConfiguration::readWithRemovals,
+        PreviewConfiguration::read,
         all -> all.configuration::preview);
-    onLeader("config-apply", OPERATE, ApplyConfiguration::read, all -> all.configuration::apply);
+    onLeader(
+        PreviewConfiguration.VERB_WITH_REMOVALS,
+        OPERATE,
+        PreviewConfiguration::read,
+        all -> all.configuration::preview);
+    onLeader(
+        ApplyConfiguration.VERB,
+        ADMINISTER,
+        ApplyConfiguration::read,
+        all -> all.configuration::apply);
     onLeader(
         CommandPermissions.APPLY_RESOURCE_STATES,
         OPERATE,
         ApplyConfiguration::read,
         all -> all.configuration::applyStates);
     onLeader(
-        "amend",
+        OverrideConfiguration.VERB,
         CommandPermissions::roleForOverride,
         OverrideConfiguration::read,
         all -> all.configuration::override);
     onLeader(
-        "amend-for",
+        ChangeLocation.VERB_FOR_TIME,
         CommandPermissions::roleForOverride,
         ChangeLocation::read,
         all -> all.locations::change);
-    onLeader(LocationRequest.VERB, OPERATE, ChangeLocation::read, all -> all.locations::change);
-    onLeader("clear", OPERATE, ChangeLocation::readClear, all -> all.locations::change);
-    onLeader("cleanup", OPERATE, CleanUpResource::read, all -> all.cleanup::cleanUp);
+    onLeader(ChangeLocation.VERB, OPERATE, ChangeLocation::read, all -> all.locations::change);
     onLeader(
-        "attribute-set",
+        ChangeLocation.VERB_TO_CLEAR,
+        OPERATE,
+        ChangeLocation::readClear,
+        all -> all.locations::change);
+    onLeader(CleanUpResource.VERB, OPERATE, CleanUpResource::read, all -> all.cleanup::cleanUp);
+    onLeader(
+        SetAttribute.VERB,
         CommandPermissions::roleForAttribute,
         SetAttribute::read,
         all -> all.attributes::set);
     onLeader(
-        FencingConfirmationHandler.VERB,
+        ConfirmPoweredOff.VERB,
         ADMINISTER,
         ConfirmPoweredOff::read,
         all -> all.fencingConfirmation::confirm);
-    onLeader(NodeStopHandler.VERB, ADMINISTER, StopNodes::read, all -> all.nodeStops::stop);
-    onLeader("ticket-set", ADMINISTER, SetTicket::read, all -> all.tickets::set);
-    onLeader("policy-plan", ADMINISTER, PreviewRules::read, all -> all.rulesUpdate::preview);
-    onLeader("policy-apply", ADMINISTER, ApplyRules::read, all -> all.rulesUpdate::apply);
+    onLeader(StopNodes.VERB, ADMINISTER, StopNodes::read, all -> all.nodeStops::stop);
+    onLeader(SetTicket.VERB, ADMINISTER, SetTicket::read, all -> all.tickets::set);
+    onLeader(PreviewRules.VERB, ADMINISTER, PreviewRules::read, all -> all.rulesUpdate::preview);
+    onLeader(ApplyRules.VERB, ADMINISTER, ApplyRules::read, all -> all.rulesUpdate::apply);
     onLeader(
-        StateExporter.VERB,
-        ADMINISTER,
-        arguments -> new StateExporter.ExportState(),
-        all -> all.exporter::export);
+        ExportState.VERB, ADMINISTER, arguments -> new ExportState(), all -> all.exporter::export);
     onLeader(
         AgentToolHandler.VERB, ADMINISTER, AgentToolRequests::check, all -> all.agentTools::handle);
 
-    onReceiver(FencingDeviceTester.VERB, OPERATE, all -> all::testDevice);
+    onReceiver(TestDevice.VERB, OPERATE, all -> all::testDevice);
     onReceiver(RulesUpdateHandler.CHECK_VERB, ADMINISTER, all -> all::checkRules);
     onReceiver(NodeCondition.COMMAND, ADMINISTER, all -> all::showCondition);
     onReceiver(StopRequestHandler.COMMAND, ADMINISTER, all -> all.localNode.stopRequests()::handle);
@@ -173,10 +190,12 @@ final class CommandTable {
   }
 
   /** Returns the role that a request needs. Unknown commands are for administrators. */
-  static OperatorRole requiredRole(CommandRequest request) {
-    Command command = find(request.command());
-    return command == null
-        ? OperatorRole.ADMINISTER
-        : command.permission().requiredRole(request.arguments());
+  static OperatorRole requiredRole(String verb, Map<String, String> arguments) {
+    Command command = find(verb);
+    return command == null ? OperatorRole.ADMINISTER : command.permission().requiredRole(arguments);
+  }
+
+  static Set<String> verbs() {
+    return Set.copyOf(COMMANDS.keySet());
   }
 }

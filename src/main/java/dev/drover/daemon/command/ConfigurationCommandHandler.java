@@ -1,27 +1,28 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.NameCheck;
+import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.ConfigurationFile;
+import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.ShowConfigurationIndex;
+import dev.drover.controller.protocol.ResponseData.ChangePreview;
+import dev.drover.controller.protocol.ResponseData.ConfigurationState;
 import dev.drover.controller.state.ClusterStateMachine;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Overrides;
 import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
-import dev.drover.daemon.command.ParsedOperatorCommands.ApplyConfiguration;
-import dev.drover.daemon.command.ParsedOperatorCommands.ConfigurationFile;
-import dev.drover.daemon.command.ParsedOperatorCommands.OverrideConfiguration;
-import dev.drover.daemon.command.ParsedOperatorCommands.PreviewConfiguration;
-import dev.drover.daemon.command.ParsedOperatorCommands.ShowConfiguration;
-import dev.drover.daemon.command.ParsedOperatorCommands.ShowConfigurationIndex;
 import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
-import dev.drover.daemon.command.check.NameCheck;
-import dev.drover.daemon.command.check.ResourceStateComparison;
+import dev.drover.daemon.command.check.OperatingSettings;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.executor.process.SecretMasking;
-import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.format.yaml.MaskedClusterFile;
 import dev.drover.model.AgentId;
 import dev.drover.model.NodeKind;
@@ -29,6 +30,7 @@ import dev.drover.model.ResourceKind;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig.GuestNodeConfig;
+import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.transport.peer.OperatorRole;
@@ -77,13 +79,22 @@ final class ConfigurationCommandHandler {
   }
 
   void show(ShowConfiguration command, LeaderCommandContext request) {
-    request.respondOk(format(replicatedState.current().snapshot()));
+    ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
+    String text = format(snapshot);
+    List<ConfigurationOverride> overrides =
+        snapshot.overrides().stream().map(ConfigurationOverride::removal).toList();
+    int commentLength = overrides.isEmpty() ? 0 : comment(snapshot).length();
+    request
+        .respond()
+        .accept(
+            new ConfigurationState(snapshot.configurationIndex(), commentLength, overrides)
+                .toResponse(text));
   }
 
   /** Responds with the configuration for people who may not know its passwords. */
   void showMasked(ShowConfiguration command, LeaderCommandContext request) {
     ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
-    request.respondOk(
+    String text =
         snapshot.configurationText().isBlank()
             ? ""
             : MaskedClusterFile.write(
@@ -91,7 +102,11 @@ final class ConfigurationCommandHandler {
                         snapshot.configurationName(), snapshot.configurationText()),
                     SecretMasking::mayBeSecret,
                     SecretMasking::maskSettings)
-                .text());
+                .text();
+    request
+        .respond()
+        .accept(
+            new ConfigurationState(snapshot.configurationIndex(), 0, List.of()).toResponse(text));
   }
 
   void showIndex(ShowConfigurationIndex command, LeaderCommandContext request) {
@@ -101,7 +116,7 @@ final class ConfigurationCommandHandler {
   /** Responds with the actions that a configuration would cause, and with warnings. */
   void preview(PreviewConfiguration command, LeaderCommandContext request) {
     Configuration configuration = read(command.file());
-    String preview = preview(configuration, command.removals(), request);
+    Decision decision = decide(configuration, command.overrideChanges(), request);
     checkAgents(
         command.file(),
         configuration,
@@ -112,26 +127,26 @@ final class ConfigurationCommandHandler {
                 configuration,
                 request.requestedBy(),
                 unitWarnings ->
-                    request.respondOk(
-                        withWarnings(
-                            preview,
-                            Stream.concat(warnings.stream(), unitWarnings.stream()).toList()))));
+                    request
+                        .respond()
+                        .accept(
+                            ChangePreview.responseFor(
+                                decision,
+                                Stream.concat(warnings.stream(), unitWarnings.stream())
+                                    .toList()))));
   }
 
-  private String preview(
+  private Decision decide(
       Configuration configuration,
-      List<ConfigurationOverride> removals,
+      List<ConfigurationOverride> changes,
       LeaderCommandContext request) {
     List<ConfigurationOverride> overrides =
         Overrides.change(
-            replicatedState.current().snapshot().overrides(),
-            removals,
-            context.currentTimeMillis());
+            replicatedState.current().snapshot().overrides(), changes, context.currentTimeMillis());
     Configuration overridden = new Overrides(overrides).apply(configuration);
     ClusterState state = new ClusterState(overridden, request.state().status());
     try {
-      return ChangeReport.withWarnings(
-          rules.plannerForReports().plan(state, context.clock().instant()).decision());
+      return rules.plannerForReports().plan(state, context.clock().instant()).decision();
     } catch (InvalidRulesException failure) {
       throw new IllegalArgumentException(
           "the cluster's rules fail with this configuration: %s%nMaybe `drover policy apply` gives it others first"
@@ -140,18 +155,12 @@ final class ConfigurationCommandHandler {
     }
   }
 
-  private static String withWarnings(String preview, List<String> warnings) {
-    return warnings.isEmpty()
-        ? preview
-        : preview.stripTrailing() + "\n\n" + String.join("\n", warnings);
-  }
-
-  /** Applies a file for an operator who may only change whether resources run. */
+  /** Applies a file for an operator who may change only the {@link OperatingSettings}. */
   void applyStates(ApplyConfiguration command, LeaderCommandContext request) {
     ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
     Configuration present =
         configurationReader.read(snapshot.configurationName(), snapshot.configurationText());
-    if (!ResourceStateComparison.differOnlyInStates(present, read(command.file()))) {
+    if (!OperatingSettings.isOnlyDifference(present, read(command.file()))) {
       request
           .respond()
           .accept(
@@ -258,11 +267,13 @@ final class ConfigurationCommandHandler {
         snapshot.configurationText().isEmpty() || snapshot.configurationText().endsWith("\n")
             ? ""
             : "\n";
+    return snapshot.configurationText() + separator + comment(snapshot);
+  }
+
+  private static String comment(ClusterStateSnapshot snapshot) {
     List<String> lines =
         snapshot.overrides().stream().map(ConfigurationOverride::describe).toList();
-    return snapshot.configurationText()
-        + separator
-        + (snapshot.configurationName().endsWith(".xml") ? xmlComment(lines) : yamlComment(lines));
+    return snapshot.configurationName().endsWith(".xml") ? xmlComment(lines) : yamlComment(lines);
   }
 
   private static String yamlComment(List<String> lines) {

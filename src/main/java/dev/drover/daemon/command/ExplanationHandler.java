@@ -2,9 +2,9 @@ package dev.drover.daemon.command;
 
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest.ExplainSubject;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
-import dev.drover.daemon.command.ParsedOperatorCommands.CommandArguments;
 import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
@@ -17,7 +17,6 @@ import java.time.Instant;
 
 /** Explains to operators why a resource or node is as it is. */
 final class ExplanationHandler {
-  static final String VERB = "why";
 
   private final NodeContext context;
   private final ReplicatedState replicatedState;
@@ -33,15 +32,6 @@ final class ExplanationHandler {
     this.queryThread = queryThread;
     this.replicatedState = replicatedState;
     this.rules = rules;
-  }
-
-  /** Asks for the explanation of a resource or node. */
-  record ExplainSubject(String subject, ReportForm form) {
-    static ExplainSubject read(CommandArguments arguments) {
-      return new ExplainSubject(
-          arguments.require("subject"),
-          "json".equals(arguments.get("as")) ? ReportForm.JSON : ReportForm.TEXT);
-    }
   }
 
   void explain(ExplainSubject command, LeaderCommandContext request) {
@@ -65,7 +55,7 @@ final class ExplanationHandler {
                         explanation,
                         ConfigurationTextReader.positions(
                             snapshot.configurationName(), snapshot.configurationText()),
-                        command.form())))
+                        command.isJson() ? ReportForm.JSON : ReportForm.TEXT)))
         .orElseGet(
             () ->
                 CommandResponse.invalid(

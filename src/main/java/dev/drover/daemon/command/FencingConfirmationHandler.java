@@ -2,11 +2,11 @@ package dev.drover.daemon.command;
 
 import dev.drover.controller.EventLine;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.NameCheck;
+import dev.drover.controller.protocol.OperatorRequest.ConfirmPoweredOff;
 import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
-import dev.drover.daemon.command.ParsedOperatorCommands.ConfirmPoweredOff;
-import dev.drover.daemon.command.check.NameCheck;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.membership.OpenLog;
@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * only.
  */
 final class FencingConfirmationHandler {
-  static final String VERB = "fence-confirm";
 
   private final NodeContext context;
   private final OpenLog log;

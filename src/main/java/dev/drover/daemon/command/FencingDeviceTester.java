@@ -1,7 +1,7 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
-import dev.drover.daemon.command.ParsedOperatorCommands.CommandArguments;
+import dev.drover.controller.protocol.OperatorRequest.TestDevice;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.FencingService;
@@ -12,7 +12,6 @@ import java.util.function.Consumer;
  * without a leader, because every member may have to fence. On the event loop only.
  */
 final class FencingDeviceTester {
-  static final String VERB = "fence-test";
 
   private final NodeContext context;
   private final ReplicatedState replicatedState;
@@ -26,15 +25,14 @@ final class FencingDeviceTester {
   }
 
   /**
-   * Tests the device that the arguments name.
+   * Tests the device that the command names.
    *
    * @throws IllegalArgumentException if there is none of this name
    */
-  void run(CommandArguments arguments, Consumer<CommandResponse> respond) {
+  void run(TestDevice command, Consumer<CommandResponse> respond) {
     var unused =
         fencingService
-            .testDevice(
-                arguments.require("device"), replicatedState.current().state().configuration())
+            .testDevice(command.device(), replicatedState.current().state().configuration())
             .thenAccept(
                 result ->
                     context

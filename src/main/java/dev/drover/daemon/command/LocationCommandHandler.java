@@ -1,22 +1,23 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.LocationRequest;
+import dev.drover.controller.protocol.NameCheck;
+import dev.drover.controller.protocol.OperatorRequest.ChangeLocation;
+import dev.drover.controller.protocol.ResponseData.ChangePreview;
+import dev.drover.controller.protocol.ResponseData.CommittedChange;
 import dev.drover.controller.state.ClusterStateMachine.ConfigurationReader;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Overrides;
 import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
-import dev.drover.daemon.command.ParsedOperatorCommands.ChangeLocation;
-import dev.drover.daemon.command.check.LocationRequest;
-import dev.drover.daemon.command.check.NameCheck;
 import dev.drover.daemon.command.check.UnmovedResourceExplainer;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.format.cib.PacemakerMoves;
-import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.Decision;
@@ -124,7 +125,7 @@ final class LocationCommandHandler {
   }
 
   private void simulate(Configuration configuration, LeaderCommandContext request) {
-    request.respondOk(ChangeReport.withWarnings(decide(configuration, request)));
+    request.respond().accept(ChangePreview.responseFor(decide(configuration, request), List.of()));
   }
 
   /** Ends moves and bans of a resource, also those that Pacemaker's tools left in a CIB. */
@@ -137,10 +138,7 @@ final class LocationCommandHandler {
             .filter(override -> override.kind() == ConfigurationOverride.Kind.LOCATION)
             .filter(override -> override.target().equals(resource))
             .filter(override -> location.clears(override.name(), override.role()))
-            .map(
-                override ->
-                    new ConfigurationOverride(
-                        override.kind(), override.target(), override.name(), null))
+            .map(ConfigurationOverride::removal)
             .toList();
     List<String> constraints = PacemakerMoves.findIds(configuration, resource, location::clears);
     if (removals.isEmpty() && constraints.isEmpty()) {
@@ -205,13 +203,13 @@ final class LocationCommandHandler {
     logEntryAppender.append(
         new LogEntry.OverrideChange(overrides, request.requestedBy(), context.currentTimeMillis()),
         response -> {
-          boolean isExplained = response.exitCode() == CommandResponse.OK && !explanation.isEmpty();
+          CommittedChange change = response.result().change();
           request
               .respond()
               .accept(
-                  isExplained
-                      ? CommandResponse.ok(response.text() + "\n" + explanation)
-                      : response);
+                  change == null
+                      ? response
+                      : new CommittedChange(change.index(), explanation).toResponse());
         });
   }
 }

@@ -2,6 +2,7 @@ package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.MessageCodec;
+import dev.drover.controller.protocol.ResponseData.CommittedChange;
 import dev.drover.controller.state.ClusterStateMachine.EntryResult;
 import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.core.NodeEventLoop;
@@ -53,7 +54,7 @@ final class LogEntryAppender {
     try {
       EntryResult entryResult = MessageCodec.decodeEntryResult(result.reply());
       return entryResult.applied()
-          ? CommandResponse.ok(Long.toString(entryResult.index()))
+          ? new CommittedChange(entryResult.index(), "").toResponse()
           : CommandResponse.rejected(entryResult.message());
     } catch (IOException e) {
       return CommandResponse.unavailable("the reply cannot be read: " + e.getMessage());

@@ -1,9 +1,9 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.NameCheck;
+import dev.drover.controller.protocol.OperatorRequest.StopNodes;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
-import dev.drover.daemon.command.ParsedOperatorCommands.StopNodes;
-import dev.drover.daemon.command.check.NameCheck;
 import dev.drover.daemon.execution.StopRequestHandler;
 import dev.drover.daemon.leader.LeadershipTransfer;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -25,7 +25,6 @@ import java.util.stream.Stream;
  * first. On the event loop only.
  */
 final class NodeStopHandler {
-  static final String VERB = "node-stop";
 
   /** Nodes understand the request since this version of the protocol. */
   private static final int REQUIRED_PROTOCOL_VERSION = 1;

@@ -1,6 +1,8 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest.ExplainSubject;
+import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.executor.process.SecretMasking;
 import dev.drover.format.report.JsonMasking;
 import dev.drover.transport.peer.OperatorRole;
@@ -31,7 +33,7 @@ final class ReaderResponseMasking {
     return switch (command) {
       case "attribute-show" ->
           CommandResponse.of(response.exitCode(), maskAttributes(response.text()));
-      case StatusReporter.VERB, ExplanationHandler.VERB, "events" ->
+      case ShowStatus.VERB, ExplainSubject.VERB, "events" ->
           CommandResponse.of(response.exitCode(), maskText(response.text()));
       default -> response; // the leader masks the configuration
     };

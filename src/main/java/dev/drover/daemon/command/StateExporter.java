@@ -1,6 +1,7 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.MessageCodec;
+import dev.drover.controller.protocol.OperatorRequest.ExportState;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.ReplicatedState;
@@ -10,16 +11,12 @@ import java.util.List;
 
 /** Returns what the cluster knows and should outlive its nodes, for a backup. */
 final class StateExporter {
-  static final String VERB = "state-export";
 
   private final ReplicatedState replicatedState;
 
   StateExporter(ReplicatedState replicatedState) {
     this.replicatedState = replicatedState;
   }
-
-  /** The request for an export, which has no arguments. */
-  record ExportState() {}
 
   /** Responds with a snapshot without events, nodes and what runs there. */
   void export(ExportState command, LeaderCommandContext request) {

@@ -1,11 +1,12 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
+import dev.drover.controller.protocol.ResponseData;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.ClusterStateSnapshot.LastChange;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
-import dev.drover.daemon.command.ParsedOperatorCommands.ShowStatus;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.diagnosis.ClusterObservation;
@@ -34,7 +35,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Formats the cluster's status as this member knows it. On the event loop only. */
 final class StatusReporter {
-  static final String VERB = "status";
 
   private final CommandDependencies dependencies;
   private final NodeContext context;
@@ -63,7 +63,7 @@ final class StatusReporter {
   void respond(
       ShowStatus command, @Nullable ActiveLeader activeLeader, Consumer<CommandResponse> respond) {
     Supplier<ClusterStatusData> data = statusData(command, activeLeader);
-    queryThread.answer(() -> format(command, data.get()), respond);
+    queryThread.answer(() -> format(command, data.get()).withData(ResponseData.EMPTY), respond);
   }
 
   private static CommandResponse format(ShowStatus command, ClusterStatusData data) {
@@ -76,6 +76,10 @@ final class StatusReporter {
     }
     if (command.isJson()) {
       return CommandResponse.ok(ClusterStatusJson.of(data));
+    }
+    ClusterStatusReport.Part part = command.part();
+    if (part != null) {
+      return CommandResponse.ok(ClusterStatusReport.ofPart(data, part));
     }
     Set<ClusterStatusReport.Detail> details =
         command.isFull()

@@ -1,7 +1,7 @@
 package dev.drover.daemon.command;
 
+import dev.drover.controller.protocol.OperatorRequest.SetTicket;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
-import dev.drover.daemon.command.ParsedOperatorCommands.SetTicket;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.model.config.TicketConstraint;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;

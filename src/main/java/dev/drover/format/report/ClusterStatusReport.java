@@ -23,6 +23,15 @@ public final class ClusterStatusReport {
     CHANGES
   }
 
+  /** Lists the parts that can be shown alone. */
+  public enum Part {
+    /** The summary and the daemons. */
+    QUORUM,
+    /** Pending and past fencing. */
+    FENCING,
+    RESOURCES
+  }
+
   private final ClusterStatusData data;
   private final StringBuilder text = new StringBuilder();
 
@@ -34,14 +43,17 @@ public final class ClusterStatusReport {
   public static String of(ClusterStatusData data, Set<Detail> details) {
     ClusterStatusReport report = new ClusterStatusReport(data);
     report.text.append(ProblemReport.of(data.problems())).append('\n');
+    report.text.append("Cluster name: ").append(data.cluster()).append('\n');
     report.writeSummary();
+    String notice = AssessmentReport.managementNotice(data.assessment()).stripTrailing();
+    if (!notice.isEmpty()) {
+      report.text.append(notice).append('\n');
+    }
     AssessmentQueries queries = AssessmentQueries.of(data.assessment(), true);
     BulletList nodes = new BulletList();
     NodeSection.write(queries, nodes);
     report.writeSection(nodes);
-    BulletList resources = new BulletList();
-    ResourceSection.write(queries, resources);
-    report.writeSection(resources);
+    report.writeResources(queries);
     report.writeSection(StoppedResourceReport.of(data.stoppedResources()));
     report.writeList("Left Running", LeftRunningReport.lines(data.assessment()));
     if (details.contains(Detail.FAILURES)) {
@@ -50,20 +62,44 @@ public final class ClusterStatusReport {
     report.writeList(
         "Failed Resource Actions",
         data.failedOperations().stream().map(FailedOperation::line).toList());
+    report.writeFailedFencing();
     report.writeFencing(details.contains(Detail.FENCING));
     if (details.contains(Detail.CHANGES)) {
       report.writeList("Changed by Commands", data.changedByCommands());
     } else {
       report.writeList("Changed for Some Time", data.temporaryChanges());
     }
-    report.writeList(
-        "Daemon Status", data.daemons().stream().map(ClusterStatusReport::daemonLine).toList());
+    report.writeDaemons();
     return report.text.toString();
+  }
+
+  /** Writes one part of the status; nothing if it is empty. */
+  public static String ofPart(ClusterStatusData data, Part part) {
+    ClusterStatusReport report = new ClusterStatusReport(data);
+    switch (part) {
+      case QUORUM -> {
+        report.writeSummary();
+        report.writeDaemons();
+      }
+      case FENCING -> report.writeFencing(true);
+      case RESOURCES -> report.writeResources(AssessmentQueries.of(data.assessment(), true));
+    }
+    return report.text.toString().stripLeading();
+  }
+
+  private void writeResources(AssessmentQueries queries) {
+    BulletList resources = new BulletList();
+    ResourceSection.write(queries, resources);
+    writeSection(resources);
+  }
+
+  private void writeDaemons() {
+    writeList(
+        "Daemon Status", data.daemons().stream().map(ClusterStatusReport::daemonLine).toList());
   }
 
   private void writeSummary() {
     ClusterAssessment assessment = data.assessment();
-    text.append("Cluster name: ").append(data.cluster()).append('\n');
     BulletList out = new BulletList().startSection("Cluster Summary");
     String leader = data.leader() == null ? "none" : data.leader();
     out.addItem(
@@ -82,10 +118,6 @@ public final class ClusterStatusReport {
     out.addItem(countText(assessment.nodes().size(), "node") + " configured");
     out.addItem(instanceText(ResourceInstanceTotals.of(assessment)));
     text.append(out);
-    String notice = AssessmentReport.managementNotice(assessment).stripTrailing();
-    if (!notice.isEmpty()) {
-      text.append(notice).append('\n');
-    }
   }
 
   private static String countText(int count, String noun) {
@@ -124,7 +156,7 @@ public final class ClusterStatusReport {
     writeSection(out);
   }
 
-  private void writeFencing(boolean withHistory) {
+  private void writeFailedFencing() {
     List<FencingReportEntry> history = data.fencingHistory();
     writeList(
         "Failed Fencing Actions",
@@ -132,6 +164,10 @@ public final class ClusterStatusReport {
             .filter(entry -> FencingReportEntry.isUnresolvedFailure(entry, history))
             .map(FencingReportEntry::line)
             .toList());
+  }
+
+  private void writeFencing(boolean withHistory) {
+    List<FencingReportEntry> history = data.fencingHistory();
     writeList(
         "Pending Fencing Actions",
         history.stream()

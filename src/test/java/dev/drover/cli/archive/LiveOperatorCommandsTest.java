@@ -18,6 +18,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -112,7 +114,13 @@ class LiveOperatorCommandsTest {
         List.of("node standby a", "resource disable web", "resource cleanup web")) {
       assertRun(1, "this needs the role `operate`", "rita", command);
     }
-    assertRun(1, "this needs the role `administer`", "rita", "cluster backup " + path("r.gz"));
+    for (String command :
+        List.of(
+            "cluster backup " + path("r.gz"),
+            "config apply " + path("c.yaml"),
+            "property set batch-limit=3")) {
+      assertRun(1, "this needs the role `administer`", "rita", command);
+    }
     assertFalse(Files.exists(path("r.gz")));
   }
 
@@ -126,6 +134,8 @@ class LiveOperatorCommandsTest {
     assertRun(0, "done", "otto", "node maintenance a");
     assertRun(0, "done", "otto", "node maintenance --off a");
     String rejected = "this needs the role `administer`, but the certificate of `otto` has";
+    assertRun(0, "applied", "otto", "node attribute a rack=r1");
+    assertRun(1, rejected, "otto", "node attribute a terminate=true");
     assertRun(1, rejected, "otto", "attribute set a terminate true");
     assertRun(1, rejected, "otto", "property set fencing-enabled=false");
     assertRun(1, rejected, "otto", "resource meta web requires=nothing");
@@ -201,7 +211,17 @@ class LiveOperatorCommandsTest {
     assertRun(0, "restored", "ann", restore(""));
     assertEquals(before, run("ann", "config show"));
 
-    assertRun(0, "done", "ann", "cluster operator remove rita");
+    FutureTask<String> following = new FutureTask<>(() -> run("rita", "events --follow"));
+    new Thread(following).start();
+    try {
+      assertRun(0, "done", "ann", "cluster operator remove rita");
+      String followed = following.get(1, TimeUnit.MINUTES);
+      assertTrue(
+          followed.startsWith("1\n") && followed.contains("the operator `rita` was removed"),
+          followed);
+    } finally {
+      following.cancel(true);
+    }
     assertRun(0, "The cluster is as in the backup.", "ann", restore(""));
     assertRun(1, "the operator `rita` was removed", "rita", "status");
     cluster.waitUntil(
@@ -229,7 +249,10 @@ class LiveOperatorCommandsTest {
     Files.writeString(
         folder.resolve("ann.yaml"), SiteFileWriter.write(cluster.site("ann", PeerRole.OPERATOR)));
     cluster.start("a").awaitLeader();
-    assertRun(0, "restored", "ann", restore(""));
+
+    String summary = assertRun(0, "restored", "ann", restore(""));
+    assertTrue(summary.matches("(?s).*Start +power .*"), summary);
+    assertFalse(summary.matches("(?s).*Start +web .*"), summary);
     assertRun(0, "", "ann", "cluster wait 30s");
     assertRun(0, "web is banned from a", "ann", "config show");
     Path calls = newFolder.resolve("calls");

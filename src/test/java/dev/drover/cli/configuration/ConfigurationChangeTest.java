@@ -8,6 +8,8 @@ import dev.drover.cli.configuration.ConfigurationChange.Mode;
 import dev.drover.cli.configuration.ConfigurationChange.Result;
 import dev.drover.cli.configuration.edit.ConfigurationEdit;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.ResponseData;
+import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.format.InputException;
@@ -30,10 +32,12 @@ class ConfigurationChangeTest {
     private boolean hasOldLeader;
     private String text = "nodes: [n1]\n";
     private String read = "";
-    private String effect = "";
+    private List<String> disturbed = List.of();
 
-    /** What the cluster would also do if an override was removed. */
-    private String effectWithoutOverrides = "";
+    /** What would stop if an override was removed. */
+    private List<String> disturbedWithoutOverrides = List.of();
+
+    private boolean hasUnknownPreview;
 
     @Override
     public ConfigurationText read() throws IOException {
@@ -46,11 +50,18 @@ class ConfigurationChangeTest {
 
     @Override
     public CommandResponse preview(
-        ConfigurationText configuration, List<ConfigurationOverride> removed) {
+        ConfigurationText configuration,
+        List<ConfigurationOverride> removed,
+        boolean isForAdministrators) {
       if (hasOldLeader && !removed.isEmpty()) {
-        return CommandResponse.rejected("`config-plan-without` is not known here");
+        return CommandResponse.rejected("`config-plan-without` is not known here")
+            .withData(ResponseData.UNKNOWN_COMMAND);
       }
-      return CommandResponse.ok(removed.isEmpty() ? effect : effect + effectWithoutOverrides);
+      return hasUnknownPreview
+          ? CommandResponse.ok("a text")
+          : new ChangePreview(
+                  true, removed.isEmpty() ? disturbed : disturbedWithoutOverrides, List.of())
+              .toResponse("a text");
     }
 
     @Override
@@ -109,13 +120,26 @@ class ConfigurationChangeTest {
 
   @Test
   void simulationAndUnsafeChangeReplaceNothing() throws IOException, InputException {
-    store.effect = "Transition Summary:\n  * Stop       web     ( n1 )\n";
+    store.disturbed = List.of("web");
     String before = store.text;
     assertEquals(0, setName(new Mode(true, false, true)).exitCode());
     Result unsafe = setName(new Mode(false, true, true));
     assertEquals(1, unsafe.exitCode());
     assertEquals("nothing was changed, because `web` would stop or move", unsafe.message());
     assertEquals(before, store.text);
+  }
+
+  @Test
+  void safeChangeIsRejectedIfItsEffectIsUnknown() throws IOException, InputException {
+    store.hasUnknownPreview = true;
+
+    Result unknown = setName(new Mode(false, true, true));
+    assertEquals(1, unknown.exitCode());
+    assertTrue(unknown.message().contains("cannot tell"), unknown::message);
+    assertEquals("nodes: [n1]\n", store.text);
+
+    store.hasUnknownPreview = false;
+    assertTrue(setName(new Mode(false, true, true)).isApplied());
   }
 
   @Test
@@ -135,7 +159,7 @@ class ConfigurationChangeTest {
   @Test
   void safeChangeKeepsAnOverrideWithoutWhichOthersWouldStop() throws IOException, InputException {
     store.text = "options: {batch-limit: 5}\nnodes: [n1]\n";
-    store.effectWithoutOverrides = "  * Stop       web     ( n1 )\n";
+    store.disturbedWithoutOverrides = List.of("web");
     Result result =
         new ConfigurationChange(store, new Mode(false, true, true))
             .run(document -> document.replaceOverride(Kind.CLUSTER_OPTION, "", "batch-limit"));

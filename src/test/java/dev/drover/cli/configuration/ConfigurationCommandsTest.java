@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.drover.cli.Drover;
 import dev.drover.format.InputException;
 import dev.drover.format.cib.CibReader;
+import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.model.ResourceKind;
+import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.status.ClusterState;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -14,6 +17,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -189,13 +193,24 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
   }
 
   @Test
-  void cloneAndUncloneRestoreTheFile() throws IOException {
-    assertChange("", "", "resource clone ip interleave=true", "resource unclone ip-clone");
+  void cloneAndUncloneRestoreTheFile() throws IOException, InputException {
+    assertEquals(0, run("resource clone ip interleave=true"), out::toString);
+    ResourceConfig clone = ClusterFileReader.read(file).configuration().resources().get(0);
+    assertEquals(ResourceKind.CLONE, clone.kind());
+    assertEquals(Map.of("interleave", "true"), clone.meta().get(0).values());
+    assertEquals("ip", clone.members().get(0).id());
+
+    assertChange("", "", "resource unclone ip-clone");
   }
 
   @Test
   void disableAndEnableRestoreTheFile() throws IOException {
-    assertChange("", "", "resource disable ip web", "resource enable web ip");
+    assertEquals(0, run("resource disable ip web"), out::toString);
+    assertEquals(
+        PAIR.replaceAll("(    agent: .*\n)", "$1    options: {target-role: Stopped}\n"),
+        Files.readString(file));
+
+    assertChange("", "", "resource enable web ip");
   }
 
   @Test
@@ -309,21 +324,53 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
   }
 
   @Test
-  void safeChangeRefusesToDisturbOthers() {
+  void safeChangeRefusesToDisturbOthers() throws IOException {
+    String unfenced = PAIR + "\noptions: {fencing-enabled: false}\n";
+    writeFile(unfenced);
+
+    assertRefused("because `web` would stop or move", "resource disable ip --safe");
+    assertRefused("because `web` would stop or move", "resource ban ip n1 --safe");
+    assertRefused("because `ip`, `web` would stop or move", "node attribute n1 standby=on --safe");
+    assertEquals(unfenced, Files.readString(file));
+
+    assertEquals(0, run("node attribute n2 standby=on --safe"), out::toString);
+    assertEquals(0, run("resource disable web --safe"), out::toString);
+    assertTrue(Files.readString(file).contains("target-role: Stopped"));
+  }
+
+  @Test
+  void safeChangeOfATicketRefusesToStopItsResources() throws IOException {
+    writeFile(
+        PAIR
+            + "  - {ticket: site, resource: web}\n\noptions: {fencing-enabled: false}\ntickets: {site: granted}\n");
+
+    assertRefused("because `web` would stop or move", "ticket revoke site --safe");
+  }
+
+  @Test
+  void safeChangeRefusesIfOnlyARealClusterShowsWhatRuns() throws IOException {
+    writeFile(
+        """
+        nodes: [n1, n2]
+        options: {fencing-enabled: false}
+        resources:
+          - {primitive: db, agent: "systemd:db"}
+          - {primitive: web, agent: "systemd:web"}
+          - {primitive: mail, agent: "systemd:mail"}
+        constraints:
+          - {colocate: web, with: db, score: INFINITY}
+        """);
     assertEquals(
-        java.util.List.of("db", "n2"),
-        ConfigurationChange.disturbedResources(
-                """
-            Transition Summary:
-              * Fence (reboot) n2 'peer is no longer part of the cluster'
-              * Start      ip         (             n1 )
-              * Stop       web:0      (             n1 )  due to node availability
-              * Move       db         (       n1 -> n2 )
-            """,
-                java.util.Set.of("web"))
-            .stream()
-            .sorted()
-            .toList());
+        0, run("constraint location web rule score=-INFINITY not_defined ping"), out::toString);
+
+    assertRefused("cannot tell whether `web` would stop or move", "resource disable db --safe");
+    assertEquals(0, run("resource disable mail --safe"), out::toString);
+  }
+
+  private void assertRefused(String reason, String command) {
+    out.getBuffer().setLength(0);
+    assertEquals(1, run(command), out::toString);
+    assertTrue(out.toString().contains(reason), out::toString);
   }
 
   @Test

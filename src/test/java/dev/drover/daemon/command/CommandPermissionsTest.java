@@ -4,9 +4,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
+import dev.drover.controller.protocol.OperatorRequest;
+import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.ConfigurationFile;
+import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
+import dev.drover.daemon.diagnosis.NodeCondition;
+import dev.drover.daemon.execution.AgentQuestionHandler;
+import dev.drover.daemon.execution.StopRequestHandler;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerIdentity;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,28 +29,63 @@ class CommandPermissionsTest {
     return new PeerIdentity("ring", role.certificateRole(), "ann");
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "status, READ",
-    "events, READ",
-    "config-plan, OPERATE",
-    "cleanup, OPERATE",
-    "clear, OPERATE",
-    "attribute-set, OPERATE",
-    "policy-apply, ADMINISTER",
-    "fence-confirm, ADMINISTER",
-    "ticket-set, ADMINISTER",
-    "state-export, ADMINISTER",
-    "a-later-command, ADMINISTER"
-  })
-  void eachCommandNeedsARole(String command, OperatorRole required) {
-    CommandRequest request = new CommandRequest(1, "ann", command, Map.of());
-    for (OperatorRole role : OperatorRole.values()) {
-      assertEquals(
-          role.compareTo(required) >= 0,
-          CommandPermissions.rejectionReason(ann(role), request) == null,
-          role::toString);
+  /** The lowest role that may send each command. */
+  private static final String ROLES =
+      """
+      read: status why events config-show config-show-masked config-index attribute-show
+      read: agent-list agent-metadata
+      operate: config-plan config-plan-without config-apply config-apply-states amend amend-for
+      operate: locate clear cleanup attribute-set fence-test
+      administer: fence-confirm node-stop ticket-set policy-plan policy-apply state-export agent
+      """;
+
+  @Test
+  void everyCommandIsAllowedForExactlyItsRoles() {
+    Map<String, OperatorRole> lowest = new TreeMap<>();
+    for (String line : ROLES.lines().toList()) {
+      String[] words = line.split(":? ");
+      OperatorRole role = OperatorRole.valueOf(words[0].toUpperCase(Locale.ROOT));
+      Stream.of(words).skip(1).forEach(verb -> lowest.put(verb, role));
     }
+    Stream.concat(
+            Stream.of(
+                RulesUpdateHandler.CHECK_VERB, NodeCondition.COMMAND, StopRequestHandler.COMMAND),
+            AgentQuestionHandler.COMMANDS.stream())
+        .forEach(verb -> lowest.put(verb, OperatorRole.ADMINISTER));
+    assertEquals(new TreeSet<>(CommandTable.verbs()), lowest.keySet());
+
+    lowest.put("a-later-command", OperatorRole.ADMINISTER);
+    lowest.forEach(
+        (verb, required) -> {
+          CommandRequest request = new CommandRequest(1, "ann", verb, Map.of("kind", "PLACE"));
+          for (OperatorRole role : OperatorRole.values()) {
+            assertEquals(
+                role.compareTo(required) >= 0,
+                CommandPermissions.rejectionReason(ann(role), request) == null,
+                verb + " as " + role);
+          }
+        });
+  }
+
+  @Test
+  void rejectionNamesTheRoleThatTheChangeNeeds() {
+    ConfigurationFile file = new ConfigurationFile("c.yaml", "nodes: [a]", false);
+
+    assertEquals("administer", roleNamedTo(OperatorRole.READ, new ApplyConfiguration(file, -1)));
+    assertEquals(
+        "administer",
+        roleNamedTo(OperatorRole.READ, new PreviewConfiguration(file, List.of(), true)));
+    assertEquals(
+        "operate",
+        roleNamedTo(OperatorRole.READ, new PreviewConfiguration(file, List.of(), false)));
+    assertNull(roleNamedTo(OperatorRole.OPERATE, new PreviewConfiguration(file, List.of(), true)));
+  }
+
+  private static @Nullable String roleNamedTo(OperatorRole role, OperatorRequest request) {
+    String reason =
+        CommandPermissions.rejectionReason(
+            ann(role), new CommandRequest(1, "ann", request.verb(), request.arguments().values()));
+    return reason == null ? null : reason.split("`", -1)[1];
   }
 
   @ParameterizedTest
@@ -53,10 +101,7 @@ class CommandPermissionsTest {
   })
   void changesBesideTheConfigurationNeedARoleByTheirEffect(
       String kind, String name, OperatorRole required) {
-    assertEquals(
-        required,
-        CommandTable.requiredRole(
-            new CommandRequest(1, "ann", "amend", Map.of("kind", kind, "name", name))));
+    assertEquals(required, CommandTable.requiredRole("amend", Map.of("kind", kind, "name", name)));
   }
 
   @ParameterizedTest
@@ -67,10 +112,7 @@ class CommandPermissionsTest {
     "#node-unfenced, ADMINISTER"
   })
   void transientAttributesThatFenceAreForAdministrators(String name, OperatorRole required) {
-    assertEquals(
-        required,
-        CommandTable.requiredRole(
-            new CommandRequest(1, "ann", "attribute-set", Map.of("name", name))));
+    assertEquals(required, CommandTable.requiredRole("attribute-set", Map.of("name", name)));
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.drover.daemon.command.client;
 
 import dev.drover.controller.protocol.ClusterMessage;
+import dev.drover.controller.protocol.OperatorRequest;
 import dev.drover.daemon.messaging.NodeConnections;
 import dev.drover.format.DaemonThreads;
 import dev.drover.transport.Backoff;
@@ -59,10 +60,9 @@ public final class CommandClient {
    *
    * @throws IOException if no member answers; the message contains the problem of each member
    */
-  public ClusterMessage.CommandResponse send(String verb, Map<String, String> arguments)
-      throws IOException {
+  public ClusterMessage.CommandResponse send(OperatorRequest request) throws IOException {
     try (CommandSession session = open()) {
-      return session.send(verb, arguments);
+      return session.send(request);
     }
   }
 
@@ -116,7 +116,13 @@ public final class CommandClient {
      * @throws IOException if no member answers, or if the connection ends before the response. In
      *     the latter case the command may have been carried out.
      */
-    public ClusterMessage.CommandResponse send(String verb, Map<String, String> arguments)
+    public ClusterMessage.CommandResponse send(OperatorRequest request) throws IOException {
+      return LegacyResponseAdapter.exchange(
+          request, each -> sendRaw(each.verb(), each.arguments().values()));
+    }
+
+    /** Sends a verb with its arguments, and returns the response as it arrives. */
+    public ClusterMessage.CommandResponse sendRaw(String verb, Map<String, String> arguments)
         throws IOException {
       Connection connection = connections.awaitConnection(CONNECT_TIMEOUT);
       CompletableFuture<ClusterMessage.CommandResponse> response = new CompletableFuture<>();

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Writes planned changes as text, one line for each, in aligned columns. */
 public final class ChangeReport {
   /** The first line of a report without changes. */
-  public static final String NO_CHANGE = "Nothing that runs would change.";
+  private static final String NO_CHANGE = "Nothing that runs would change.";
 
   private final BulletList out = new BulletList().startSection("Transition Summary");
   private int nameWidth = 5;
@@ -45,10 +45,12 @@ public final class ChangeReport {
   public static String withWarnings(Decision decision) {
     List<PlannedChange> changes = ChangeSummary.of(decision);
     String text = changes.isEmpty() ? NO_CHANGE : of(changes).stripTrailing();
-    return Stream.concat(
-            Stream.of(text),
-            decision.assessment().warnings().stream().map(warning -> "Warning: " + warning))
-        .collect(Collectors.joining("\n"));
+    return Stream.concat(Stream.of(text), warnings(decision)).collect(Collectors.joining("\n"));
+  }
+
+  /** Returns a line for each warning of a decision. */
+  public static Stream<String> warnings(Decision decision) {
+    return decision.assessment().warnings().stream().map(warning -> "Warning: " + warning);
   }
 
   /** Writes the changes of a decision. */

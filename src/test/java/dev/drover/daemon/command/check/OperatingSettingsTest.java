@@ -8,7 +8,7 @@ import dev.drover.model.config.Configuration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ResourceStateComparisonTest {
+class OperatingSettingsTest {
   private static final String CLUSTER =
       """
       cluster: ring
@@ -38,12 +38,17 @@ class ResourceStateComparisonTest {
         "fencing-enabled: true; fencing-enabled: false; false",
         "ocf:test:service; ocf:test:other; false",
         "'[a, b]'; [a]; false",
+        "'[a, b]'; {a: {attributes: {rack: r1}}, b: {}}; true",
+        "'[a, b]'; {a: {attributes: {rack: r1, terminate: true}}, b: {}}; false",
+        "'[a, b]'; {a: {attributes: {\"#node-unfenced\": 1}}, b: {}}; false",
+        "'[a, b]'; {a: {utilization: {cpu: 1}}, b: {}}; false",
         "nodes:; alerts: [{alert: call, path: /tmp/other}]\\nnodes:; false",
       })
-  void onlyStatesMayDiffer(String old, String changed, boolean isAllowed) throws InputException {
+  void onlyStatesAndHarmlessAttributesMayDiffer(String old, String changed, boolean isAllowed)
+      throws InputException {
     assertEquals(
         isAllowed,
-        ResourceStateComparison.differOnlyInStates(
+        OperatingSettings.isOnlyDifference(
             read(CLUSTER), read(CLUSTER.replace(old, changed.replace("\\n", "\n")))));
   }
 }

@@ -1,4 +1,4 @@
-package dev.drover.daemon.command.check;
+package dev.drover.controller.protocol;
 
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.model.ResourceKind;
@@ -31,8 +31,6 @@ public record LocationRequest(
     @Nullable Score score,
     @Nullable Role role,
     @Nullable Duration duration) {
-  /** The command that sends a request. Leaders before protocol version 2 reject it. */
-  public static final String VERB = "locate";
 
   /**
    * Returns the override that carries out a move or ban. A move without a node bans the resource

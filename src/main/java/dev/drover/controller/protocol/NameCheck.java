@@ -1,4 +1,4 @@
-package dev.drover.daemon.command.check;
+package dev.drover.controller.protocol;
 
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.model.config.Configuration;

@@ -1,0 +1,67 @@
+package dev.drover.cli.common;
+
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.ConfigurationFile;
+import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
+import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.daemon.command.client.CommandClient.CommandSession;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Previews and replaces the configuration of a running cluster, and keeps checkpoints of it.
+ *
+ * @param isForced whether to accept agents that no node has, and parameters that they do not know
+ * @param warn receives what went wrong without preventing a change
+ */
+public record ConfigurationClient(
+    CommandSession session,
+    ConfigurationCheckpoints checkpoints,
+    boolean isForced,
+    Consumer<String> warn) {
+  /**
+   * Asks what a file would change.
+   *
+   * @param overrideChanges the overrides that would be made or removed as well
+   * @param isForAdministrators whether a change follows that needs the role {@code administer}
+   */
+  public CommandResponse preview(
+      String name,
+      String text,
+      List<ConfigurationOverride> overrideChanges,
+      boolean isForAdministrators)
+      throws IOException {
+    return session.send(
+        new PreviewConfiguration(
+            new ConfigurationFile(name, text, isForced), overrideChanges, isForAdministrators));
+  }
+
+  /**
+   * Keeps the former configuration as a checkpoint, and replaces it by a file.
+   *
+   * @param expectedIndex the change is rejected unless the configuration has this index
+   */
+  public CommandResponse apply(
+      ShownConfiguration former, String name, String text, long expectedIndex) throws IOException {
+    keep(former);
+    CommandResponse response =
+        session.send(
+            new ApplyConfiguration(new ConfigurationFile(name, text, isForced), expectedIndex));
+    return response.succeeded()
+        ? response.withText(
+            "applied, the configuration's index is "
+                + CommandSender.requireCommitted(response).index())
+        : response;
+  }
+
+  /** Keeps a configuration, so that it can be restored. A failure must not prevent a change. */
+  public void keep(ShownConfiguration configuration) {
+    try {
+      checkpoints.save(configuration);
+    } catch (IOException e) {
+      warn.accept("no checkpoint of the configuration was kept: " + e);
+    }
+  }
+}

@@ -1,0 +1,655 @@
+package dev.drover.controller.protocol;
+
+import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.controller.state.ConfigurationOverride.Kind;
+import dev.drover.format.report.ClusterStatusReport.Part;
+import dev.drover.model.Role;
+import dev.drover.model.Score;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A command that an operator sends to a cluster. It travels as a verb and named texts, which
+ * members of all releases understand; only the records here know those names.
+ */
+public sealed interface OperatorRequest {
+  /** Returns the oldest verb that expresses the request, so that older leaders carry it out. */
+  String verb();
+
+  default CommandArguments arguments() {
+    return CommandArguments.NONE;
+  }
+
+  /**
+   * Shows the cluster's status.
+   *
+   * @param isFull whether to show all details, such as failures and every worker node
+   * @param showsOnlyProblems whether to show only what is wrong, and to reject the command if that
+   *     is anything
+   * @param part the only part of the text to show; null for all
+   */
+  record ShowStatus(boolean isJson, boolean isFull, boolean showsOnlyProblems, @Nullable Part part)
+      implements OperatorRequest {
+    public static final String VERB = "status";
+
+    @Override
+    public String verb() {
+      return VERB;
+    }
+
+    @Override
+    public CommandArguments arguments() {
+      return CommandArguments.NONE
+          .with("as", isJson ? "json" : null)
+          .withFlag("full", isFull)
+          .withFlag("check", showsOnlyProblems)
+          .with("part", part);
+    }
+
+    /** Creates a request for the complete status. */
+    public static ShowStatus full(boolean isJson) {
+      return new ShowStatus(isJson, true, false, null);
+    }
+
+    public static ShowStatus read(CommandArguments arguments) {
+      String part = arguments.get("part");
+      return new ShowStatus(
+          "json".equals(arguments.get("as")),
+          arguments.has("full"),
+          arguments.has("check"),
+          part == null ? null : Part.valueOf(part));
+    }
+  }
+
+  /**
+   * Shows the cluster's events.
+   *
+   * @param afterIndex the log index of the last event that the operator has seen; 0 for none
+   * @param isMarked whether to mark problems
+   */
+  record ShowEvents(long afterIndex, boolean isMarked) implements OperatorRequest {
+    public static final String VERB = "events";
+
+    @Override
+    public String verb() {
+      return VERB;
+    }
+
+    @Override
+    public CommandArguments arguments() {
+      return CommandArguments.NONE.with("after", afterIndex).withFlag("marked", isMarked);
+    }
+
+    public static ShowEvents read(CommandArguments arguments) {
+      String after = arguments.values().getOrDefault("after", "0");
+      return new ShowEvents(
+          after.matches("\\d{1,18}") ? Long.parseLong(after) : 0, arguments.has("marked"));
+    }
+  }
+
+  /** Shows the configuration file that was applied last. */
+  record ShowConfiguration() implements OperatorRequest {
+    public static final String VERB = "config-show";
+
+    @Override
+    public String verb() {
+      return VERB;
+    }
+  }
+
+  /** Shows the log index of the latest change of the configuration. */
+  record ShowConfigurationIndex() implements OperatorRequest {
+    public static final String VERB = "config-index";
+
+    @Override
+    public String verb() {
+      return VERB;
+    }
+  }
+
+  /**
+   * A configuration file that an operator sends.
+   *
+   * @param isForced whether to accept agents that no node has
+   */
+  record ConfigurationFile(String name, String text, boolean isForced) {
+    private CommandArguments arguments() {
+      return CommandArguments.NONE
+          .with("name", name)
+          .with("text", text)
+          .withFlag("force", isForced);
+    }
+
+    private static ConfigurationFile read(CommandArguments arguments) {
+      return new ConfigurationFile(
+          arguments.require("name"), arguments.require("text"), arguments.has("force"));
+    }
+  }
+
+  /**
+   * Shows what a configuration file would change.
+   *
+   * @param overrideChanges the overrides that would be made or removed as well
+   * @param isForAdministrators whether the preview precedes a change that needs the role {@code
+   *     administer}, which a rejection then names
+   */
+  record PreviewConfiguration(
+      ConfigurationFile file,
+      List<ConfigurationOverride> overrideChanges,
+      boolean isForAdministrators)
+      implements OperatorRequest {
+    public static final String VERB = "config-plan";
+
+    /** A leader of the first release rejects this verb, whereas it would ignore an argument. */
+    public static final String VERB_WITH_REMOVALS = "config-plan-without";
+
+    public static final String FOR_ADMINISTRATORS = "for-administrators";
+
+    @Override
+    public String verb() {
+      return removals().isEmpty() ? VERB : VERB_WITH_REMOVALS;
+    }
+
+    @Override
+    public CommandArguments arguments() {
+      CommandArguments arguments =
+          file.arguments()
+              .with("removed", removals().isEmpty() ? null : removals())
+              .withFlag(FOR_ADMINISTRATORS, isForAdministrators);
+      List<ConfigurationOverride> added =
+          overrideChanges.stream().filter(change -> change.value() != null).toList();
+      for (int i = 0; i < added.size(); i++) {
+        for (var each : new OverrideConfiguration(added.get(i)).arguments().values().entrySet()) {
+          arguments = arguments.with(i + "." + each.getKey(), each.getValue());
+        }
+      }
+      return arguments;
+    }
+
+    /** Returns a line for each removed override: its kind, target and name. */
+    private String removals() {
+      return overrideChanges.stream()
+          .filter(change -> change.value() == null)
+          .map(
+              each ->
+                  String.join(
+                      "\t",
+                      OverrideConfiguration.sentName(each.kind()),
+                      each.target(),
+                      each.name()))
+          .collect(Collectors.joining("\n"));
+    }
+
+    public static PreviewConfiguration read(CommandArguments arguments) {
+      List<ConfigurationOverride> changes = new ArrayList<>();
+      for (String line : arguments.values().getOrDefault("removed", "").lines().toList()) {
+        String[] words = (line + "\t\t").split("\t", -1);
+        changes.add(
+            new ConfigurationOverride(
+                OverrideConfiguration.readKind(words[0]), words[1], words[2], null));
+      }
+      for (int i = 0; arguments.has(i + ".kind"); i++) {
+        changes.add(
+            OverrideConfiguration.read(arguments, i + ".")
+                .withRole(readRole(arguments.get(i + ".role"))));
+      }
+      return new PreviewConfiguration(
+          ConfigurationFile.read(arguments), changes, arguments.has(FOR_ADMINISTRATORS));
+    }
+  }
+
+  /** Applies a configuration file if the configuration has the expected index. */
+  record ApplyConfiguration(ConfigurationFile file, long expectedIndex) implements OperatorRequest {
+    public static final String VERB = "config-apply";
+
+    @Override
+    public String verb() {
+      return VERB;
+    }
+
+    @Override
+    public CommandArguments arguments() {
+      return file.arguments().with("expected", expectedIndex);
+    }
+
+    public static ApplyConfiguration read(CommandArguments arguments) {
+      return new ApplyConfiguration(ConfigurationFile.read(arguments), arguments.expectedIndex());
+    }
+  }
+
+  /** Makes an override, or removes it if it has no value. */
+  record OverrideConfiguration(ConfigurationOverride override) implements OperatorRequest {
+    public static final String VERB = "amend";
+
+    @Override
+    public String verb() {
+      return VERB;
+    }
+
+    @Override
+    public CommandArguments arguments() {
+      return CommandArguments.NONE
+          .with("kind", sentName(override.kind()))
+          .with("subject", override.target())
+          .with("name", override.name())
+          .with("value", override.value())
+          .with("role", label(override.role()));
+    }
+
+    public static OverrideConfiguration read(CommandArguments arguments) {
+      return new OverrideConfiguration(read(arguments, ""));
+    }
+
+    private static ConfigurationOverride read(CommandArguments arguments, String prefix) {
+      return new ConfigurationOverride(
+          readKind(arguments.require(prefix + "kind")),
+          arguments.values().getOrDefault(prefix + "subject", ""),
+          arguments.require(prefix + "name"),
+          arguments.get(prefix + "value"));
+    }
+
+    private static String sentName(Kind kind) {
+      return kind == Kind.LOCATION ? "PLACE" : kind.name();
+    }
+
+    private static Kind readKind(String name) {
+      return Stream.of(Kind.values())
+          .filter(kind -> sentName(kind).equals(name))
+          .findFirst()
+          .orElseThrow(
+              () ->
+                  new IllegalArgumentException(
+                      "`%s`: expected one of CLUSTER_OPTION, NODE_ATTRIBUTE, PLACE, RESOURCE_OPTION"
+                          .formatted(name)));
+    }
+  }
+
+  /**
+   * Moves or bans a resource, or clears its moves and bans.
+   *
+   * @param isSimulation whether to respond with the resulting actions, and change nothing
+   */
+  record ChangeLocation(LocationRequest request, boolean isSimulation) implements OperatorRequest {
+    /** Leaders before protocol version 2 reject this verb. */
+    public static final String VERB = "locate";
+
+    public static final String VERB_FOR_TIME = "amend-for";
+    public static final String VERB_TO_CLEAR = "clear";
+
+    @Override
+    public String verb() {
+      boolean isClear = request.score() == null;
+      if (isSimulation || request.role() != null || isClear == (request.node() != null)) {
+        return VERB;
+      }
+      if (isClear) {
+        return VERB_TO_CLEAR;
+      }
+      return request.duration() == null ? OverrideConfiguration.VERB : VERB_FOR_TIME;
+    }
+
+    @Override
+    public CommandArguments arguments() {
+      if (verb().equals(VERB_TO_CLEAR)) {
+        return CommandArguments.NONE.with("resource", request.resource());
+      }
+      Duration duration = request.duration();
+      return CommandArguments.NONE
+          .with("kind", OverrideConfiguration.sentName(Kind.LOCATION))
+          .with("subject", request.resource())
+          .with("name", request.node())
+          .with("value", request.score())
+          .with("role", label(request.role()))
+          .with("for", duration == null ? null : duration.toMillis())
+          .withFlag("simulate", isSimulation);
+    }
+
+    public static ChangeLocation read(CommandArguments arguments) {
+      String value = arguments.get("value");
+
+      String millis = arguments.get("for");
+
+      if (millis != null && !millis.matches("[1-9]\\d{3,11}")) {
+        throw new IllegalArgumentException(
+            "the time `%s`: expected a number of milliseconds from 1000".formatted(millis));
+      }
+      return new ChangeLocation(
+          new LocationRequest(
+              arguments.require("subject"),
+              arguments.get("name"),
+              value == null ? null : Score.parse(value, Score.ZERO),
+              readRole(arguments.get("role")),
+              millis == null ? null : Duration.ofMillis(Long.parseLong(millis))),
+          arguments.has("simulate"));
+    }
+
+    /** Reads the command that clears all moves and bans of a resource. */
+    public static ChangeLocation readClear(CommandArguments arguments) {
+      return new ChangeLocation(
+          new LocationRequest(arguments.require("resource"), null, null, null, null), false);
+    }
+  }
+
+  /**
+   * Forgets the failures and the history of a resource, so that it is probed again.
+   *
+   * @param node the only node on which to do so; null for all nodes
+   */
+  record CleanUpResource(String resource, @Nullable String node) implements OperatorRequest {
+    public static final String VERB = "cleanup";
+
+    @Override
+    public String verb() {
+      return VERB;
+    }
+
+    @Override
+    public CommandArguments arguments() {
+      return CommandArguments.NONE.with("resource", resource).with("node", node);
+    }
+
+    public static CleanUpResource read(CommandArguments arguments) {
+      return new CleanUpResource(arguments.require("resource"), arguments.get("node"));
+    }
+  }
+
+  /**
+   * Confirms that a node is off.
+   *
+   * @param isLossAccepted whether changes may be lost that only that node knows
+   */
+  record ConfirmPoweredOff(String node, boolean isLossAccepted) implements OperatorRequest {
+    public static final String VERB = "fence-confirm";
+
+    @Override
+    public String verb() {
+      return VERB;
+    }
+
+    @Override
+    public CommandArguments arguments() {
+      return CommandArguments.NONE.with("node", node).withFlag("lose", isLossAccepted);
+    }
+
+    public static ConfirmPoweredOff read(CommandArguments arguments) {
+      return new ConfirmPoweredOff(arguments.require("node"), arguments.has("lose"));
+    }
+  }
+
+  /**
+   * Stops the daemons of nodes.
+   *
+   * @param nodes their names; ignored if all nodes are to stop
+   * @param isForced whether the other nodes may lose their quorum
+   */
+  record StopNodes(List<String> nodes, boolean isAll, boolean isForced) implements OperatorRequest {
+    public static final String VERB = "node-stop";
+
+    @Override
+    public String verb() {
+      return VERB;
+    }
+
+    @Override
+    public CommandArguments arguments() {
+      return CommandArguments.NONE
+          .with("nodes", isAll ? null : String.join(" ", nodes))
+          .withFlag("all", isAll)
+          .withFlag("force", isForced);
+    }
+
+    public static StopNodes read(CommandArguments arguments) {
+      boolean isAll = arguments.has("all");
+      return new StopNodes(
+          isAll ? List.of() : List.of(arguments.require("nodes").split(" ")),
+          isAll,
+          arguments.has("force"));
+    }
+  }
+
+  /**
+   * Sets a transient attribute of a node.
+   *
+   * @param value null removes the attribute
+   * @param dampening how long to wait for further changes of the attribute
+   */
+  record SetAttribute(String node, String name, @Nullable String value, Duration dampening)
+      implements OperatorRequest {
+    public static final String VERB = "attribute-set";
+
+    @Override
+    public String verb() {
+      return VERB;
+    }
+
+    @Override
+    public CommandArguments arguments() {
+      return CommandArguments.NONE
+          .with("node", node)
+          .with("name", name)
+          .with("value", value)
+          .with("dampening", dampening.toMillis());
+    }
+
+    public static SetAttribute read(CommandArguments arguments) {
+      return new SetAttribute(
+          arguments.require("node"),
+          arguments.require("name"),
+          arguments.get("value"),
+          readDampening(arguments.get("dampening")));
+    }
+
+    /**
+     * Reads a dampening time.
+     *
+     * @throws IllegalArgumentException if it is no number of milliseconds
+     */
+    public static Duration readDampening(@Nullable String dampening) {
+      String millis = dampening == null ? "0" : dampening;
+      if (!millis.matches("\\d{1,9}")) {
+        throw new IllegalArgumentException(
+            "the dampening `" + millis + "`: expected a number of milliseconds");
+      }
+      return Duration.ofMillis(Long.parseLong(millis));
+    }
+  }
+
+  /** Shows all attributes of a node. */
+  record ShowAttributes(String node) implements OperatorRequest {
+    public static final String VERB = "attribute-show";
+
+    @Override
+    public String verb() {
+      return VERB;
+    }
+
+    @Override
+    public CommandArguments arguments() {
+      return CommandArguments.NONE.with("node", node);
+    }
+
+    public static ShowAttributes read(CommandArguments arguments) {
+      return new ShowAttributes(arguments.require("node"));
+    }
+  }
+
+  /** Lists the agents of all nodes. */
+  record ListAgents() implements OperatorRequest {
+    public static final String VERB = "agent-list";
+
+    @Override
+    public String verb() {
+      return VERB;
+    }
+  }
+
+  /** Shows the metadata of an agent, as it prints them. */
+  record ShowAgentMetadata(String agent) implements OperatorRequest {
+    public static final String VERB = "agent-metadata";
+
+    @Override
+    public String verb() {
+      return VERB;
+    }
+
+    @Override
+    public CommandArguments arguments() {
+      return CommandArguments.NONE.with("agent", agent);
+    }
+
+    public static ShowAgentMetadata read(CommandArguments arguments) {
+      return new ShowAgentMetadata(arguments.require("agent"));
+    }
+  }
+
+  /**
+   * Changes the state of a ticket.
+   *
+   * @param state {@code granted}, {@code revoked} or {@code standby}
+   */
+  record SetTicket(String ticket, String state) implements OperatorRequest {
+    public static final String VERB = "ticket-set";
+
+    @Override
+    public String verb() {
+      return VERB;
+    }
+
+    @Override
+    public CommandArguments arguments() {
+      return CommandArguments.NONE.with("ticket", ticket).with("state", state);
+    }
+
+    private static final List<String> STATES = List.of("granted", "revoked", "standby");
+
+    public static SetTicket read(CommandArguments arguments) {
+      String state = arguments.require("state");
+      if (!STATES.contains(state)) {
+        throw new IllegalArgumentException(
+            "`%s`: expected one of %s".formatted(state, String.join(", ", STATES)));
+      }
+      return new SetTicket(arguments.require("ticket"), state);
+    }
+  }
+
+  /**
+   * Replaces the cluster's rules.
+   *
+   * @param files text by path; empty for the rules that Drover comes with
+   * @param skipsMissingMembers whether unreachable members need not compile the rules first
+   */
+  record ApplyRules(Map<String, String> files, long expectedIndex, boolean skipsMissingMembers)
+      implements OperatorRequest {
+    public static final String VERB = "policy-apply";
+
+    @Override
+    public String verb() {
+      return VERB;
+    }
+
+    @Override
+    public CommandArguments arguments() {
+      return new CommandArguments(files)
+          .with("expected", expectedIndex)
+          .withFlag("skip-missing", skipsMissingMembers);
+    }
+
+    public static ApplyRules read(CommandArguments arguments) {
+      Map<String, String> files = new TreeMap<>(arguments.values());
+      files.remove("expected");
+      boolean skipsMissingMembers = files.remove("skip-missing") != null;
+      return new ApplyRules(files, arguments.expectedIndex(), skipsMissingMembers);
+    }
+  }
+
+  /**
+   * Shows the decisions that other rules would change.
+   *
+   * @param files text by path; empty for the rules that Drover comes with
+   * @param isForced whether the operator accepts that services stop
+   */
+  record PreviewRules(Map<String, String> files, boolean isForced) implements OperatorRequest {
+    public static final String VERB = "policy-plan";
+
+    @Override
+    public String verb() {
+      return VERB;
+    }
+
+    @Override
+    public CommandArguments arguments() {
+      return new CommandArguments(files).withFlag("force", isForced);
+    }
+
+    public static PreviewRules read(CommandArguments arguments) {
+      Map<String, String> files = new TreeMap<>(arguments.values());
+      boolean isForced = files.remove("force") != null;
+      return new PreviewRules(files, isForced);
+    }
+  }
+
+  /** Explains why a resource or node is as it is. */
+  record ExplainSubject(String subject, boolean isJson) implements OperatorRequest {
+    public static final String VERB = "why";
+
+    @Override
+    public String verb() {
+      return VERB;
+    }
+
+    @Override
+    public CommandArguments arguments() {
+      return CommandArguments.NONE.with("subject", subject).with("as", isJson ? "json" : null);
+    }
+
+    public static ExplainSubject read(CommandArguments arguments) {
+      return new ExplainSubject(arguments.require("subject"), "json".equals(arguments.get("as")));
+    }
+  }
+
+  /** Exports what a backup contains. */
+  record ExportState() implements OperatorRequest {
+    public static final String VERB = "state-export";
+
+    @Override
+    public String verb() {
+      return VERB;
+    }
+  }
+
+  /** Asks a fencing device whether it works, from the member that receives the request. */
+  record TestDevice(String device) implements OperatorRequest {
+    public static final String VERB = "fence-test";
+
+    @Override
+    public String verb() {
+      return VERB;
+    }
+
+    @Override
+    public CommandArguments arguments() {
+      return CommandArguments.NONE.with("device", device);
+    }
+
+    public static TestDevice read(CommandArguments arguments) {
+      return new TestDevice(arguments.require("device"));
+    }
+  }
+
+  private static @Nullable Role readRole(@Nullable String role) {
+    if (role != null && !role.equals(Role.PROMOTED.label())) {
+      throw new IllegalArgumentException("the role `%s`: expected Promoted".formatted(role));
+    }
+    return role == null ? null : Role.PROMOTED;
+  }
+
+  private static @Nullable String label(@Nullable Role role) {
+    return role == null ? null : role.label();
+  }
+}

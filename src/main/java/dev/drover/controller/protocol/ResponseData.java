@@ -1,0 +1,108 @@
+package dev.drover.controller.protocol;
+
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.format.report.ChangeSummary;
+import dev.drover.format.report.transition.ChangeReport;
+import dev.drover.model.StoredName;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.PlannedChange;
+import dev.drover.model.plan.PlannedChange.NodeChange;
+import dev.drover.model.plan.PlannedChange.NodeChangeKind;
+import dev.drover.model.plan.PlannedChange.ResourceChange;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of a response that programs read; the text of a response is for people. It contains no
+ * secrets. Members of older releases send none, and drop it when they forward a response.
+ *
+ * @param configuration describes the configuration that the text shows
+ * @param preview what a change would cause; null if that is unknown
+ * @param change the change that was committed
+ * @param isUnknownCommand whether the leader does not know the verb
+ */
+public record ResponseData(
+    @Nullable ConfigurationState configuration,
+    @Nullable ChangePreview preview,
+    @Nullable CommittedChange change,
+    @StoredName("unknownCommand") boolean isUnknownCommand) {
+  /** Says only that the leader has understood all arguments of this release. */
+  public static final ResponseData EMPTY = new ResponseData(null, null, null, false);
+
+  public static final ResponseData UNKNOWN_COMMAND = new ResponseData(null, null, null, true);
+
+  /**
+   * Describes a shown configuration.
+   *
+   * @param index the log index of its last change
+   * @param commentLength the length of the comment on overrides that follows the file in the text
+   * @param overrides the overridden settings, without their values
+   */
+  public record ConfigurationState(
+      long index, int commentLength, List<ConfigurationOverride> overrides) {
+    /** Creates a successful response with this data. */
+    public CommandResponse toResponse(String text) {
+      return CommandResponse.ok(text).withData(new ResponseData(this, null, null, false));
+    }
+  }
+
+  /**
+   * Describes what a change would cause.
+   *
+   * @param hasActions whether any resource or node would change
+   * @param disturbed the resources that would stop, restart, move or be demoted, and the nodes that
+   *     would be fenced
+   * @param warnings for people
+   */
+  public record ChangePreview(boolean hasActions, List<String> disturbed, List<String> warnings) {
+    /** Returns the preview of a decision, with further warnings. */
+    public static ChangePreview of(Decision decision, List<String> otherWarnings) {
+      List<PlannedChange> changes = ChangeSummary.of(decision);
+      return new ChangePreview(
+          !changes.isEmpty(),
+          changes.stream().flatMap(ChangePreview::disturbedBy).distinct().toList(),
+          Stream.concat(ChangeReport.warnings(decision), otherWarnings.stream()).toList());
+    }
+
+    private static Stream<String> disturbedBy(PlannedChange change) {
+      if (change instanceof ResourceChange resource) {
+        return switch (resource.kind()) {
+          case START, RELOAD, PROMOTE -> Stream.empty();
+          case STOP, MOVE, MIGRATE, RECOVER, RESTART, DEMOTE, REPROMOTE ->
+              Stream.of(resource.resource());
+        };
+      }
+      return change instanceof NodeChange node && node.kind() == NodeChangeKind.FENCE
+          ? Stream.of(node.node())
+          : Stream.empty();
+    }
+
+    /** Returns the response that shows a decision, followed by further warnings. */
+    public static CommandResponse responseFor(Decision decision, List<String> otherWarnings) {
+      String appendix = otherWarnings.isEmpty() ? "" : "\n\n" + String.join("\n", otherWarnings);
+      return of(decision, otherWarnings).toResponse(ChangeReport.withWarnings(decision) + appendix);
+    }
+
+    /** Creates a successful response with this data. */
+    public CommandResponse toResponse(String text) {
+      return CommandResponse.ok(text).withData(new ResponseData(null, this, null, false));
+    }
+  }
+
+  /**
+   * Describes a committed change.
+   *
+   * @param index its log index
+   * @param explanation why it does not have the expected effect; empty if it has
+   */
+  public record CommittedChange(long index, String explanation) {
+    /** Creates the response, whose text is the index and the explanation on the following lines. */
+    public CommandResponse toResponse() {
+      return CommandResponse.ok(
+              explanation.isEmpty() ? Long.toString(index) : index + "\n" + explanation)
+          .withData(new ResponseData(null, null, this, false));
+    }
+  }
+}

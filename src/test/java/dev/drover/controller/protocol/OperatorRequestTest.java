@@ -1,0 +1,181 @@
+package dev.drover.controller.protocol;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.ApplyRules;
+import dev.drover.controller.protocol.OperatorRequest.ChangeLocation;
+import dev.drover.controller.protocol.OperatorRequest.CleanUpResource;
+import dev.drover.controller.protocol.OperatorRequest.ConfigurationFile;
+import dev.drover.controller.protocol.OperatorRequest.ConfirmPoweredOff;
+import dev.drover.controller.protocol.OperatorRequest.ExplainSubject;
+import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.PreviewRules;
+import dev.drover.controller.protocol.OperatorRequest.SetAttribute;
+import dev.drover.controller.protocol.OperatorRequest.SetTicket;
+import dev.drover.controller.protocol.OperatorRequest.ShowAgentMetadata;
+import dev.drover.controller.protocol.OperatorRequest.ShowAttributes;
+import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
+import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
+import dev.drover.controller.protocol.OperatorRequest.StopNodes;
+import dev.drover.controller.protocol.OperatorRequest.TestDevice;
+import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.controller.state.ConfigurationOverride.Kind;
+import dev.drover.format.report.ClusterStatusReport.Part;
+import dev.drover.model.Role;
+import dev.drover.model.Score;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Shows that commands are sent and read as in all releases. */
+class OperatorRequestTest {
+  private static CommandArguments arguments(String... namesAndValues) {
+    Map<String, String> values = new HashMap<>();
+    for (int i = 0; i < namesAndValues.length; i += 2) {
+      values.put(namesAndValues[i], namesAndValues[i + 1]);
+    }
+    return new CommandArguments(values);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "NODE_ATTRIBUTE, NODE_ATTRIBUTE",
+    "RESOURCE_OPTION, RESOURCE_OPTION",
+    "CLUSTER_OPTION, CLUSTER_OPTION",
+    "PLACE, LOCATION"
+  })
+  void kindsOfOverridesKeepTheirSentNames(String sent, ConfigurationOverride.Kind kind) {
+    assertEquals(
+        new ConfigurationOverride(kind, "web", "a", "5"),
+        OverrideConfiguration.read(
+                arguments("kind", sent, "subject", "web", "name", "a", "value", "5"))
+            .override());
+  }
+
+  @Test
+  void optionsOfRulesUpdateAreNoFiles() {
+    assertEquals(
+        new ApplyRules(Map.of("3-score/a.drl", "rule"), 7, true),
+        ApplyRules.read(arguments("3-score/a.drl", "rule", "expected", "7", "skip-missing", "")));
+  }
+
+  @Test
+  void missingArgumentIsNamed() {
+    IllegalArgumentException rejected =
+        assertThrows(
+            IllegalArgumentException.class, () -> CleanUpResource.read(arguments("node", "a")));
+    assertEquals("missing argument `resource`", rejected.getMessage());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"soon", "-2", "", "1234567890123456789"})
+  void expectedIndexMustBeANumber(String index) {
+    assertThrows(
+        IllegalArgumentException.class, () -> arguments("expected", index).expectedIndex());
+  }
+
+  private static <R extends OperatorRequest> void assertSent(
+      String expected, R request, Function<CommandArguments, R> reader) {
+    assertEquals(expected, request.verb() + " " + new TreeMap<>(request.arguments().values()));
+    assertEquals(request, reader.apply(request.arguments()));
+  }
+
+  @Test
+  void requestsKeepTheNamesThatOlderLeadersRead() {
+    ConfigurationFile file = new ConfigurationFile("c.yaml", "t", true);
+    assertSent(
+        "status {as=json, check=yes, full=yes}",
+        new ShowStatus(true, true, true, null),
+        ShowStatus::read);
+    assertSent(
+        "status {part=QUORUM}", new ShowStatus(false, false, false, Part.QUORUM), ShowStatus::read);
+    assertSent("events {after=7, marked=yes}", new ShowEvents(7, true), ShowEvents::read);
+    assertSent("why {as=json, subject=web}", new ExplainSubject("web", true), ExplainSubject::read);
+    assertSent(
+        "config-plan {force=yes, name=c.yaml, text=t}",
+        new PreviewConfiguration(file, List.of(), false),
+        PreviewConfiguration::read);
+    assertSent(
+        "config-apply {expected=4, force=yes, name=c.yaml, text=t}",
+        new ApplyConfiguration(file, 4),
+        ApplyConfiguration::read);
+    assertSent(
+        "cleanup {node=a, resource=web}", new CleanUpResource("web", "a"), CleanUpResource::read);
+    assertSent(
+        "fence-confirm {lose=yes, node=a}",
+        new ConfirmPoweredOff("a", true),
+        ConfirmPoweredOff::read);
+    assertSent("fence-test {device=power}", new TestDevice("power"), TestDevice::read);
+    assertSent(
+        "node-stop {force=yes, nodes=a b}",
+        new StopNodes(List.of("a", "b"), false, true),
+        StopNodes::read);
+    assertSent("node-stop {all=yes}", new StopNodes(List.of(), true, false), StopNodes::read);
+    assertSent(
+        "attribute-set {dampening=1000, name=x, node=a, value=1}",
+        new SetAttribute("a", "x", "1", Duration.ofSeconds(1)),
+        SetAttribute::read);
+    assertSent("attribute-show {node=a}", new ShowAttributes("a"), ShowAttributes::read);
+    assertSent(
+        "agent-metadata {agent=lsb:web}",
+        new ShowAgentMetadata("lsb:web"),
+        ShowAgentMetadata::read);
+    assertSent(
+        "ticket-set {state=granted, ticket=t}", new SetTicket("t", "granted"), SetTicket::read);
+    assertSent(
+        "policy-plan {a.drl=rule, force=yes}",
+        new PreviewRules(Map.of("a.drl", "rule"), true),
+        PreviewRules::read);
+    assertSent(
+        "policy-apply {a.drl=rule, expected=-1, skip-missing=yes}",
+        new ApplyRules(Map.of("a.drl", "rule"), -1, true),
+        ApplyRules::read);
+  }
+
+  @Test
+  void previewCarriesRemovedAndAddedOverrides() {
+    ConfigurationOverride ban =
+        new ConfigurationOverride(Kind.LOCATION, "db", "a", "-INFINITY").withRole(Role.PROMOTED);
+    assertSent(
+        "config-plan-without {0.kind=PLACE, 0.name=a, 0.role=Promoted, 0.subject=db, 0.value=-INFINITY, name=c.yaml, removed=PLACE\tdb\ta, text=t}",
+        new PreviewConfiguration(
+            new ConfigurationFile("c.yaml", "t", false), List.of(ban.removal(), ban), false),
+        PreviewConfiguration::read);
+  }
+
+  @Test
+  void moveIsSentWithTheOldestVerbThatExpressesIt() {
+    Score move = Score.INFINITY;
+    assertSent(
+        "amend {kind=PLACE, name=a, subject=web, value=INFINITY}",
+        new ChangeLocation(new LocationRequest("web", "a", move, null, null), false),
+        ChangeLocation::read);
+    assertSent(
+        "amend-for {for=2000, kind=PLACE, name=a, subject=web, value=INFINITY}",
+        new ChangeLocation(
+            new LocationRequest("web", "a", move, null, Duration.ofSeconds(2)), false),
+        ChangeLocation::read);
+    assertSent(
+        "clear {resource=web}",
+        new ChangeLocation(new LocationRequest("web", null, null, null, null), false),
+        ChangeLocation::readClear);
+    assertSent(
+        "locate {kind=PLACE, name=a, simulate=yes, subject=web, value=INFINITY}",
+        new ChangeLocation(new LocationRequest("web", "a", move, null, null), true),
+        ChangeLocation::read);
+    assertSent(
+        "locate {kind=PLACE, name=a, role=Promoted, subject=web, value=INFINITY}",
+        new ChangeLocation(new LocationRequest("web", "a", move, Role.PROMOTED, null), false),
+        ChangeLocation::read);
+  }
+}
