@@ -6,7 +6,7 @@ import dev.drover.cli.configuration.CleanupCommands;
 import dev.drover.cli.configuration.FailCountCommand;
 import dev.drover.cli.configuration.FencingLevelCommand;
 import dev.drover.cli.configuration.StonithConfigurationCommands;
-import dev.drover.cli.status.StatusSections;
+import dev.drover.cli.status.StatusCommand;
 import dev.drover.format.InputException;
 import dev.drover.format.report.ClusterStatusReport.Part;
 import java.io.IOException;
@@ -45,6 +45,6 @@ final class StonithCommand extends StonithConfigurationCommands implements Runna
       footerHeading = "%nExample:%n",
       footer = "  drover stonith history")
   int history(@Mixin SiteOption site) throws IOException, InputException {
-    return StatusSections.print(site, Part.FENCING, "The cluster has fenced no node.");
+    return StatusCommand.printPart(site, Part.FENCING, "The cluster has fenced no node.");
   }
 }

@@ -97,7 +97,7 @@ record ClusterBackup(
 
   private static YamlNode toNode(ConfigurationOverride override) {
     Map<String, String> values =
-        new LinkedHashMap<>(new OverrideConfiguration(override).arguments().values());
+        new LinkedHashMap<>(new OverrideConfiguration(override).encode().arguments().values());
     Long end = override.endsAt();
     if (end != null) {
       values.put("until", Instant.ofEpochMilli(end).toString());

@@ -4,10 +4,12 @@ import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.NameCheck;
 import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.daemon.execution.FencingService;
+import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceSet;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ReportedClusterStatus;
@@ -38,7 +40,7 @@ record DisturbanceCheck(Set<String> subjects) {
    * A state in which nothing is left to do.
    *
    * @param disturbed what stopped or moved on the way there
-   * @param inactive the resources that should run, but do not
+   * @param inactive the resources that should run or be promoted, but are not
    */
   private record Settled(ClusterState state, List<String> disturbed, List<String> inactive) {}
 
@@ -79,7 +81,7 @@ record DisturbanceCheck(Set<String> subjects) {
                 hasHistory || unknown.isEmpty()
                     ? Optional.empty()
                     : cannotTell(
-                        "`--safe` cannot tell whether `%s` would stop or move, because simulating the file leaves these resources stopped%nhint: `drover simulate` shows why; use `--safe` on the running cluster"
+                        "`--safe` cannot tell whether `%s` would stop or move, because simulating the file leaves these resources stopped or unpromoted%nhint: `drover simulate` shows why; use `--safe` on the running cluster"
                             .formatted(String.join("`, `", unknown))));
   }
 
@@ -95,16 +97,25 @@ record DisturbanceCheck(Set<String> subjects) {
       TransitionPreview.Result result = TransitionPreview.create(state, decision, List.of(), now);
       if (result.executed().stream()
           .allMatch(each -> each.action().kind() == ExecutorKind.PSEUDO)) {
-        return new Settled(
-            state,
-            disturbed,
-            decision.explanation().stoppedResources().stream()
-                .map(StoppedResource::resource)
-                .toList());
+        return new Settled(state, disturbed, inactive(decision));
       }
       state = result.stateAfter();
     }
     return null;
+  }
+
+  private static List<String> inactive(Decision decision) {
+    Stream<String> unpromoted =
+        decision.assessment().resources().stream()
+            .filter(ResourceAssessment::promotable)
+            .filter(clone -> clone.primitives().noneMatch(each -> each.role() == Role.PROMOTED))
+            .flatMap(ResourceAssessment::primitives)
+            .filter(instance -> instance.role().isActive())
+            .map(ResourceAssessment::id);
+    return Stream.concat(
+            decision.explanation().stoppedResources().stream().map(StoppedResource::resource),
+            unpromoted)
+        .toList();
   }
 
   /**

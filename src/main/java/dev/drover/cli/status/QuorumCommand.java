@@ -27,6 +27,6 @@ public final class QuorumCommand implements Runnable {
       footerHeading = "%nExample:%n",
       footer = "  drover quorum status")
   int status(@Mixin SiteOption site) throws IOException, InputException {
-    return StatusSections.print(site, Part.QUORUM, "");
+    return StatusCommand.printPart(site, Part.QUORUM, "");
   }
 }

@@ -8,6 +8,7 @@ import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.format.InputException;
 import dev.drover.format.PrintableText;
+import dev.drover.format.report.ClusterStatusReport.Part;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -73,6 +74,19 @@ public final class StatusCommand implements Callable<Integer> {
     try (CommandSession session = sender.openSession()) {
       return watch(sender, session, request, Duration.ofSeconds(seconds));
     }
+  }
+
+  /**
+   * Prints a part of the status.
+   *
+   * @param none the text if that part is empty
+   * @return the exit code
+   */
+  public static int printPart(SiteOption site, Part part, String none)
+      throws IOException, InputException {
+    CommandSender sender = site.createSender();
+    CommandResponse response = sender.send(new ShowStatus(false, true, false, part));
+    return sender.print(response.text().isEmpty() ? response.withText(none) : response);
   }
 
   private int print(CommandSender sender, CommandResponse received) {

@@ -1,5 +1,7 @@
 package dev.drover.controller.protocol;
 
+import static dev.drover.controller.protocol.CommandArguments.NONE;
+
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.format.report.ClusterStatusReport.Part;
@@ -19,12 +21,11 @@ import org.jspecify.annotations.Nullable;
  * members of all releases understand; only the records here know those names.
  */
 public sealed interface OperatorRequest {
-  /** Returns the oldest verb that expresses the request, so that older leaders carry it out. */
-  String verb();
+  /** A request as it is sent. */
+  record Encoded(String verb, CommandArguments arguments) {}
 
-  default CommandArguments arguments() {
-    return CommandArguments.NONE;
-  }
+  /** Encodes the request with the oldest verb that expresses it, so that older leaders know it. */
+  Encoded encode();
 
   /**
    * Shows the cluster's status.
@@ -39,17 +40,13 @@ public sealed interface OperatorRequest {
     public static final String VERB = "status";
 
     @Override
-    public String verb() {
-      return VERB;
-    }
-
-    @Override
-    public CommandArguments arguments() {
-      return CommandArguments.NONE
-          .with("as", isJson ? "json" : null)
-          .withFlag("full", isFull)
-          .withFlag("check", showsOnlyProblems)
-          .with("part", part);
+    public Encoded encode() {
+      return new Encoded(
+          VERB,
+          NONE.with("as", isJson ? "json" : null)
+              .withFlag("full", isFull)
+              .withFlag("check", showsOnlyProblems)
+              .with("part", part));
     }
 
     /** Creates a request for the complete status. */
@@ -77,13 +74,8 @@ public sealed interface OperatorRequest {
     public static final String VERB = "events";
 
     @Override
-    public String verb() {
-      return VERB;
-    }
-
-    @Override
-    public CommandArguments arguments() {
-      return CommandArguments.NONE.with("after", afterIndex).withFlag("marked", isMarked);
+    public Encoded encode() {
+      return new Encoded(VERB, NONE.with("after", afterIndex).withFlag("marked", isMarked));
     }
 
     public static ShowEvents read(CommandArguments arguments) {
@@ -98,8 +90,8 @@ public sealed interface OperatorRequest {
     public static final String VERB = "config-show";
 
     @Override
-    public String verb() {
-      return VERB;
+    public Encoded encode() {
+      return new Encoded(VERB, NONE);
     }
   }
 
@@ -108,8 +100,8 @@ public sealed interface OperatorRequest {
     public static final String VERB = "config-index";
 
     @Override
-    public String verb() {
-      return VERB;
+    public Encoded encode() {
+      return new Encoded(VERB, NONE);
     }
   }
 
@@ -120,10 +112,7 @@ public sealed interface OperatorRequest {
    */
   record ConfigurationFile(String name, String text, boolean isForced) {
     private CommandArguments arguments() {
-      return CommandArguments.NONE
-          .with("name", name)
-          .with("text", text)
-          .withFlag("force", isForced);
+      return NONE.with("name", name).with("text", text).withFlag("force", isForced);
     }
 
     private static ConfigurationFile read(CommandArguments arguments) {
@@ -152,12 +141,7 @@ public sealed interface OperatorRequest {
     public static final String FOR_ADMINISTRATORS = "for-administrators";
 
     @Override
-    public String verb() {
-      return removals().isEmpty() ? VERB : VERB_WITH_REMOVALS;
-    }
-
-    @Override
-    public CommandArguments arguments() {
+    public Encoded encode() {
       CommandArguments arguments =
           file.arguments()
               .with("removed", removals().isEmpty() ? null : removals())
@@ -165,11 +149,12 @@ public sealed interface OperatorRequest {
       List<ConfigurationOverride> added =
           overrideChanges.stream().filter(change -> change.value() != null).toList();
       for (int i = 0; i < added.size(); i++) {
-        for (var each : new OverrideConfiguration(added.get(i)).arguments().values().entrySet()) {
+        for (var each :
+            new OverrideConfiguration(added.get(i)).encode().arguments().values().entrySet()) {
           arguments = arguments.with(i + "." + each.getKey(), each.getValue());
         }
       }
-      return arguments;
+      return new Encoded(removals().isEmpty() ? VERB : VERB_WITH_REMOVALS, arguments);
     }
 
     /** Returns a line for each removed override: its kind, target and name. */
@@ -209,13 +194,8 @@ public sealed interface OperatorRequest {
     public static final String VERB = "config-apply";
 
     @Override
-    public String verb() {
-      return VERB;
-    }
-
-    @Override
-    public CommandArguments arguments() {
-      return file.arguments().with("expected", expectedIndex);
+    public Encoded encode() {
+      return new Encoded(VERB, file.arguments().with("expected", expectedIndex));
     }
 
     public static ApplyConfiguration read(CommandArguments arguments) {
@@ -228,18 +208,14 @@ public sealed interface OperatorRequest {
     public static final String VERB = "amend";
 
     @Override
-    public String verb() {
-      return VERB;
-    }
-
-    @Override
-    public CommandArguments arguments() {
-      return CommandArguments.NONE
-          .with("kind", sentName(override.kind()))
-          .with("subject", override.target())
-          .with("name", override.name())
-          .with("value", override.value())
-          .with("role", label(override.role()));
+    public Encoded encode() {
+      return new Encoded(
+          VERB,
+          NONE.with("kind", sentName(override.kind()))
+              .with("subject", override.target())
+              .with("name", override.name())
+              .with("value", override.value())
+              .with("role", label(override.role())));
     }
 
     public static OverrideConfiguration read(CommandArguments arguments) {
@@ -282,8 +258,7 @@ public sealed interface OperatorRequest {
     public static final String VERB_FOR_TIME = "amend-for";
     public static final String VERB_TO_CLEAR = "clear";
 
-    @Override
-    public String verb() {
+    private String verb() {
       boolean isClear = request.score() == null;
       if (isSimulation || request.role() != null || isClear == (request.node() != null)) {
         return VERB;
@@ -295,19 +270,20 @@ public sealed interface OperatorRequest {
     }
 
     @Override
-    public CommandArguments arguments() {
+    public Encoded encode() {
       if (verb().equals(VERB_TO_CLEAR)) {
-        return CommandArguments.NONE.with("resource", request.resource());
+        return new Encoded(VERB_TO_CLEAR, NONE.with("resource", request.resource()));
       }
       Duration duration = request.duration();
-      return CommandArguments.NONE
-          .with("kind", OverrideConfiguration.sentName(Kind.LOCATION))
-          .with("subject", request.resource())
-          .with("name", request.node())
-          .with("value", request.score())
-          .with("role", label(request.role()))
-          .with("for", duration == null ? null : duration.toMillis())
-          .withFlag("simulate", isSimulation);
+      return new Encoded(
+          verb(),
+          NONE.with("kind", OverrideConfiguration.sentName(Kind.LOCATION))
+              .with("subject", request.resource())
+              .with("name", request.node())
+              .with("value", request.score())
+              .with("role", label(request.role()))
+              .with("for", duration == null ? null : duration.toMillis())
+              .withFlag("simulate", isSimulation));
     }
 
     public static ChangeLocation read(CommandArguments arguments) {
@@ -345,13 +321,8 @@ public sealed interface OperatorRequest {
     public static final String VERB = "cleanup";
 
     @Override
-    public String verb() {
-      return VERB;
-    }
-
-    @Override
-    public CommandArguments arguments() {
-      return CommandArguments.NONE.with("resource", resource).with("node", node);
+    public Encoded encode() {
+      return new Encoded(VERB, NONE.with("resource", resource).with("node", node));
     }
 
     public static CleanUpResource read(CommandArguments arguments) {
@@ -368,13 +339,8 @@ public sealed interface OperatorRequest {
     public static final String VERB = "fence-confirm";
 
     @Override
-    public String verb() {
-      return VERB;
-    }
-
-    @Override
-    public CommandArguments arguments() {
-      return CommandArguments.NONE.with("node", node).withFlag("lose", isLossAccepted);
+    public Encoded encode() {
+      return new Encoded(VERB, NONE.with("node", node).withFlag("lose", isLossAccepted));
     }
 
     public static ConfirmPoweredOff read(CommandArguments arguments) {
@@ -392,16 +358,12 @@ public sealed interface OperatorRequest {
     public static final String VERB = "node-stop";
 
     @Override
-    public String verb() {
-      return VERB;
-    }
-
-    @Override
-    public CommandArguments arguments() {
-      return CommandArguments.NONE
-          .with("nodes", isAll ? null : String.join(" ", nodes))
-          .withFlag("all", isAll)
-          .withFlag("force", isForced);
+    public Encoded encode() {
+      return new Encoded(
+          VERB,
+          NONE.with("nodes", isAll ? null : String.join(" ", nodes))
+              .withFlag("all", isAll)
+              .withFlag("force", isForced));
     }
 
     public static StopNodes read(CommandArguments arguments) {
@@ -424,17 +386,13 @@ public sealed interface OperatorRequest {
     public static final String VERB = "attribute-set";
 
     @Override
-    public String verb() {
-      return VERB;
-    }
-
-    @Override
-    public CommandArguments arguments() {
-      return CommandArguments.NONE
-          .with("node", node)
-          .with("name", name)
-          .with("value", value)
-          .with("dampening", dampening.toMillis());
+    public Encoded encode() {
+      return new Encoded(
+          VERB,
+          NONE.with("node", node)
+              .with("name", name)
+              .with("value", value)
+              .with("dampening", dampening.toMillis()));
     }
 
     public static SetAttribute read(CommandArguments arguments) {
@@ -465,13 +423,8 @@ public sealed interface OperatorRequest {
     public static final String VERB = "attribute-show";
 
     @Override
-    public String verb() {
-      return VERB;
-    }
-
-    @Override
-    public CommandArguments arguments() {
-      return CommandArguments.NONE.with("node", node);
+    public Encoded encode() {
+      return new Encoded(VERB, NONE.with("node", node));
     }
 
     public static ShowAttributes read(CommandArguments arguments) {
@@ -484,8 +437,8 @@ public sealed interface OperatorRequest {
     public static final String VERB = "agent-list";
 
     @Override
-    public String verb() {
-      return VERB;
+    public Encoded encode() {
+      return new Encoded(VERB, NONE);
     }
   }
 
@@ -494,13 +447,8 @@ public sealed interface OperatorRequest {
     public static final String VERB = "agent-metadata";
 
     @Override
-    public String verb() {
-      return VERB;
-    }
-
-    @Override
-    public CommandArguments arguments() {
-      return CommandArguments.NONE.with("agent", agent);
+    public Encoded encode() {
+      return new Encoded(VERB, NONE.with("agent", agent));
     }
 
     public static ShowAgentMetadata read(CommandArguments arguments) {
@@ -517,13 +465,8 @@ public sealed interface OperatorRequest {
     public static final String VERB = "ticket-set";
 
     @Override
-    public String verb() {
-      return VERB;
-    }
-
-    @Override
-    public CommandArguments arguments() {
-      return CommandArguments.NONE.with("ticket", ticket).with("state", state);
+    public Encoded encode() {
+      return new Encoded(VERB, NONE.with("ticket", ticket).with("state", state));
     }
 
     private static final List<String> STATES = List.of("granted", "revoked", "standby");
@@ -549,15 +492,12 @@ public sealed interface OperatorRequest {
     public static final String VERB = "policy-apply";
 
     @Override
-    public String verb() {
-      return VERB;
-    }
-
-    @Override
-    public CommandArguments arguments() {
-      return new CommandArguments(files)
-          .with("expected", expectedIndex)
-          .withFlag("skip-missing", skipsMissingMembers);
+    public Encoded encode() {
+      return new Encoded(
+          VERB,
+          new CommandArguments(files)
+              .with("expected", expectedIndex)
+              .withFlag("skip-missing", skipsMissingMembers));
     }
 
     public static ApplyRules read(CommandArguments arguments) {
@@ -578,13 +518,8 @@ public sealed interface OperatorRequest {
     public static final String VERB = "policy-plan";
 
     @Override
-    public String verb() {
-      return VERB;
-    }
-
-    @Override
-    public CommandArguments arguments() {
-      return new CommandArguments(files).withFlag("force", isForced);
+    public Encoded encode() {
+      return new Encoded(VERB, new CommandArguments(files).withFlag("force", isForced));
     }
 
     public static PreviewRules read(CommandArguments arguments) {
@@ -599,13 +534,8 @@ public sealed interface OperatorRequest {
     public static final String VERB = "why";
 
     @Override
-    public String verb() {
-      return VERB;
-    }
-
-    @Override
-    public CommandArguments arguments() {
-      return CommandArguments.NONE.with("subject", subject).with("as", isJson ? "json" : null);
+    public Encoded encode() {
+      return new Encoded(VERB, NONE.with("subject", subject).with("as", isJson ? "json" : null));
     }
 
     public static ExplainSubject read(CommandArguments arguments) {
@@ -618,8 +548,8 @@ public sealed interface OperatorRequest {
     public static final String VERB = "state-export";
 
     @Override
-    public String verb() {
-      return VERB;
+    public Encoded encode() {
+      return new Encoded(VERB, NONE);
     }
   }
 
@@ -628,13 +558,8 @@ public sealed interface OperatorRequest {
     public static final String VERB = "fence-test";
 
     @Override
-    public String verb() {
-      return VERB;
-    }
-
-    @Override
-    public CommandArguments arguments() {
-      return CommandArguments.NONE.with("device", device);
+    public Encoded encode() {
+      return new Encoded(VERB, NONE.with("device", device));
     }
 
     public static TestDevice read(CommandArguments arguments) {

@@ -20,7 +20,7 @@ import dev.drover.daemon.command.AgentToolRequests.ShowNodeNumber;
 import dev.drover.daemon.command.AgentToolRequests.ShowPlannedActions;
 import dev.drover.daemon.command.AgentToolRequests.ShowQuorum;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
-import dev.drover.daemon.command.CommandRouter.LeaderCommandDispatcher;
+import dev.drover.daemon.command.CommandTable.Handler;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.membership.ReachableNodes;
 import dev.drover.model.status.ClusterState;
@@ -39,7 +39,7 @@ public final class AgentToolHandler {
   /** The only verb that worker nodes may use. */
   public static final String VERB = "agent";
 
-  private final LeaderCommandDispatcher requests = new LeaderCommandDispatcher();
+  private final Map<String, Handler<CommandArguments>> handlers = new HashMap<>();
   private final Map<String, BiConsumer<CommandArguments, AgentQuery>> queryHandlers =
       new HashMap<>();
   private final AgentAttributeHandler attributes;
@@ -54,9 +54,9 @@ public final class AgentToolHandler {
     this.attributes = attributes;
     this.replicatedState = replicatedState;
     this.reachableNodes = reachableNodes;
-    requests.register("set", ChangeAttribute::readSet, attributes::change);
-    requests.register("delete", ChangeAttribute::readDelete, attributes::change);
-    requests.register("ban", BanResource::read, attributes::ban);
+    register("set", ChangeAttribute::readSet, attributes::change);
+    register("delete", ChangeAttribute::readDelete, attributes::change);
+    register("ban", BanResource::read, attributes::ban);
     registerQuery("get", ReadAttribute::read, attributes::read);
     registerQuery("get-all", ListAttributeValues::read, attributes::listValues);
     registerQuery("get-meta", ReadMetaOption::read, attributes::readMetaOption);
@@ -71,10 +71,14 @@ public final class AgentToolHandler {
     registerQuery("cib", QueryCib::read, queries::queryCib);
   }
 
+  private <C> void register(String kind, Function<CommandArguments, C> reader, Handler<C> handler) {
+    handlers.put(kind, (arguments, request) -> handler.handle(reader.apply(arguments), request));
+  }
+
   private <Q> void registerQuery(
       String kind, Function<CommandArguments, Q> reader, BiConsumer<Q, AgentQuery> handler) {
     queryHandlers.put(kind, (arguments, query) -> handler.accept(reader.apply(arguments), query));
-    requests.register(
+    register(
         kind, reader, (command, request) -> handler.accept(command, attributes.queryOf(request)));
   }
 
@@ -94,7 +98,13 @@ public final class AgentToolHandler {
   }
 
   void handle(CommandArguments arguments, LeaderCommandContext request) {
-    requests.execute(AgentToolRequests.kindOf(arguments), arguments, request);
+    String kind = AgentToolRequests.kindOf(arguments);
+    Handler<CommandArguments> handler = handlers.get(kind);
+    if (handler == null) {
+      request.respond().accept(CommandRouter.unknown(kind));
+    } else {
+      handler.handle(arguments, request);
+    }
   }
 
   /**

@@ -21,10 +21,8 @@ import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -270,52 +268,8 @@ public final class CommandRouter {
         ShowStatus.read(new CommandArguments(command.arguments())), null, respond);
   }
 
-  private static CommandResponse unknown(String verb) {
+  static CommandResponse unknown(String verb) {
     return CommandResponse.rejected("unknown command `" + verb + "`")
         .withData(ResponseData.UNKNOWN_COMMAND);
-  }
-
-  /** Finds the handler of each command that the leader carries out. On the event loop only. */
-  static final class LeaderCommandDispatcher {
-    /** Carries out one kind of command. */
-    @FunctionalInterface
-    interface Handler<C> {
-      /**
-       * Carries out a command.
-       *
-       * @throws IllegalArgumentException if the command is invalid
-       */
-      void handle(C command, LeaderCommandContext request);
-    }
-
-    @FunctionalInterface
-    private interface RawHandler {
-      void handle(CommandArguments arguments, LeaderCommandContext request);
-    }
-
-    private final Map<String, RawHandler> handlers = new HashMap<>();
-
-    /**
-     * Registers the handler for a verb.
-     *
-     * @param reader converts the arguments as they are sent
-     */
-    <C> void register(String verb, Function<CommandArguments, C> reader, Handler<C> handler) {
-      handlers.put(verb, (arguments, request) -> handler.handle(reader.apply(arguments), request));
-    }
-
-    /**
-     * Carries out a command.
-     *
-     * @throws IllegalArgumentException if its arguments are invalid
-     */
-    void execute(String verb, CommandArguments arguments, LeaderCommandContext request) {
-      RawHandler handler = handlers.get(verb);
-      if (handler == null) {
-        request.respond().accept(unknown(verb));
-      } else {
-        handler.handle(arguments, request);
-      }
-    }
   }
 }

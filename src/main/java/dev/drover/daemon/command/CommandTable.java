@@ -24,7 +24,7 @@ import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.controller.protocol.OperatorRequest.StopNodes;
 import dev.drover.controller.protocol.OperatorRequest.TestDevice;
-import dev.drover.daemon.command.CommandRouter.LeaderCommandDispatcher;
+import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.execution.AgentQuestionHandler;
 import dev.drover.daemon.execution.StopRequestHandler;
@@ -47,6 +47,15 @@ final class CommandTable {
     OperatorRole requiredRole(Map<String, String> arguments);
   }
 
+  /**
+   * Carries out one kind of command on the leader, and throws an {@link IllegalArgumentException}
+   * if it is invalid.
+   */
+  @FunctionalInterface
+  interface Handler<C> {
+    void handle(C command, LeaderCommandContext request);
+  }
+
   /** A row of the table. */
   sealed interface Command {
     Permission permission();
@@ -54,8 +63,7 @@ final class CommandTable {
 
   /** A command that the leader carries out. */
   record LeaderCommand(
-      Permission permission,
-      Function<CommandHandlers, LeaderCommandDispatcher.Handler<CommandArguments>> handler)
+      Permission permission, Function<CommandHandlers, Handler<CommandArguments>> handler)
       implements Command {}
 
   /** A command that the member carries out which receives it. */
@@ -167,7 +175,7 @@ final class CommandTable {
       String verb,
       Permission permission,
       Function<CommandArguments, C> reader,
-      Function<CommandHandlers, LeaderCommandDispatcher.Handler<C>> handler) {
+      Function<CommandHandlers, Handler<C>> handler) {
     COMMANDS.put(
         verb,
         new LeaderCommand(

@@ -356,7 +356,7 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
         resources:
           - {primitive: db, agent: "systemd:db"}
           - {primitive: web, agent: "systemd:web"}
-          - {primitive: mail, agent: "systemd:mail"}
+          - {primitive: mail, agent: "ocf:example:mail"}
         constraints:
           - {colocate: web, with: db, score: INFINITY}
         """);
@@ -365,6 +365,10 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
 
     assertRefused("cannot tell whether `web` would stop or move", "resource disable db --safe");
     assertEquals(0, run("resource disable mail --safe"), out::toString);
+
+    assertEquals(0, run("resource clone mail promotable=true"), out::toString);
+    assertEquals(0, run("resource enable mail"), out::toString);
+    assertRefused("`mail:0`", "node attribute n1 rack=r1 --safe");
   }
 
   private void assertRefused(String reason, String command) {

@@ -86,8 +86,10 @@ class OperatorRequestTest {
 
   private static <R extends OperatorRequest> void assertSent(
       String expected, R request, Function<CommandArguments, R> reader) {
-    assertEquals(expected, request.verb() + " " + new TreeMap<>(request.arguments().values()));
-    assertEquals(request, reader.apply(request.arguments()));
+    assertEquals(
+        expected,
+        request.encode().verb() + " " + new TreeMap<>(request.encode().arguments().values()));
+    assertEquals(request, reader.apply(request.encode().arguments()));
   }
 
   @Test

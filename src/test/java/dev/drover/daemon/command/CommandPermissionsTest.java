@@ -84,7 +84,9 @@ class CommandPermissionsTest {
   private static @Nullable String roleNamedTo(OperatorRole role, OperatorRequest request) {
     String reason =
         CommandPermissions.rejectionReason(
-            ann(role), new CommandRequest(1, "ann", request.verb(), request.arguments().values()));
+            ann(role),
+            new CommandRequest(
+                1, "ann", request.encode().verb(), request.encode().arguments().values()));
     return reason == null ? null : reason.split("`", -1)[1];
   }
 

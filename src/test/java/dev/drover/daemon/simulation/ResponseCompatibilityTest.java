@@ -43,7 +43,8 @@ class ResponseCompatibilityTest {
 
   /** Sends a request to a member that has to forward it. */
   private CommandResponse send(OperatorRequest request) {
-    return cluster.sendTo(cluster.awaitFollower(), request.verb(), request.arguments().values());
+    return cluster.sendTo(
+        cluster.awaitFollower(), request.encode().verb(), request.encode().arguments().values());
   }
 
   /** Sends a request as if the leader knew neither data nor parts of the status. */

@@ -118,7 +118,11 @@ public final class CommandClient {
      */
     public ClusterMessage.CommandResponse send(OperatorRequest request) throws IOException {
       return LegacyResponseAdapter.exchange(
-          request, each -> sendRaw(each.verb(), each.arguments().values()));
+          request,
+          each -> {
+            OperatorRequest.Encoded encoded = each.encode();
+            return sendRaw(encoded.verb(), encoded.arguments().values());
+          });
     }
 
     /** Sends a verb with its arguments, and returns the response as it arrives. */
