@@ -3,6 +3,7 @@ package dev.drover.cli;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.UnknownWordErrors;
 import dev.drover.format.DurableFiles;
+import dev.drover.format.ShellCommand;
 import dev.drover.rules.source.StageNames;
 import java.io.IOException;
 import java.io.InputStream;
@@ -78,7 +79,9 @@ final class RulesNewCommand implements Callable<Integer> {
     write(rule, stage + ".drl", parts[1]);
     write(scenario, stage + ".yaml", parts[1]);
     out.printf("Created %s and %s%n", rule, scenario);
-    out.printf("Run them: drover simulate --rules %s %s%n", folder, scenario);
+    out.printf(
+        "Run them: drover simulate --rules %s %s%n",
+        ShellCommand.quote(folder.toString()), ShellCommand.quote(scenario.toString()));
     out.flush();
     return ExitCode.OK.number();
   }

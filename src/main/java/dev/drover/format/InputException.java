@@ -27,6 +27,12 @@ public final class InputException extends Exception {
       String found,
       String expected,
       @Nullable String suggestion) {
+    private static final int MAX_SHOWN_LENGTH = 1000;
+
+    private static String shorten(String text) {
+      return text.length() <= MAX_SHOWN_LENGTH ? text : text.substring(0, MAX_SHOWN_LENGTH) + "…";
+    }
+
     @Override
     public String toString() {
       String where =
@@ -34,13 +40,13 @@ public final class InputException extends Exception {
               ? source
               : column == 0 ? source + ":" + line : source + ":" + line + ":" + column;
       // A description that quotes words itself needs no further quotes.
-      String quotedFound = found.contains("`") ? found : "`" + found + "`";
+      String quotedFound = found.contains("`") ? shorten(found) : "`" + shorten(found) + "`";
       String text =
           PrintableText.inLine(where + ": found " + quotedFound)
               + PrintableText.of(", expected " + expected);
       return suggestion == null
           ? text
-          : text + System.lineSeparator() + "Maybe " + PrintableText.of(suggestion);
+          : text + System.lineSeparator() + "Maybe " + PrintableText.of(shorten(suggestion));
     }
   }
 

@@ -4,6 +4,7 @@ import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -86,7 +88,8 @@ final class TextArchive {
     Map<String, String> texts = new LinkedHashMap<>();
     int remaining = MAX_BYTES;
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-      TarArchiveInputStream tar = new TarArchiveInputStream(openCompressed(file, in), "UTF-8");
+      InputStream content = openCompressed(file, in);
+      TarArchiveInputStream tar = new TarArchiveInputStream(content, "UTF-8");
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
         if (!entry.isFile()) {
           continue;
@@ -100,10 +103,17 @@ final class TextArchive {
             entry.getName().replaceFirst("^(\\./)?[^/]*/", ""),
             new String(bytes, StandardCharsets.UTF_8));
       }
+      // The checksum follows the padding of the last file, and is verified when it is read.
+      content.readNBytes(remaining);
     } catch (NoSuchFileException missing) {
       throw missing;
+    } catch (EOFException truncated) {
+      throw problem(file, "a file that ends too early", "an undamaged `.tar.gz` archive");
     } catch (IOException damaged) {
-      throw problem(file, String.valueOf(damaged.getMessage()), "an undamaged `.tar.gz` archive");
+      throw problem(
+          file,
+          Objects.requireNonNullElse(damaged.getMessage(), "damaged data"),
+          "an undamaged `.tar.gz` archive");
     }
     return texts;
   }
@@ -112,6 +122,8 @@ final class TextArchive {
       throws IOException, InputException {
     try {
       return new GzipCompressorInputStream(in);
+    } catch (EOFException truncated) {
+      throw truncated;
     } catch (IOException other) {
       throw problem(file, "another format", "a `.tar.gz` archive");
     }

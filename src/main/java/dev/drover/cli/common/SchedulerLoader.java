@@ -4,6 +4,7 @@ import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.rules.PlannerLoader.RuleLoader;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.OptionCatalogue;
+import dev.drover.format.ShellCommand;
 import dev.drover.rules.RuleClassPreloader;
 import dev.drover.rules.RuleCoverage;
 import dev.drover.rules.RuleEngine;
@@ -140,7 +141,7 @@ public final class SchedulerLoader {
         ? words.stream().findFirst()
         : Optional.of(
             "%s%n%d more names like that; `drover rules check %s` lists them"
-                .formatted(words.get(0), words.size() - 1, folder));
+                .formatted(words.get(0), words.size() - 1, ShellCommand.quote(folder.toString())));
   }
 
   private static FutureTask<RuleEngine> startLoading(Path rules) {

@@ -47,7 +47,7 @@ public sealed interface SimulationInput {
     List<InputProblem> warnings = new ArrayList<>();
     try (InputFile file = InputFile.open(path)) {
       if (file.isXml()) {
-        ClusterState cluster = CibReader.read(file.content(), file.name(), warnings::add);
+        ClusterState cluster = CibReader.readNew(file.content(), file.name(), warnings::add);
         return new ClusterInput(cluster, true, warnings);
       }
       String text = YamlTreeReader.load(file.content(), new ProblemCollector(file.name()));

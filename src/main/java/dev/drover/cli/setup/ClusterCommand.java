@@ -9,6 +9,7 @@ import dev.drover.cli.configuration.ClusterStopCommand;
 import dev.drover.cli.configuration.ClusterVerifyCommand;
 import dev.drover.cli.configuration.ClusterWaitCommand;
 import dev.drover.format.InputException;
+import dev.drover.format.ShellCommand;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.peer.SiteFileReader;
@@ -54,11 +55,6 @@ public final class ClusterCommand implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(), "expected a command such as `drover cluster init`");
-  }
-
-  /** Quotes a word for a shell if necessary. */
-  static String shellQuoted(String word) {
-    return word.matches("[A-Za-z0-9_./:@%+,=-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 
   /** Implements {@code drover cluster init}, which creates certificates and site files. */
@@ -183,7 +179,7 @@ public final class ClusterCommand implements Runnable {
                       .collect(Collectors.joining(", ")),
                   folder.path(),
                   days.get(),
-                  shellQuoted(folder.path().toString())));
+                  ShellCommand.quote(folder.path().toString())));
     }
 
     private void print(String text) {
@@ -217,7 +213,7 @@ public final class ClusterCommand implements Runnable {
         text.append(
             "  scp -rp %s root@%s:%s%n"
                 .formatted(
-                    shellQuoted(folder.nodeFolder(node.name()).toString()),
+                    ShellCommand.quote(folder.nodeFolder(node.name()).toString()),
                     node.addresses().get(0).bracketedHost(),
                     INSTALLATION_FOLDER));
       }
@@ -226,7 +222,8 @@ public final class ClusterCommand implements Runnable {
               .formatted(NewClusterNodes.OPERATOR));
       text.append(
           "%nThe certificates expire in %d days. Renew them before that:%n".formatted(days));
-      text.append("  drover cluster renew %s%n".formatted(shellQuoted(folder.path().toString())));
+      text.append(
+          "  drover cluster renew %s%n".formatted(ShellCommand.quote(folder.path().toString())));
       return text.toString();
     }
   }

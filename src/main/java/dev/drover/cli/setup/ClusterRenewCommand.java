@@ -5,6 +5,7 @@ import dev.drover.cli.common.UnknownWordErrors;
 import dev.drover.cli.setup.CertificateRenewal.RenewedFolder;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
+import dev.drover.format.ShellCommand;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -126,7 +127,7 @@ final class ClusterRenewCommand implements Callable<Integer> {
         .formatted(
             renewed.name(),
             renewed.certificate().getNotAfter().toInstant(),
-            ClusterCommand.shellQuoted(clusterFolder.nodeFolder(renewed.name()).toString()));
+            ShellCommand.quote(clusterFolder.nodeFolder(renewed.name()).toString()));
   }
 
   /** Returns the commands that copy the new files to all nodes. */
@@ -161,6 +162,7 @@ final class ClusterRenewCommand implements Callable<Integer> {
     if (!operators.isEmpty()) {
       text.append("%nOperators on other machines need their new files, too:%n".formatted());
       operators.forEach(name -> text.append("  %s%n".formatted(clusterFolder.nodeFolder(name))));
+      text.append("An operator who was removed stays removed.%n".formatted());
     }
     return text.toString();
   }
@@ -170,7 +172,7 @@ final class ClusterRenewCommand implements Callable<Integer> {
     text.append(
         "  scp -p %s.{key,pem} root@%s:%s/%s%n"
             .formatted(
-                ClusterCommand.shellQuoted(files.toString()),
+                ShellCommand.quote(files.toString()),
                 new Address(host, SiteConfiguration.DEFAULT_PORT).bracketedHost(),
                 ClusterCommand.INSTALLATION_FOLDER,
                 subfolder));

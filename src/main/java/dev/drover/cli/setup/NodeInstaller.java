@@ -5,6 +5,7 @@ import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.executor.process.TimeLimitedProgram;
 import dev.drover.executor.process.TimeLimitedProgram.Result;
+import dev.drover.format.ShellCommand;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -148,7 +149,7 @@ final class NodeInstaller {
         .map(
             command ->
                 command.stream()
-                    .map(ClusterCommand::shellQuoted)
+                    .map(ShellCommand::quote)
                     .collect(Collectors.joining(" ", "  ", "")))
         .collect(Collectors.joining(System.lineSeparator()));
   }

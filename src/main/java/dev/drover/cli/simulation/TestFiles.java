@@ -4,6 +4,7 @@ import dev.drover.cli.common.FolderSearch;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
+import dev.drover.format.ShellCommand;
 import dev.drover.simulator.reader.FeatureReader;
 import dev.drover.simulator.scenario.Scenario;
 import java.io.IOException;
@@ -84,6 +85,6 @@ final class TestFiles {
             0,
             "a cluster",
             "a scenario or a feature",
-            "`drover simulate " + file + "` is meant"));
+            "`drover simulate " + ShellCommand.quote(file.toString()) + "` is meant"));
   }
 }

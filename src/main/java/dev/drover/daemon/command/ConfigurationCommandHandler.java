@@ -218,6 +218,7 @@ final class ConfigurationCommandHandler {
     rejectRemoteNodes(configuration);
     compatibilityCheck.check(file.name(), file.text(), configuration);
     ReplicatedState.View present = replicatedState.current();
+    compatibilityCheck.checkAddedAliases(file.name(), file.text(), present.snapshot());
     compatibilityCheck.checkAddedOptions(
         file.name(),
         configuration,

@@ -1,6 +1,7 @@
 package dev.drover.daemon.diagnosis;
 
 import dev.drover.executor.local.AutostartFinder;
+import dev.drover.format.ShellCommand;
 import dev.drover.model.status.ClusterProblem;
 import java.util.List;
 import java.util.TreeMap;
@@ -33,7 +34,6 @@ final class AutostartProblems {
         node,
         "%s starts %s at boot by itself, even while it runs on another node."
             .formatted(node, resource),
-        // The shell of the operator must not replace a part of the command.
-        "ssh %s %s".formatted(node, command.contains("$") ? "'" + command + "'" : command));
+        ShellCommand.onNode(node, command));
   }
 }

@@ -2,6 +2,7 @@ package dev.drover.daemon.diagnosis;
 
 import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
 import dev.drover.daemon.membership.UnopenedLog;
+import dev.drover.format.ShellCommand;
 import dev.drover.format.report.ClusterStatusData.Votes;
 import dev.drover.model.status.ClusterProblem;
 import dev.drover.transport.peer.Address;
@@ -35,7 +36,7 @@ final class LeadershipProblems {
       addError(
           "%1$s has lost its copy of the cluster's state, and cannot vote: %2$s until it is fenced. If that fails, turn it off and confirm that."
               .formatted(replication.memberWithoutLog(), NOTHING_HAPPENS),
-          "drover fence confirm --it-is-off " + replication.memberWithoutLog());
+          "drover fence confirm --it-is-off " + ShellCommand.quote(replication.memberWithoutLog()));
     } else if (observation.votes().present() >= observation.votes().majority()) {
       addMissingLeader();
     } else {
@@ -109,7 +110,7 @@ final class LeadershipProblems {
           addError(
               "%s cannot take part in the replication: %s."
                   .formatted(node, unopenedLog.detail().replaceAll("\\s*\n\\s*", "; ")),
-              "ssh %s ss -ltnp".formatted(node));
+              ShellCommand.onNode(node, "ss -ltnp"));
     }
   }
 
@@ -164,7 +165,7 @@ final class LeadershipProblems {
     } else {
       addError(
           "%s%s is back, or you have checked and confirmed that it is off.".formatted(text, other),
-          "drover fence confirm --it-is-off " + other);
+          "drover fence confirm --it-is-off " + ShellCommand.quote(other));
     }
   }
 
@@ -178,11 +179,11 @@ final class LeadershipProblems {
   }
 
   private static String startCommand(String node) {
-    return "ssh %s systemctl start drover".formatted(node);
+    return ShellCommand.onNode(node, "systemctl start drover");
   }
 
   private static String confirmLossCommand(String node) {
-    return "drover fence confirm --it-is-off --lose-what-only-it-knows " + node;
+    return "drover fence confirm --it-is-off --lose-what-only-it-knows " + ShellCommand.quote(node);
   }
 
   private static String connectCommand(Address address) {

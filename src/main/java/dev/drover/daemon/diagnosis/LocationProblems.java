@@ -1,6 +1,7 @@
 package dev.drover.daemon.diagnosis;
 
 import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.format.ShellCommand;
 import dev.drover.format.cib.PacemakerMoves;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
@@ -64,6 +65,6 @@ final class LocationProblems {
                     .formatted(subject, node, detail, isPromotion ? "be promoted" : "run")
                 : "%s is tied to %s%s: it returns there whenever it can."
                     .formatted(subject, node, detail),
-            "drover resource clear " + resource));
+            "drover resource clear " + ShellCommand.quote(resource)));
   }
 }

@@ -1,6 +1,7 @@
 package dev.drover.daemon.diagnosis;
 
 import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
+import dev.drover.format.ShellCommand;
 import dev.drover.format.report.AssessmentReport;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.format.report.ClusterStatusData.LinkState;
@@ -76,7 +77,7 @@ final class MembershipProblems {
               node,
               "%s has a vote, but is missing in the site file: add it there, or take its vote away if it is off for good."
                   .formatted(node),
-              "drover fence confirm --it-is-off " + node));
+              "drover fence confirm --it-is-off " + ShellCommand.quote(node)));
     }
     for (String node : observation.votes().withoutVote()) {
       if (observation.otherNodes().stream().anyMatch(other -> isMissing(other, node))) {
@@ -86,7 +87,7 @@ final class MembershipProblems {
           ClusterProblem.warning(
               node,
               "%s has no vote now: it gets one when its daemon has joined again.".formatted(node),
-              "ssh %s systemctl restart drover".formatted(node)));
+              ShellCommand.onNode(node, "systemctl restart drover")));
     }
   }
 
@@ -190,7 +191,7 @@ final class MembershipProblems {
     String names = ClusterObservation.join(nodes);
     String command =
         nodes.size() == 1
-            ? "drover cluster renew --node " + subject + " FOLDER"
+            ? "drover cluster renew --node " + ShellCommand.quote(subject) + " FOLDER"
             : "drover cluster renew FOLDER";
     problems.add(
         shortest.isNegative()
@@ -211,7 +212,8 @@ final class MembershipProblems {
       String text =
           "%s has only %d MB left for its data: its daemon ends when the disk is full."
               .formatted(node, condition.freeBytes() / MEGABYTE);
-      String command = "ssh %s df -h %s".formatted(node, condition.dataFolder());
+      String command =
+          ShellCommand.onNode(node, "df -h " + ShellCommand.quote(condition.dataFolder()));
       problems.add(
           condition.freeBytes() < HARDLY_ANY_SPACE
               ? ClusterProblem.error(node, text, command)
@@ -220,6 +222,6 @@ final class MembershipProblems {
   }
 
   private static String startCommand(String node) {
-    return "ssh %s systemctl start drover".formatted(node);
+    return ShellCommand.onNode(node, "systemctl start drover");
   }
 }

@@ -1,6 +1,7 @@
 package dev.drover.daemon.diagnosis;
 
 import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.format.ShellCommand;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.model.plan.ClusterAssessment.ManagementMode;
 import dev.drover.model.plan.ClusterAssessment.NodeProblem;
@@ -105,7 +106,7 @@ final class NodeProblems {
             name,
             "%s %s: its services start nowhere else until it is, or you have checked and confirmed that it is off."
                 .formatted(name, failure),
-            "drover fence confirm --it-is-off " + name));
+            "drover fence confirm --it-is-off " + ShellCommand.quote(name)));
   }
 
   /** Returns the last failed fencing of a node if that was tried again soon. */
@@ -127,7 +128,9 @@ final class NodeProblems {
         NodeProblem problem = new NodeProblem(others, warning.text(), warning.command());
         String subject = others.size() == 1 ? others.get(0) : ClusterProblem.CLUSTER;
         String command =
-            others.size() == 1 ? warning.command().replace("NODE", subject) : warning.command();
+            others.size() == 1
+                ? warning.command().replace("NODE", ShellCommand.quote(subject))
+                : warning.command();
         problems.add(
             ClusterProblem.warning(
                 subject, problem.line() + ".", command.isEmpty() ? null : command));
@@ -155,8 +158,8 @@ final class NodeProblems {
                         ? "starts nowhere else until it is back, or you confirm that it is off"
                         : "starts nowhere else until it is back or fenced"),
             canConfirm
-                ? "drover fence confirm --it-is-off " + node.name()
-                : "ssh %s systemctl start drover".formatted(node.name())));
+                ? "drover fence confirm --it-is-off " + ShellCommand.quote(node.name())
+                : ShellCommand.onNode(node.name(), "systemctl start drover")));
   }
 
   /** Adds a mode that lasts until an operator ends it. */
@@ -169,9 +172,10 @@ final class NodeProblems {
             node.name(),
             node.name() + " " + text.formatted(age),
             override.isPresent()
-                ? command.formatted(node.name())
+                ? command.formatted(ShellCommand.quote(node.name()))
                 // only another value overrides the one in the configuration file
-                : "drover attribute set %s %s false".formatted(node.name(), attribute)));
+                : "drover attribute set %s %s false"
+                    .formatted(ShellCommand.quote(node.name()), attribute)));
   }
 
   private void addStandbyAfterFailure(NodeAssessment node) {
@@ -190,7 +194,7 @@ final class NodeProblems {
           ClusterProblem.warning(
               node.name(),
               "An agent reports the health of %s as %s.".formatted(node.name(), health),
-              "drover attribute show " + node.name()));
+              "drover attribute show " + ShellCommand.quote(node.name())));
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.drover.daemon.diagnosis;
 import dev.drover.controller.EventLine;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.transition.PlannedOperation;
+import dev.drover.format.ShellCommand;
 import dev.drover.format.report.AssessmentReport;
 import dev.drover.format.report.FailedOperation;
 import dev.drover.model.AgentId;
@@ -81,7 +82,7 @@ final class ResourceProblems {
                 .formatted(
                     EventLine.subject(operation),
                     Duration.ofMillis(assignment.call().timeoutMs()).toSeconds()),
-            "ssh %s journalctl -u drover".formatted(operation.node())));
+            ShellCommand.onNode(operation.node(), "journalctl -u drover")));
   }
 
   /** Adds a failure that a resource had on one or more nodes. */
@@ -111,7 +112,7 @@ final class ResourceProblems {
     String text =
         "%s %s on %s%s: %s."
             .formatted(consequence, whatFailed(failed), nodes, time, reason(failed.result()));
-    String command = "drover resource cleanup " + name;
+    String command = "drover resource cleanup " + ShellCommand.quote(name);
     if (isRemoved) {
       problems.add(
           ClusterProblem.error(
@@ -159,7 +160,7 @@ final class ResourceProblems {
               primitive.baseName(),
               "%s is blocked: the cluster does not touch it until you clean it up."
                   .formatted(primitive.id()),
-              "drover resource cleanup " + primitive.baseName()));
+              "drover resource cleanup " + ShellCommand.quote(primitive.baseName())));
     }
   }
 
@@ -208,14 +209,14 @@ final class ResourceProblems {
           ClusterProblem.error(
               first.baseName(),
               text + "%s failed too often on %s.".formatted(first.baseName(), failures),
-              "drover resource cleanup " + first.baseName()));
+              "drover resource cleanup " + ShellCommand.quote(first.baseName())));
       return;
     }
     problems.add(
         ClusterProblem.error(
             first.baseName(),
             text + stopReasons().get(first.id()) + ".",
-            "drover why " + first.baseName()));
+            "drover why " + ShellCommand.quote(first.baseName())));
   }
 
   /** Returns why each resource that should run does not, by the resource's id. */

@@ -3,6 +3,7 @@ package dev.drover.executor.compose;
 import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
+import dev.drover.format.ShellCommand;
 import dev.drover.model.AgentId;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,7 +51,7 @@ public final class RestartedProjectFinder {
   /** Returns the command that keeps docker from starting a project when its machine boots. */
   public static String disableCommand(String project) {
     return "docker update --restart=no $(docker ps --all --quiet --filter label=%s=%s)"
-        .formatted(ComposeContainer.PROJECT_LABEL, project);
+        .formatted(ComposeContainer.PROJECT_LABEL, ShellCommand.quote(project));
   }
 
   /**

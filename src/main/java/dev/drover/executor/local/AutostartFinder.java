@@ -5,6 +5,7 @@ import dev.drover.executor.compose.ComposeAgent;
 import dev.drover.executor.compose.RestartedProjectFinder;
 import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.systemd.EnabledUnitFinder;
+import dev.drover.format.ShellCommand;
 import dev.drover.model.AgentId;
 import java.util.Collection;
 import java.util.List;
@@ -46,7 +47,7 @@ public final class AutostartFinder {
   /** Returns the command that keeps a machine from starting a service at boot. */
   public static String disableCommand(String service) {
     return isUnit(service)
-        ? "systemctl disable " + service.replaceFirst("\\.service$", "")
+        ? "systemctl disable " + ShellCommand.quote(service.replaceFirst("\\.service$", ""))
         : RestartedProjectFinder.disableCommand(service);
   }
 

@@ -3,6 +3,7 @@ package dev.drover.format.cib;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.InputFile;
+import dev.drover.format.configuration.OptionMistake;
 import dev.drover.format.xml.XmlElement;
 import dev.drover.format.xml.XmlReader;
 import dev.drover.format.xml.XmlReader.XmlLimits;
@@ -62,19 +63,52 @@ public final class CibReader {
    */
   public static ClusterState read(InputStream input, String name, Consumer<InputProblem> onWarning)
       throws IOException, InputException {
-    return read(input, name, XmlLimits.DEFAULT, onWarning);
+    return read(parse(input, name, XmlLimits.DEFAULT), onWarning);
+  }
+
+  /**
+   * Reads a CIB that no cluster has stored, so that the limit for instances applies.
+   *
+   * @see #read(InputStream, String, Consumer)
+   */
+  public static ClusterState readNew(
+      InputStream input, String name, Consumer<InputProblem> onWarning)
+      throws IOException, InputException {
+    CibDocument document = parse(input, name, XmlLimits.DEFAULT);
+    for (XmlElement element :
+        document
+            .root()
+            .children("configuration")
+            .flatMap(XmlElement::selfAndDescendants)
+            .toList()) {
+      Map<String, String> settings =
+          element.is("nvpair")
+              ? Map.of(element.get("name", ""), element.get("value", ""))
+              : element.attributes();
+      for (Map.Entry<String, String> setting : settings.entrySet()) {
+        OptionMistake mistake =
+            OptionMistake.ofInstanceCount(setting.getKey(), setting.getValue()).orElse(null);
+        if (mistake != null) {
+          document.addProblem(element, mistake.found(), mistake.expected(), null);
+        }
+      }
+    }
+    return read(document, onWarning);
   }
 
   static ClusterState read(InputStream input, String name, XmlLimits limits)
       throws IOException, InputException {
-    return read(input, name, limits, warning -> {});
+    return read(parse(input, name, limits), warning -> {});
   }
 
-  private static ClusterState read(
-      InputStream input, String name, XmlLimits limits, Consumer<InputProblem> onWarning)
+  private static CibDocument parse(InputStream input, String name, XmlLimits limits)
       throws IOException, InputException {
-    XmlElement cib = XmlReader.read(input, name, limits);
-    CibDocument document = new CibDocument(name, cib, limits.problems());
+    return new CibDocument(name, XmlReader.read(input, name, limits), limits.problems());
+  }
+
+  private static ClusterState read(CibDocument document, Consumer<InputProblem> onWarning)
+      throws InputException {
+    XmlElement cib = document.root();
     if (!cib.is("cib")) {
       document.addUnknownWord(
           cib, cib.toString(), "<cib> as the outermost element", List.of("<cib>"));

@@ -5,8 +5,10 @@ import dev.drover.format.OptionDefinition;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.OptionDefinition.OptionType;
 import dev.drover.format.SpellingSuggestion;
+import dev.drover.model.Score;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,19 @@ import org.jspecify.annotations.Nullable;
 public record OptionMistake(String found, String expected, @Nullable String suggestion) {
   /** A duration such as {@code 1h30m}, of which only the hour counts. */
   private static final Pattern SEVERAL_UNITS = Pattern.compile("\\s*\\d+\\s*[a-zA-Z]+\\s*\\d.*");
+
+  /** The settings for which a decision creates that many objects. */
+  private static final Set<String> INSTANCE_COUNTS =
+      Set.of("clone-max", "replicas", "promoted-max");
+
+  private static final int MAX_INSTANCES = 10_000;
+
+  /** Describes a setting that asks for more instances than a decision can handle. */
+  public static Optional<OptionMistake> ofInstanceCount(String name, String value) {
+    return INSTANCE_COUNTS.contains(name) && Score.parse(value, Score.ZERO).value() > MAX_INSTANCES
+        ? Optional.of(new OptionMistake(value, "at most " + MAX_INSTANCES + " for " + name, null))
+        : Optional.empty();
+  }
 
   /** Describes a name that none of the scopes defines. */
   public static OptionMistake ofName(String name, OptionScope... scopes) {

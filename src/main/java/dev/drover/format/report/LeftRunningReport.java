@@ -1,5 +1,6 @@
 package dev.drover.format.report;
 
+import dev.drover.format.ShellCommand;
 import dev.drover.model.Role;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.NodeAssessment;
@@ -50,7 +51,7 @@ final class LeftRunningReport {
     String name = node.name();
     if (node.leftRunningCondition() == RecoveryWaitCondition.RETURN_OR_CONFIRMATION) {
       return "%s is back, or `drover fence confirm --it-is-off %s` confirms that it is down"
-          .formatted(name, name);
+          .formatted(name, ShellCommand.quote(name));
     }
     return node.uncleanReason() != null
         ? "%s is back or has been fenced".formatted(name)

@@ -1,5 +1,6 @@
 package dev.drover.format.report;
 
+import dev.drover.format.ShellCommand;
 import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.plan.StateReference;
 import java.util.Optional;
@@ -14,13 +15,13 @@ final class StateReferenceCommands {
 
   /** Returns a command, ready to be copied; empty if no command can do that. */
   static Optional<String> of(StateReference reference) {
-    String owner = reference.owner();
-    String name = reference.name();
+    String owner = ShellCommand.quote(reference.owner());
+    String name = ShellCommand.quote(reference.name());
     return Optional.ofNullable(
             switch (reference.kind()) {
               case CLUSTER_OPTION -> "property unset " + name;
               case RESOURCE_OPTION ->
-                  owner.isEmpty()
+                  reference.owner().isEmpty()
                       ? "resource defaults %s=".formatted(name)
                       : name.equals("target-role")
                           ? "resource enable " + owner
@@ -30,19 +31,16 @@ final class StateReferenceCommands {
                     case "standby" -> "node unstandby " + owner;
                     case "maintenance" -> "node maintenance %s --off".formatted(owner);
                     case "shutdown" -> null; // only the node itself can end its shutdown
-                    default -> "attribute unset %s %s".formatted(owner, quote(name));
+                    default -> "attribute unset %s %s".formatted(owner, name);
                   };
               case CONSTRAINT ->
-                  LocationConstraint.isMadeByCommand(name) ? "resource clear " + owner : null;
+                  LocationConstraint.isMadeByCommand(reference.name())
+                      ? "resource clear " + owner
+                      : null;
               case TICKET -> "ticket grant " + name;
               case FAILURES -> "resource cleanup " + owner;
               case NODE, QUORUM -> null;
             })
         .map(command -> "drover " + command);
-  }
-
-  /** Quotes a word for a shell if necessary, such as the name of a health attribute. */
-  private static String quote(String name) {
-    return name.matches("[\\w./:@%+,=-]+") ? name : "'" + name.replace("'", "'\\''") + "'";
   }
 }

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class XmlReader {
   /**
-   * Limits the size of an XML document. The defaults allow a CIB with some hundred thousand history
-   * entries. The reader rejects larger input before it fills the memory.
+   * Limits the size of an XML document. The defaults depend on the size of the heap. The reader
+   * rejects larger input before it fills the memory.
    *
    * @param characters of the document, after decompression
    * @param elements of the document
@@ -45,8 +45,14 @@ public final class XmlReader {
       int attributes,
       int attributeLength,
       int problems) {
-    public static final XmlLimits DEFAULT =
-        new XmlLimits(512L << 20, 4_000_000, 64, 200, 1 << 20, 20);
+    public static final XmlLimits DEFAULT = forHeap(Runtime.getRuntime().maxMemory());
+
+    /** Returns limits for documents that fit into a heap, and that admit every stored CIB. */
+    public static XmlLimits forHeap(long bytes) {
+      long characters = Math.max(16L << 20, Math.min(512L << 20, bytes / 8));
+      long elements = Math.max(1 << 20, Math.min(4_000_000, bytes / 512));
+      return new XmlLimits(characters, elements, 64, 200, 1 << 20, 20);
+    }
   }
 
   private XmlReader() {}

@@ -37,6 +37,10 @@ public final class ProblemCollector {
     return new ProblemCollector(source, true);
   }
 
+  boolean isStored() {
+    return isStored;
+  }
+
   public void add(
       TextPosition position, String found, String expected, @Nullable String suggestion) {
     if (problems.size() < LIMIT) {

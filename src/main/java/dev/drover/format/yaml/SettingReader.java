@@ -121,6 +121,7 @@ public final class SettingReader {
 
   /** Reports a value that an option does not accept. */
   void checkValue(OptionDefinition option, String value, TextPosition position) {
+    checkInstanceCount(option.name(), value, position);
     if (option.accepts(value)) {
       if (option.type().wasRejected(value)) {
         problems.addRecentWord(
@@ -134,6 +135,13 @@ public final class SettingReader {
     } else {
       problems.add(position, mistake.found(), mistake.expected(), mistake.suggestion());
     }
+  }
+
+  void checkInstanceCount(String name, String value, TextPosition position) {
+    OptionMistake.ofInstanceCount(name, value)
+        .ifPresent(
+            mistake ->
+                problems.addUnlessStored(position, mistake.found(), mistake.expected(), null));
   }
 
   private void addUnknownOption(MapReader mapReader, String name, OptionScope... scopes) {

@@ -5,6 +5,7 @@ import dev.drover.format.InputFile;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
@@ -42,6 +44,12 @@ public final class YamlTreeReader {
   /** The maximum size of a file in bytes. */
   private static final int MAX_SIZE = 16 << 20;
 
+  /** The maximum length of a value. The parser's time grows with the square of it. */
+  private static final int MAX_VALUE_LENGTH = 1 << 20;
+
+  /** No entry of the replicated log is larger, so no stored configuration has a longer value. */
+  private static final int MAX_STORED_VALUE_LENGTH = 4 << 20;
+
   private static final int MAX_DEPTH = 40;
 
   /** The maximum number of nodes in a file. Nodes that an alias repeats count again. */
@@ -52,6 +60,7 @@ public final class YamlTreeReader {
 
   private static final Resolver RESOLVER = new Resolver();
 
+  private final LimitedReader input;
   private final Parser parser;
   private final ProblemCollector problems;
   private final NodeListener listener;
@@ -75,11 +84,47 @@ public final class YamlTreeReader {
   /** A node that aliases can repeat, and the number of its descendants and itself. */
   private record AnchoredNode(YamlNode node, int nodeCount) {}
 
-  private YamlTreeReader(Parser parser, ProblemCollector problems, NodeListener listener) {
-    this.parser = parser;
+  /** Stops the parser if it reads too many characters for one event. */
+  private static final class LimitedReader extends StringReader {
+    /** More than the parser reads in advance. */
+    private static final int LOOKAHEAD = 8192;
+
+    private final int limit;
+    private int count;
+
+    LimitedReader(String text, int limit) {
+      super(text);
+      this.limit = limit;
+    }
+
+    boolean isExceeded() {
+      return count > limit + LOOKAHEAD;
+    }
+
+    @Override
+    public int read(char[] buffer, int offset, int length) throws IOException {
+      count += length;
+      if (isExceeded()) {
+        throw new IOException("the limit is exceeded");
+      }
+      return super.read(buffer, offset, length);
+    }
+  }
+
+  private YamlTreeReader(String text, ProblemCollector problems, NodeListener listener) {
+    LoaderOptions limits = new LoaderOptions();
+    limits.setCodePointLimit(MAX_SIZE);
+    this.input =
+        new LimitedReader(text, problems.isStored() ? MAX_STORED_VALUE_LENGTH : MAX_VALUE_LENGTH);
+    this.parser = new ParserImpl(new StreamReader(input), limits);
     this.problems = problems;
     this.listener = listener;
     this.event = parser.getEvent();
+  }
+
+  private Event nextEvent() {
+    input.count = 0;
+    return parser.getEvent();
   }
 
   /** Returns the text of a file or pipe. */
@@ -150,10 +195,7 @@ public final class YamlTreeReader {
   static YamlNode parse(String text, ProblemCollector problems, NodeListener listener)
       throws InputException {
     rejectControlCharacters(text, problems);
-    LoaderOptions limits = new LoaderOptions();
-    limits.setCodePointLimit(MAX_SIZE);
-    return new YamlTreeReader(new ParserImpl(new StreamReader(text), limits), problems, listener)
-        .readDocument();
+    return new YamlTreeReader(text, problems, listener).readDocument();
   }
 
   private static void rejectControlCharacters(String text, ProblemCollector problems)
@@ -181,6 +223,12 @@ public final class YamlTreeReader {
     } catch (MarkedYAMLException e) {
       throw syntaxError(e);
     } catch (YAMLException | NumberFormatException e) { // the second for "\\Uffffffff"
+      if (input.isExceeded()) {
+        throw problems.stopWith(
+            position(event.getEndMark()),
+            "a longer value or comment",
+            "at most " + input.limit + " characters");
+      }
       String message = String.valueOf(e.getMessage()).lines().findFirst().orElse("something else");
       throw problems.stopWith(position(event.getEndMark()), message, "YAML");
     }
@@ -209,7 +257,7 @@ public final class YamlTreeReader {
   /** Moves to the root node of the next document, and returns whether there is one. */
   private boolean findDocument() {
     do {
-      event = parser.getEvent();
+      event = nextEvent();
     } while (event.is(Event.ID.DocumentStart) || event.is(Event.ID.DocumentEnd));
     return !event.is(Event.ID.StreamEnd);
   }
@@ -225,9 +273,10 @@ public final class YamlTreeReader {
       AnchoredNode target = anchors.get(alias.getAnchor());
       if (target == null) {
         throw problems.stopWith(
-            position(), "*" + alias.getAnchor(), "an alias of a list or map above it");
+            position(), "*" + alias.getAnchor(), "an alias of an anchor above it");
       }
       addNodes(target.nodeCount);
+
       YamlNode copy = shallowCopy(target.node);
       listener.aliasRead(copy, alias);
       return copy;
@@ -238,6 +287,10 @@ public final class YamlTreeReader {
       YamlNode text =
           new YamlNode.Scalar(isMissing ? "" : scalar.getValue(), isMissing, position());
       listener.scalarRead(text, scalar);
+      if (scalar.getAnchor() != null) {
+        // Each character counts as a value, so that aliases cannot multiply the size of a file.
+        anchors.put(scalar.getAnchor(), new AnchoredNode(text, scalar.getValue().length()));
+      }
       return text;
     }
     CollectionStartEvent start = (CollectionStartEvent) event;
@@ -255,9 +308,10 @@ public final class YamlTreeReader {
     if (node instanceof YamlNode.Mapping map) {
       return new YamlNode.Mapping(map.entries(), map.position());
     }
-    return node instanceof YamlNode.Sequence list
-        ? new YamlNode.Sequence(list.items(), list.position())
-        : node;
+    if (node instanceof YamlNode.Scalar text) {
+      return new YamlNode.Scalar(text.value(), text.isMissing(), text.position());
+    }
+    return new YamlNode.Sequence(((YamlNode.Sequence) node).items(), node.position());
   }
 
   /** Returns whether a scalar means a missing value, such as {@code ~}. */
@@ -289,7 +343,7 @@ public final class YamlTreeReader {
   private YamlNode readSequence(int depth) throws InputException {
     TextPosition start = position();
     List<YamlNode> items = new ArrayList<>();
-    for (event = parser.getEvent(); !event.is(Event.ID.SequenceEnd); event = parser.getEvent()) {
+    for (event = nextEvent(); !event.is(Event.ID.SequenceEnd); event = nextEvent()) {
       items.add(readNode(depth + 1));
     }
     return new YamlNode.Sequence(items, start);
@@ -298,13 +352,13 @@ public final class YamlTreeReader {
   private YamlNode readMapping(int depth) throws InputException {
     TextPosition start = position();
     Map<String, YamlNode.Entry> entries = new LinkedHashMap<>();
-    for (event = parser.getEvent(); !event.is(Event.ID.MappingEnd); event = parser.getEvent()) {
+    for (event = nextEvent(); !event.is(Event.ID.MappingEnd); event = nextEvent()) {
       TextPosition keyPosition = position();
       if (!(event instanceof ScalarEvent key)) {
         throw problems.stopWith(keyPosition, "a list, map or alias", "text as a key");
       }
       rejectInvisibleSpaces(key);
-      event = parser.getEvent();
+      event = nextEvent();
       YamlNode.Entry entry = new YamlNode.Entry(keyPosition, readNode(depth + 1));
       listener.keyRead(entry, key);
       if (key.getValue().equals("<<")) {
@@ -335,5 +389,23 @@ public final class YamlTreeReader {
 
   private static TextPosition position(Mark mark) {
     return new TextPosition(mark.getLine() + 1, mark.getColumn() + 1);
+  }
+
+  /** Returns the position of the first alias of a single value, which older releases reject. */
+  public static Optional<TextPosition> findScalarAlias(String text, String source)
+      throws InputException {
+    List<TextPosition> positions = new ArrayList<>();
+    parse(
+        text,
+        ProblemCollector.forStoredText(source),
+        new NodeListener() {
+          @Override
+          public void aliasRead(YamlNode copy, AliasEvent event) {
+            if (copy instanceof YamlNode.Scalar) {
+              positions.add(position(event.getStartMark()));
+            }
+          }
+        });
+    return positions.stream().findFirst();
   }
 }

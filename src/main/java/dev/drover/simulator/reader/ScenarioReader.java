@@ -207,7 +207,7 @@ public final class ScenarioReader {
     ProblemCollector clusterFileProblems = new ProblemCollector(path.toString());
     try (InputFile file = InputFile.open(path)) {
       if (file.isXml()) {
-        return withStart(CibReader.read(file.content(), file.name(), onWarning), start);
+        return withStart(CibReader.readNew(file.content(), file.name(), onWarning), start);
       }
       YamlNode root =
           YamlTreeReader.parse(

@@ -91,6 +91,16 @@ public final class CertificateIssuer {
   public Credential issue(
       Credential authority, PeerIdentity peer, List<String> addresses, Duration validFor)
       throws GeneralSecurityException {
+    return issue(authority, peer, addresses, notBefore(), validFor);
+  }
+
+  private Credential issue(
+      Credential authority,
+      PeerIdentity peer,
+      List<String> addresses,
+      Date notBefore,
+      Duration validFor)
+      throws GeneralSecurityException {
     if (!CertificateExtensions.uris(authority.certificate())
         .contains(PeerIdentity.URI_PREFIX + peer.cluster())) {
       throw new IllegalArgumentException(
@@ -114,7 +124,7 @@ public final class CertificateIssuer {
         new JcaX509v3CertificateBuilder(
             new JcaX509CertificateHolder(authority.certificate()).getSubject(),
             createSerialNumber(),
-            notBefore(),
+            notBefore,
             notAfter,
             new X500Name(
                 "CN=" + peer.name() + ",OU=" + peer.role().text() + ",O=" + peer.cluster()),
@@ -126,7 +136,8 @@ public final class CertificateIssuer {
   }
 
   /**
-   * Issues a new certificate with a new key for the holder of an old certificate.
+   * Issues a new certificate with a new key for the holder of an old certificate. An operator's
+   * certificate keeps its {@link #creationTime}, so that a removed operator stays removed.
    *
    * @param oldCertificate must come from this authority; may have expired
    * @param addresses replace those of the old certificate; empty to keep them
@@ -152,6 +163,7 @@ public final class CertificateIssuer {
         authority,
         peer,
         addresses.isEmpty() ? CertificateExtensions.addresses(oldCertificate) : addresses,
+        peer.role().isOperator() ? oldCertificate.getNotBefore() : notBefore(),
         validFor);
   }
 

@@ -68,8 +68,10 @@ class ClusterBackupTest {
     Path whole = folder.resolve("whole");
     TextArchive.write(whole, "x", BACKUP.toFiles("ring", TIME), TIME);
     byte[] bytes = Files.readAllBytes(whole);
-    Path half = Files.write(folder.resolve("half"), java.util.Arrays.copyOf(bytes, 200));
-    assertProblem("expected an undamaged `.tar.gz` archive", () -> TextArchive.read(half));
+    for (int length : new int[] {5, 200, bytes.length - 1}) {
+      Path part = Files.write(folder.resolve("part"), java.util.Arrays.copyOf(bytes, length));
+      assertProblem("found `a file that ends too early`", () -> TextArchive.read(part));
+    }
     assertProblem("found `no file about.yaml`", () -> ClusterBackup.parse(Map.of(), "b"));
     Map<String, String> files = new HashMap<>(BACKUP.toFiles("ring", TIME));
     files.put("changes.yaml", "- {kind: NONSENSE, name: x}\n");

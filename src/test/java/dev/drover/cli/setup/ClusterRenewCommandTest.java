@@ -96,6 +96,7 @@ class ClusterRenewCommandTest extends ClusterCommandTestBase {
         Operators on other machines need their new files, too:
           DIR/operator
           DIR/operator-ann
+        An operator who was removed stays removed.
         """,
         out.toString().replace(shop.toString(), "DIR").replaceFirst(".*\\n", ""));
     assertEquals(

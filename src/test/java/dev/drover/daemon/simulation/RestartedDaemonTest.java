@@ -82,6 +82,26 @@ class RestartedDaemonTest {
     }
   }
 
+  @Test
+  void failCountAndTransientAttributeSurviveKillingEachDaemon() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
+      cluster.machine("n1").services.kill("web");
+      cluster.awaitRunning("web", "n1");
+      cluster.succeed("attribute-set", Map.of("node", "n1", "name", "rack", "value", "4"));
+
+      for (String node : List.of("n1", "n2", "n3")) {
+        cluster.machine(node).killDaemon();
+        cluster.runFor(Duration.ofSeconds(20));
+        cluster.awaitAllOnline();
+      }
+
+      String attributes = cluster.succeed("attribute-show", Map.of("node", "n1"));
+      assertTrue(attributes.contains("rack=4 (transient)"), attributes);
+      assertTrue(cluster.succeed("status", Map.of("full", "")).contains("fail-count=1"));
+      cluster.assertFenced();
+    }
+  }
+
   private static void assertWebWasUndisturbed(ScriptedCluster cluster) {
     cluster.awaitAllOnline();
     cluster.awaitIdle();

@@ -224,4 +224,12 @@ class YamlEditorTest {
           () -> text + "\n->" + YamlNodes.toLine(actual));
     }
   }
+
+  @Test
+  void changeOfAnchoredValueOrAliasKeepsTheOther() throws InputException {
+    String text = "a: &x one\nb: *x\n";
+
+    assertEquals("a: two\nb: one\n", edit(text, set("a", YamlNodes.text("two"))));
+    assertEquals("a: &x one\nb: two\n", edit(text, set("b", YamlNodes.text("two"))));
+  }
 }

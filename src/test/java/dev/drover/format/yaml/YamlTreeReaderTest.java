@@ -7,6 +7,7 @@ import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,8 +56,8 @@ class YamlTreeReaderTest {
         "a: x\u0007y        | 1:5: found `the control character U+0007`, expected text without it",
         "a: \"\\Uffffffff\" | 1:2: found `For input string: \"ffffffff\" under radix 16`, expected YAML",
         "a: 1\\n---\\nb: 2 | 3:1: found `a second document`, expected one document in a file",
-        "a: *x            | 1:4: found `*x`, expected an alias of a list or map above it",
-        "a: &x [*x]       | 1:8: found `*x`, expected an alias of a list or map above it",
+        "a: *x            | 1:4: found `*x`, expected an alias of an anchor above it",
+        "a: &x [*x]       | 1:8: found `*x`, expected an alias of an anchor above it",
         "? [1]\\n: 2       | 1:3: found `a list, map or alias`, expected text as a key",
       })
   void reportsPositionsOfProblems(String text, String problem) {
@@ -71,5 +72,34 @@ class YamlTreeReaderTest {
     InputException exception = assertThrows(InputException.class, () -> parse("[".repeat(5_000)));
     assertEquals("more than 40 levels", exception.problems().get(0).found());
     assertEquals(42, exception.problems().get(0).column());
+  }
+
+  @Test
+  void aliasRepeatsSingleValue() throws InputException {
+    String text = "- &a 10s\n- *a";
+
+    assertEquals("[10s, 10s]", YamlNodes.toLine(parse(text)));
+    assertEquals(Optional.of(new TextPosition(2, 3)), YamlTreeReader.findScalarAlias(text, "t"));
+    assertEquals(Optional.empty(), YamlTreeReader.findScalarAlias("[&a [x], *a]", "t"));
+  }
+
+  @Test
+  void aliasesCannotMultiplyLongValue() {
+    String text = "[&a " + "x".repeat(10_000) + ", *a".repeat(201) + "]";
+
+    InputException exception = assertThrows(InputException.class, () -> parse(text));
+
+    assertEquals("more than 2000000 values", exception.problems().get(0).found());
+  }
+
+  @Test
+  void longValueIsRejectedUnlessStored() throws InputException {
+    String text = "a: 1\nb: " + "x ".repeat(600_000) + "x";
+
+    assertEquals(
+        "test.yaml:2:2: found `a longer value or comment`, expected at most 1048576 characters",
+        assertThrows(InputException.class, () -> parse(text)).getMessage());
+    assertEquals(
+        "a map", YamlTreeReader.parse(text, ProblemCollector.forStoredText("t")).displayText());
   }
 }

@@ -1,10 +1,14 @@
 package dev.drover.transport.pki;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.controller.state.ConfigurationOverride.Overrides;
+import dev.drover.controller.state.OperatorRevocation;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.pki.CertificateIssuer.Credential;
@@ -124,5 +128,27 @@ class CertificateIssuerTest {
 
   private static void assertRejected(Executable certificate) {
     assertThrows(IllegalArgumentException.class, certificate);
+  }
+
+  @Test
+  void onlyNewCertificateReadmitsRemovedOperator() throws GeneralSecurityException {
+    Credential authority = issuer.createAuthority("shop", Duration.ofDays(3650));
+    PeerIdentity ann = new PeerIdentity("shop", PeerRole.READER, "ann");
+    Duration validFor = Duration.ofDays(9);
+    X509Certificate old = issuer.issue(authority, ann, List.of(), validFor).certificate();
+    List<ConfigurationOverride> removal =
+        Overrides.change(List.of(), List.of(OperatorRevocation.of("ann")), NOW.toEpochMilli() + 1);
+    Instant later = NOW.plus(Duration.ofDays(1));
+    CertificateIssuer laterIssuer =
+        new CertificateIssuer(Clock.fixed(later, ZoneOffset.UTC), new SecureRandom());
+
+    X509Certificate renewed = laterIssuer.renew(authority, old, List.of(), validFor).certificate();
+    X509Certificate added = laterIssuer.issue(authority, ann, List.of(), validFor).certificate();
+
+    assertEquals(later.plus(validFor), renewed.getNotAfter().toInstant());
+    assertTrue(
+        OperatorRevocation.isRevoked(removal, "ann", CertificateIssuer.creationTime(renewed)));
+    assertFalse(
+        OperatorRevocation.isRevoked(removal, "ann", CertificateIssuer.creationTime(added)));
   }
 }

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.check;
 
+import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.format.InputException;
@@ -8,6 +9,8 @@ import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.IneffectiveParts;
+import dev.drover.format.yaml.YamlNode.TextPosition;
+import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
@@ -30,6 +33,8 @@ public final class ClusterFileCompatibilityCheck {
   private static final String POWER_CHECK = "priority-fencing-power-check";
 
   private static final int POWER_CHECK_PROTOCOL_VERSION = 2;
+
+  private static final int SCALAR_ALIAS_PROTOCOL_VERSION = 2;
 
   /** A part of a CIB that members of the first release disregard. */
   private static final Pattern CIB_TIME_ZONE =
@@ -105,6 +110,35 @@ public final class ClusterFileCompatibilityCheck {
       throw new IllegalArgumentException(
           "%s: found the option `%s`, but %s runs an earlier release that cannot read it, or has not reported its release yet%nhint: start or update every member first"
               .formatted(name, POWER_CHECK, String.join(", ", formerMembers)));
+    }
+  }
+
+  /**
+   * Checks aliases of single values, unless the present file has one.
+   *
+   * @throws IllegalArgumentException if a member may not be able to read them
+   */
+  public void checkAddedAliases(String name, String text, ClusterStateSnapshot present) {
+    List<String> formerMembers = membersBefore(SCALAR_ALIAS_PROTOCOL_VERSION);
+    if (formerMembers.isEmpty()) {
+      return;
+    }
+    Optional<TextPosition> alias = findScalarAlias(name, text);
+    if (alias.isPresent()
+        && findScalarAlias(present.configurationName(), present.configurationText()).isEmpty()) {
+      throw new IllegalArgumentException(
+          "%s:%d: found an alias of a single value, but %s runs an earlier release that cannot read it, or has not reported its release yet%nhint: repeat the value, or start or update every member first"
+              .formatted(name, alias.get().line(), String.join(", ", formerMembers)));
+    }
+  }
+
+  private static Optional<TextPosition> findScalarAlias(String name, String text) {
+    try {
+      return name.endsWith(".xml") || text.isBlank()
+          ? Optional.empty()
+          : YamlTreeReader.findScalarAlias(text, name);
+    } catch (InputException invalid) {
+      throw new IllegalArgumentException(invalid.getMessage(), invalid);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.drover.daemon.command.check;
 
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Overrides;
+import dev.drover.format.ShellCommand;
 import dev.drover.format.cib.PacemakerMoves;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
@@ -107,7 +108,7 @@ public record UnmovedResourceExplainer(Configuration configuration, Decision dec
                         ? "that node is offline"
                         : node.standby()
                             ? "that node is in standby, which `drover node unstandby %s` ends"
-                                .formatted(name)
+                                .formatted(ShellCommand.quote(name))
                             : node.maintenance() ? "that node is in maintenance" : null));
   }
 
@@ -134,7 +135,9 @@ public record UnmovedResourceExplainer(Configuration configuration, Decision dec
                 constraint.resource(),
                 node.equals(constraint.node()) ? "from" : "to",
                 constraint.node());
-    String end = "; `drover resource clear %s` ends that".formatted(constraint.resource());
+    String end =
+        "; `drover resource clear %s` ends that"
+            .formatted(ShellCommand.quote(constraint.resource()));
     return Overrides.isOverride(constraint)
         ? "another command " + effect + end
         : "the constraint `%s` %s%s"
@@ -155,7 +158,7 @@ public record UnmovedResourceExplainer(Configuration configuration, Decision dec
                 part.blocked()
                     ? Stream.of(
                         "it is blocked after a failure, which `drover resource cleanup %s` ends"
-                            .formatted(part.baseName()))
+                            .formatted(ShellCommand.quote(part.baseName())))
                     : !part.managed()
                         ? Stream.of("the cluster does not manage it at present")
                         : part.targetRole() == Role.STOPPED

@@ -1,0 +1,22 @@
+package dev.drover.format;
+
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Builds commands that people copy into a shell, which must not interpret their arguments. */
+public final class ShellCommand {
+  private static final Pattern PLAIN_WORD = Pattern.compile("[\\w./:@%+,=-]+");
+
+  private ShellCommand() {}
+
+  /** Returns a word, in quotes if a shell would interpret it. */
+  public static String quote(String word) {
+    return PLAIN_WORD.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+
+  /** Returns a command that runs another one on a node, where a second shell reads it. */
+  public static String onNode(String node, String command) {
+    boolean isPlain = Stream.of(command.split(" ", -1)).allMatch(PLAIN_WORD.asMatchPredicate());
+    return "ssh " + quote(node) + " " + (isPlain ? command : quote(command));
+  }
+}
