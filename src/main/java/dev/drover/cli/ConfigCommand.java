@@ -190,7 +190,7 @@ final class ConfigCommand implements Runnable {
   private static int printDifferences(
       CommandSender sender, ShownConfiguration before, ShownConfiguration after)
       throws IOException, InputException {
-    List<String> differences = before.differences(after);
+    List<String> differences = before.differences(after, sender::send);
     return sender.print(
         differences.isEmpty() ? "There is no difference." : String.join("\n", differences));
   }

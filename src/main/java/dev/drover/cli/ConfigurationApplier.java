@@ -146,15 +146,16 @@ final class ConfigurationApplier {
     return sender.print(response);
   }
 
-  private static String describeDifference(ShownConfiguration present, NamedText file)
+  private String describeDifference(ShownConfiguration present, NamedText file)
       throws IOException, InputException {
-    List<String> differences = present.differences(new ShownConfiguration(0, file.text()));
+    List<String> differences =
+        present.differences(new ShownConfiguration(0, file.text()), client.session()::send);
     return differences.isEmpty()
         ? "The configuration does not change."
         : "Configuration:\n  " + String.join("\n  ", differences) + "\n";
   }
 
-  private static String describeOutdated(
+  private String describeOutdated(
       String name, String mark, Optional<Checkpoint> base, ShownConfiguration present)
       throws IOException, InputException {
     StringBuilder text =
@@ -162,7 +163,9 @@ final class ConfigurationApplier {
             "%s was read at the state %s, but the configuration has changed since"
                 .formatted(name, mark));
     if (base.isPresent()) {
-      text.append(":\n  ").append(String.join("\n  ", base.get().read().differences(present)));
+      text.append(":\n  ")
+          .append(
+              String.join("\n  ", base.get().read().differences(present, client.session()::send)));
     }
     return text.append(
             "\nMaybe `--merge` keeps these changes and adds yours; `--force` overwrites them")

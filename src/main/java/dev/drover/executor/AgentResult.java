@@ -1,7 +1,7 @@
 package dev.drover.executor;
 
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
-import dev.drover.executor.process.SecretMasking;
+import dev.drover.model.config.Secrets;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import java.time.Duration;
@@ -73,7 +73,7 @@ public record AgentResult(
 
   /** Converts the end of an agent that uses OCF exit codes. */
   public static AgentResult fromProgramResult(AgentCall call, ProgramResult programResult) {
-    String errorOutput = SecretMasking.mask(programResult.errorOutput(), call.parameters());
+    String errorOutput = Secrets.of(call.parameters()).maskText(programResult.errorOutput());
     ProgramResult masked =
         new ProgramResult(
             programResult.endKind(),

@@ -7,6 +7,7 @@ import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.protocol.OperatorRequest.ExportState;
 import dev.drover.format.InputException;
+import dev.drover.format.ShellCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -60,7 +61,11 @@ public final class BackupCommand implements Callable<Integer> {
     TextArchive.write(file, cluster + "-backup", files, now);
     return sender.print(
         "Saved %d files in %s%s.%nTo restore them: drover cluster restore --dry-run %s"
-            .formatted(files.size(), file, hasKeys ? ", with private keys" : "", file));
+            .formatted(
+                files.size(),
+                file,
+                hasKeys ? ", with private keys" : "",
+                ShellCommand.quote(file.toString())));
   }
 
   /** Reads the response to {@link ExportState}. */

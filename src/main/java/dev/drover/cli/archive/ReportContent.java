@@ -7,25 +7,23 @@ import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
-import dev.drover.executor.process.SecretMasking;
 import dev.drover.format.InputException;
-import dev.drover.format.yaml.MaskedClusterFile;
-import dev.drover.format.yaml.MaskedClusterFile.MaskedText;
+import dev.drover.format.report.JsonMasking;
+import dev.drover.format.xml.PrivateParameters;
+import dev.drover.format.yaml.ClusterFileWriter;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.Secrets;
 import dev.drover.transport.peer.SiteConfiguration;
+import dev.drover.transport.peer.SiteFileReader;
+import dev.drover.transport.peer.SiteFileWriter;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -33,17 +31,14 @@ import java.util.stream.Collectors;
  * report is needed most when something does not work.
  */
 final class ReportContent {
-  /** Shorter secrets are masked by the names of their settings only, as they are part of words. */
-  private static final int MIN_SECRET_LENGTH = 4;
-
-  private static final Pattern PRIVATE_KEY =
-      Pattern.compile("(?s)-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(-----END [A-Z ]*-----|\\z)");
 
   private final SiteConfiguration operatorSite;
   private final Path siteFile;
   private final Instant start;
   private final Instant now;
-  private final Set<String> secrets = new HashSet<>();
+
+  /** The secrets of the configuration, once it was read. */
+  private Secrets secrets = Secrets.NONE;
 
   /**
    * Creates a collector.
@@ -73,21 +68,25 @@ final class ReportContent {
     texts.put("versions.txt", versions());
     try (CommandSession session = new CommandClient(operatorSite).open()) {
       add(texts, "configuration.yaml", () -> configuration(session));
-      add(texts, "status.txt", () -> send(session, ShowStatus.full(false)));
-      add(texts, "status.json", () -> send(session, ShowStatus.full(true)));
-      add(texts, "events.txt", () -> events(session));
+      add(texts, "status.txt", () -> secrets.maskText(send(session, ShowStatus.full(false))));
+      add(
+          texts,
+          "status.json",
+          () -> JsonMasking.mask(send(session, ShowStatus.full(true)), secrets));
+      add(texts, "events.txt", () -> secrets.maskText(events(session)));
     }
-    add(texts, "site.yaml", () -> Files.readString(siteFile, StandardCharsets.UTF_8));
-    add(texts, "journal.txt", () -> journal.apply(start));
-    texts.replaceAll((name, text) -> mask(text));
+    add(texts, "site.yaml", () -> SiteFileWriter.write(SiteFileReader.read(siteFile)));
+    add(texts, "journal.txt", () -> secrets.maskText(journal.apply(start)));
+
     return texts;
   }
 
-  private static void add(Map<String, String> texts, String name, Part part) {
+  private void add(Map<String, String> texts, String name, Part part) {
     try {
       texts.put(name, part.read());
     } catch (IOException | InputException missing) {
-      texts.put(name, "not available: " + missing.getMessage() + "\n");
+      texts.put(
+          name, "not available: " + secrets.maskText(String.valueOf(missing.getMessage())) + "\n");
     }
   }
 
@@ -114,13 +113,12 @@ final class ReportContent {
 
   /** Returns the configuration without comments, which may contain passwords, too. */
   private String configuration(CommandSession session) throws IOException, InputException {
-    MaskedText masked =
-        MaskedClusterFile.write(
-            ShownConfiguration.read(session).configuration(),
-            SecretMasking::mayBeSecret,
-            SecretMasking::maskSettings);
-    secrets.addAll(masked.secrets());
-    return masked.text();
+    Configuration configuration = ShownConfiguration.read(session).configuration();
+    PrivateParameters isPrivate =
+        ShownConfiguration.findPrivateParameters(session::send, configuration);
+    secrets = Secrets.of(configuration, List.of(), isPrivate);
+    return ClusterFileWriter.write(
+        Secrets.replace(configuration, isPrivate, secret -> Secrets.MASK));
   }
 
   private String events(CommandSession session) throws IOException {
@@ -142,19 +140,5 @@ final class ReportContent {
 
   private static String send(CommandSession session, OperatorRequest request) throws IOException {
     return FailedCommandException.requireSuccess(session.send(request)).text();
-  }
-
-  /** Masks what the configuration keeps secret wherever it occurs, and what looks like a secret. */
-  private String mask(String text) {
-    String masked = PRIVATE_KEY.matcher(text).replaceAll("***");
-    List<String> longestFirst =
-        secrets.stream()
-            .filter(secret -> secret.length() >= MIN_SECRET_LENGTH)
-            .sorted(Comparator.comparingInt(String::length).reversed())
-            .toList();
-    for (String secret : longestFirst) {
-      masked = masked.replace(secret, "***");
-    }
-    return SecretMasking.maskSettings(masked);
   }
 }

@@ -11,6 +11,7 @@ import dev.drover.controller.protocol.OperatorRequest.ExportState;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.format.InputException;
+import dev.drover.format.ShellCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,7 +52,7 @@ public final class RestoreCommand implements Callable<Integer> {
     try (CommandSession session = sender.openSession()) {
       ClusterBackup present = BackupCommand.parse(session.send(new ExportState()));
       RestorePlan plan = RestorePlan.create(present, backup);
-      sender.print(describe(plan, present, backup));
+      sender.print(describe(plan, present, backup, session));
       if (plan.isEmpty()) {
         return ExitCode.OK.number();
       }
@@ -67,13 +68,14 @@ public final class RestoreCommand implements Callable<Integer> {
     }
   }
 
-  private static String describe(RestorePlan plan, ClusterBackup present, ClusterBackup backup)
+  private static String describe(
+      RestorePlan plan, ClusterBackup present, ClusterBackup backup, CommandSession session)
       throws IOException, InputException {
     StringBuilder text = new StringBuilder();
     if (plan.hasNewConfiguration()) {
       List<String> differences =
           new ShownConfiguration(0, present.configuration())
-              .differences(new ShownConfiguration(0, backup.configuration()));
+              .differences(new ShownConfiguration(0, backup.configuration()), session::send);
       appendSection(
           text,
           "Configuration:",
@@ -100,7 +102,7 @@ public final class RestoreCommand implements Callable<Integer> {
         appendSection(
             text,
             "The ticket %s was granted. If no other cluster has it now:".formatted(ticket),
-            List.of("$ drover ticket grant " + ticket));
+            List.of("$ drover ticket grant " + ShellCommand.quote(ticket)));
       }
     }
     return text.toString();

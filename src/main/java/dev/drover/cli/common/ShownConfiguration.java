@@ -1,13 +1,15 @@
 package dev.drover.cli.common;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest;
+import dev.drover.controller.protocol.OperatorRequest.ShowAgentMetadata;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.controller.protocol.ResponseData.ConfigurationState;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
-import dev.drover.executor.process.SecretMasking;
 import dev.drover.format.InputException;
 import dev.drover.format.cib.CibReader;
+import dev.drover.format.xml.PrivateParameters;
 import dev.drover.format.yaml.ClusterFileComparison;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.ClusterFileWriter;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A configuration file of a cluster, with the log index at which it was read.
@@ -115,10 +118,38 @@ public record ShownConfiguration(long index, String text, List<ConfigurationOver
         : ClusterFileReader.readStored(text, fileName(), mistake -> {}).configuration();
   }
 
-  /** Returns a line for each difference of another configuration from this one. */
-  public List<String> differences(ShownConfiguration other) throws IOException, InputException {
-    return ClusterFileComparison.differences(
-        configuration(), other.configuration(), SecretMasking::isSecret);
+  /** Sends a request to the cluster. */
+  @FunctionalInterface
+  public interface Requester {
+    CommandResponse send(OperatorRequest request) throws IOException;
+  }
+
+  /** Returns a line for each difference of another configuration from this one, without secrets. */
+  public List<String> differences(ShownConfiguration other, Requester cluster)
+      throws IOException, InputException {
+    Configuration before = configuration();
+    Configuration after = other.configuration();
+    return before.equals(after)
+        ? List.of()
+        : ClusterFileComparison.differences(
+            before, after, findPrivateParameters(cluster, before, after)::isDeclared);
+  }
+
+  /** Asks the cluster for the metadata of the agents in some configurations. */
+  public static PrivateParameters findPrivateParameters(
+      Requester cluster, Configuration... configurations) throws IOException {
+    PrivateParameters found = new PrivateParameters();
+    for (String agent :
+        Stream.of(configurations)
+            .flatMap(each -> found.findUnknownAgents(each).stream())
+            .distinct()
+            .toList()) {
+      CommandResponse metadata = cluster.send(new ShowAgentMetadata(agent));
+      if (metadata.succeeded()) {
+        found.add(agent, metadata.text());
+      }
+    }
+    return found;
   }
 
   /** Returns the text as a cluster file. */

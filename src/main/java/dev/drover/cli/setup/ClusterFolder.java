@@ -26,6 +26,7 @@ import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -154,6 +155,19 @@ public record ClusterFolder(Path path) {
       DurableFiles.deleteWithoutSync(temporaryFolder);
     }
     return credential.certificate();
+  }
+
+  /** Returns the names in the certificates of all operators, including those of nodes. */
+  List<String> findOperators() throws IOException {
+    List<String> names = new ArrayList<>();
+    for (String folder : CertificateRenewal.findFolders(this)) {
+      if (CertificateRenewal.isOperator(this, folder)) {
+        names.add(folder.replaceFirst("^" + NewClusterNodes.OPERATOR + "-", ""));
+      } else if (Files.isDirectory(nodeFolder(folder).resolve(NewClusterNodes.OPERATOR))) {
+        names.add(NewClusterNodes.OPERATOR + "-" + folder);
+      }
+    }
+    return names;
   }
 
   static CertificateIssuer createIssuer() {

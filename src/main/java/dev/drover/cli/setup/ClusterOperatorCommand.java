@@ -1,11 +1,13 @@
 package dev.drover.cli.setup;
 
+import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.state.OperatorRevocation;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
+import dev.drover.format.SpellingSuggestion;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerIdentity;
 import java.io.IOException;
@@ -14,6 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -93,21 +97,52 @@ final class ClusterOperatorCommand implements Runnable {
   @Command(
       name = "remove",
       description = {
-        "Have the running cluster reject all present certificates of an operator. A certificate that `operator add` or `cluster renew` creates later for the same name is accepted.",
+        "Have the running cluster reject all present certificates of an operator. Only a certificate that `operator add` creates later for the same name is accepted.",
         "Members of older releases do not know this."
       },
       footerHeading = "%nExample:%n",
       footer = "  drover cluster operator remove ann")
   int remove(
       @Mixin SiteOption site,
-      @Parameters(paramLabel = "NAME", description = "The name of the operator.") String name)
+      @Parameters(index = "0", paramLabel = "NAME", description = "The name of the operator.")
+          String name,
+      @Parameters(
+              index = "1",
+              arity = "0..1",
+              paramLabel = "DIR",
+              description = "The directory that `drover cluster init` created, to check the name.")
+          @Nullable Path folderPath)
       throws IOException, InputException {
     if (!PeerIdentity.isValidName(name) || name.equals(site.readOperatorSite().node())) {
       throw new ParameterException(
           spec.commandLine(),
           "found `%s`, expected the name of another operator than you".formatted(name));
     }
-    return site.createSender().sendChange(new OverrideConfiguration(OperatorRevocation.of(name)));
+    CommandSender sender = site.createSender();
+    warnIfUnknown(sender, name, folderPath);
+    return sender.sendChange(new OverrideConfiguration(OperatorRevocation.of(name)));
+  }
+
+  /** An unknown name is removed too, because the operator's directory may have been deleted. */
+  private static void warnIfUnknown(CommandSender sender, String name, @Nullable Path folderPath)
+      throws IOException {
+    if (folderPath == null) {
+      sender.warn(
+          "the name `%s` is not checked, because the cluster keeps no list of operators%nhint: add the directory that `drover cluster init` created"
+              .formatted(name));
+      return;
+    }
+    List<String> known = new ClusterFolder(folderPath).findOperators();
+    if (!known.contains(name)) {
+      sender.warn(
+          "%s has no operator `%s`%s"
+              .formatted(
+                  folderPath,
+                  name,
+                  SpellingSuggestion.closest(name, known)
+                      .map(match -> "\nhint: did you mean `" + match + "`?")
+                      .orElse("")));
+    }
   }
 
   private void checkName(ClusterFolder clusterFolder, String name) {

@@ -7,6 +7,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.Secrets;
 import dev.drover.model.config.SettingSet;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -107,8 +108,18 @@ public record ConfigurationOverride(
         && (value != null || endsAt == null || endsAt.equals(other.endsAt));
   }
 
-  /** Describes the override in one line. */
+  /** Describes the override in one line, in which secrets are masked. */
   public String describe() {
+    String shown =
+        value == null || kind == Kind.LOCATION || isUtilization()
+            ? value
+            : Secrets.maskValue(name, value);
+    return new ConfigurationOverride(kind, target, name, shown, changedAt, endsAt, role)
+        .describeWithSecrets();
+  }
+
+  /** Describes the override in one line. */
+  public String describeWithSecrets() {
     if (OperatorRevocation.isRevocation(this) && value != null) {
       return toSingleLine(OperatorRevocation.describe(this));
     }

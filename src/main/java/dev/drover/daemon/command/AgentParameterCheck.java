@@ -10,13 +10,16 @@ import dev.drover.daemon.execution.AgentQuestionHandler;
 import dev.drover.executor.AgentMetadata;
 import dev.drover.executor.InvalidMetadataException;
 import dev.drover.executor.XmlAgentMetadataReader;
+import dev.drover.format.xml.PrivateParameters;
 import dev.drover.model.config.Configuration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +35,9 @@ final class AgentParameterCheck {
   /** The file that was accepted last, because it is applied right after its preview. */
   private @Nullable ConfigurationFile acceptedFile;
 
+  /** Is collected again after each new configuration, because agents may have changed. */
+  private PrivateParameters privateParameters = new PrivateParameters();
+
   AgentParameterCheck(NodeSurvey survey) {
     this.survey = survey;
   }
@@ -42,6 +48,7 @@ final class AgentParameterCheck {
       Configuration configuration,
       LeaderCommandContext request,
       Runnable onAccepted) {
+    privateParameters = new PrivateParameters();
     ChangedResources changed =
         file.isForced() || file.equals(acceptedFile)
             ? ChangedResources.none()
@@ -60,7 +67,24 @@ final class AgentParameterCheck {
         });
   }
 
-  private static List<Question> questions(Set<String> agents, List<String> nodes) {
+  /** Asks the nodes which parameters of a configuration are private. */
+  void findPrivate(
+      Configuration configuration, String requestedBy, Consumer<PrivateParameters> onFound) {
+    PrivateParameters known = privateParameters;
+    survey.ask(
+        questions(known.findUnknownAgents(configuration), survey.answeringNodes(configuration)),
+        requestedBy,
+        responses -> {
+          responses.forEach(
+              (question, response) ->
+                  known.add(
+                      question.arguments().getOrDefault(AgentQuestionHandler.AGENT, ""),
+                      response.text()));
+          onFound.accept(known);
+        });
+  }
+
+  private static List<Question> questions(Collection<String> agents, List<String> nodes) {
     return nodes.stream()
         .flatMap(
             node ->

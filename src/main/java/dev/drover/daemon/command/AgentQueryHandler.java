@@ -15,7 +15,6 @@ import dev.drover.daemon.command.AgentToolRequests.ShowQuorum;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.membership.ReachableNodes;
 import dev.drover.daemon.rules.ClusterRules;
-import dev.drover.executor.process.SecretMasking;
 import dev.drover.executor.tools.ToolRequestFolder.AgentToolResponse;
 import dev.drover.format.NodeNumber;
 import dev.drover.format.cib.CibQuery;
@@ -169,12 +168,7 @@ final class AgentQueryHandler {
   void queryCib(QueryCib command, AgentQuery request) {
     ClusterState state = withLeader(request.state());
     String xpath = command.xpath();
-    answer(
-        () ->
-            xpath == null
-                ? CibQuery.all(state, SecretMasking::isSecret)
-                : CibQuery.find(state, xpath, SecretMasking::isSecret),
-        request);
+    answer(() -> xpath == null ? CibQuery.all(state) : CibQuery.find(state, xpath), request);
   }
 
   /** Adds that this member leads, which the replicated state does not contain. */

@@ -6,6 +6,7 @@ import dev.drover.controller.protocol.OperatorRequest.SetAttribute;
 import dev.drover.controller.protocol.OperatorRequest.ShowAttributes;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
+import dev.drover.daemon.command.check.NewSettingsCheck;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.LeadershipManager;
@@ -37,6 +38,7 @@ final class AttributeCommandHandler {
           "a dampening of `%d ms`: expected 0 to %d s"
               .formatted(command.dampening().toMillis(), MAX_AWAITED_DAMPENING.toSeconds()));
     }
+    NewSettingsCheck.check(command.node(), command.name(), command.value());
     set(command, request, () -> confirm(request));
   }
 

@@ -89,7 +89,9 @@ public final class CommandRouter {
       PeerIdentity from, @Nullable Connection connection, ClusterMessage.CommandRequest command) {
     Consumer<CommandResponse> respond =
         response -> {
-          CommandResponse visible = ReaderResponseMasking.mask(from, command.command(), response);
+          CommandResponse visible =
+              ReaderResponseMasking.mask(
+                  from, command.command(), response, replicatedState.current().state());
           CommandResponse numbered =
               new CommandResponse(
                   command.requestId(), visible.exitCode(), visible.text(), response.data());

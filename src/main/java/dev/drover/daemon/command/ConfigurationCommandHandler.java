@@ -17,19 +17,20 @@ import dev.drover.controller.state.ConfigurationOverride.Overrides;
 import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
+import dev.drover.daemon.command.check.NewSettingsCheck;
 import dev.drover.daemon.command.check.OperatingSettings;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.rules.ClusterRules;
-import dev.drover.executor.process.SecretMasking;
-import dev.drover.format.yaml.MaskedClusterFile;
+import dev.drover.format.yaml.ClusterFileWriter;
 import dev.drover.model.AgentId;
 import dev.drover.model.NodeKind;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig.GuestNodeConfig;
+import dev.drover.model.config.Secrets;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.source.InvalidRulesException;
@@ -91,22 +92,23 @@ final class ConfigurationCommandHandler {
                 .toResponse(text));
   }
 
-  /** Responds with the configuration for people who may not know its passwords. */
+  /** Responds without secrets, and without comments, which could contain some. */
   void showMasked(ShowConfiguration command, LeaderCommandContext request) {
     ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
-    String text =
-        snapshot.configurationText().isBlank()
-            ? ""
-            : MaskedClusterFile.write(
-                    configurationReader.read(
-                        snapshot.configurationName(), snapshot.configurationText()),
-                    SecretMasking::mayBeSecret,
-                    SecretMasking::maskSettings)
-                .text();
-    request
-        .respond()
-        .accept(
-            new ConfigurationState(snapshot.configurationIndex(), 0, List.of()).toResponse(text));
+    ConfigurationState state = new ConfigurationState(snapshot.configurationIndex(), 0, List.of());
+    if (snapshot.configurationText().isBlank()) {
+      request.respond().accept(state.toResponse(""));
+      return;
+    }
+    Configuration file =
+        configurationReader.read(snapshot.configurationName(), snapshot.configurationText());
+    parameterCheck.findPrivate(
+        file,
+        request.requestedBy(),
+        isPrivate -> {
+          Configuration masked = Secrets.replace(file, isPrivate, secret -> Secrets.MASK);
+          request.respond().accept(state.toResponse(ClusterFileWriter.write(masked)));
+        });
   }
 
   void showIndex(ShowConfigurationIndex command, LeaderCommandContext request) {
@@ -218,6 +220,7 @@ final class ConfigurationCommandHandler {
     rejectRemoteNodes(configuration);
     compatibilityCheck.check(file.name(), file.text(), configuration);
     ReplicatedState.View present = replicatedState.current();
+    NewSettingsCheck.check(file.name(), configuration, present.state().configuration());
     compatibilityCheck.checkAddedAliases(file.name(), file.text(), present.snapshot());
     compatibilityCheck.checkAddedOptions(
         file.name(),
@@ -233,6 +236,7 @@ final class ConfigurationCommandHandler {
       append(List.of(override), request);
       return;
     }
+    NewSettingsCheck.check(override.target(), override.name(), override.value());
     Configuration configuration = request.state().configuration();
     switch (override.kind()) {
       case NODE_ATTRIBUTE -> NameCheck.checkNode(configuration, override.target());
@@ -273,7 +277,7 @@ final class ConfigurationCommandHandler {
 
   private static String comment(ClusterStateSnapshot snapshot) {
     List<String> lines =
-        snapshot.overrides().stream().map(ConfigurationOverride::describe).toList();
+        snapshot.overrides().stream().map(ConfigurationOverride::describeWithSecrets).toList();
     return snapshot.configurationName().endsWith(".xml") ? xmlComment(lines) : yamlComment(lines);
   }
 

@@ -17,6 +17,7 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.rules.ClusterRules;
+import dev.drover.format.ShellCommand;
 import dev.drover.format.cib.PacemakerMoves;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.ClusterAssessment;
@@ -167,7 +168,7 @@ final class LocationCommandHandler {
                     removals,
                     request,
                     "the constraint `%s` of the configuration file still decides where `%s` runs%nRemove it from the file, and run `drover config apply %s`"
-                        .formatted(constraints.get(0), resource, file)));
+                        .formatted(constraints.get(0), resource, ShellCommand.quote(file))));
   }
 
   private void replaceFile(

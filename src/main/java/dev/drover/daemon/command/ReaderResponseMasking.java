@@ -3,28 +3,30 @@ package dev.drover.daemon.command;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ExplainSubject;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
-import dev.drover.executor.process.SecretMasking;
 import dev.drover.format.report.JsonMasking;
+import dev.drover.model.config.Secrets;
+import dev.drover.model.status.ClusterState;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerIdentity;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * Hides passwords in attributes from operators who may only read. The member that such an operator
- * is connected to does this, because leaders of older releases do not.
+ * Hides secrets from operators who may only read. The member that such an operator is connected to
+ * does this, because leaders of older releases do not.
  */
 final class ReaderResponseMasking {
-  private static final String MASK = "***";
 
   /** A line of {@code attribute show}. */
   private static final Pattern ATTRIBUTE =
-      Pattern.compile("(?m)^([^=\n]+)=(.*?)( \\(transient\\))?$");
+      Pattern.compile("(?m)^([^=\n]+)=(.*?)( \\((?:transient|private)\\))?$");
 
   private ReaderResponseMasking() {}
 
   /** Returns the response to a command as its sender may see it. */
-  static CommandResponse mask(PeerIdentity sender, String command, CommandResponse response) {
+  static CommandResponse mask(
+      PeerIdentity sender, String command, CommandResponse response, ClusterState state) {
     boolean isReader =
         OperatorRole.of(sender.role()).filter(role -> role == OperatorRole.READ).isPresent();
     if (!isReader) {
@@ -32,17 +34,22 @@ final class ReaderResponseMasking {
     }
     return switch (command) {
       case "attribute-show" ->
-          CommandResponse.of(response.exitCode(), maskAttributes(response.text()));
+          CommandResponse.of(
+              response.exitCode(), maskAttributes(secrets(state).maskText(response.text())));
       case ShowStatus.VERB, ExplainSubject.VERB, "events" ->
-          CommandResponse.of(response.exitCode(), maskText(response.text()));
+          CommandResponse.of(
+              response.exitCode(), JsonMasking.mask(response.text(), secrets(state)));
       default -> response; // the leader masks the configuration
     };
   }
 
-  private static String maskText(String text) {
-    return text.startsWith("{")
-        ? JsonMasking.mask(text, SecretMasking::mayBeSecret, SecretMasking::maskSettings)
-        : SecretMasking.maskSettings(text);
+  private static Secrets secrets(ClusterState state) {
+    return Secrets.of(
+        state.configuration(),
+        state.status().nodes().stream()
+            .flatMap(node -> Stream.of(node.attributes(), node.privateAttributes()))
+            .toList(),
+        Secrets.WITHOUT_METADATA);
   }
 
   private static String maskAttributes(String lines) {
@@ -51,11 +58,9 @@ final class ReaderResponseMasking {
         .replaceAll(
             attribute ->
                 Matcher.quoteReplacement(
-                    SecretMasking.mayBeSecret(attribute.group(1))
-                        ? attribute.group(1)
-                            + "="
-                            + MASK
-                            + (attribute.group(3) == null ? "" : attribute.group(3))
-                        : attribute.group()));
+                    attribute.group(1)
+                        + "="
+                        + Secrets.maskValue(attribute.group(1), attribute.group(2))
+                        + (attribute.group(3) == null ? "" : attribute.group(3))));
   }
 }

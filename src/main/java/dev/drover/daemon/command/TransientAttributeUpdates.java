@@ -2,6 +2,7 @@ package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.state.StatusDraft;
+import dev.drover.model.config.Secrets;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.scheduler.conditions.ConditionContext;
@@ -255,7 +256,9 @@ final class TransientAttributeUpdates {
                     .formatted(
                         name.attribute,
                         name.node,
-                        pendingValue.value == null ? "removed" : "`" + pendingValue.value + "`")));
+                        pendingValue.value == null
+                            ? "removed"
+                            : "`" + Secrets.maskValue(name.attribute, pendingValue.value) + "`")));
     leader.change(
         status ->
             changes.forEach(

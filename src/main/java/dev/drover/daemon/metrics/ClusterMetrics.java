@@ -5,7 +5,6 @@ import dev.drover.controller.state.ClusterStateSnapshot.LastChange;
 import dev.drover.daemon.command.ClusterObserver.UndecidedObservation;
 import dev.drover.daemon.diagnosis.ClusterObservation;
 import dev.drover.daemon.diagnosis.ClusterProblemFinder;
-import dev.drover.executor.process.SecretMasking;
 import dev.drover.format.report.ClusterStatusData.Votes;
 import dev.drover.model.NodeKind;
 import dev.drover.model.ResourceKind;
@@ -13,6 +12,7 @@ import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.Secrets;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.model.plan.Decision;
@@ -164,8 +164,16 @@ final class ClusterMetrics {
           .forEach(
               (name, value) -> {
                 if (HIDDEN_ATTRIBUTES.stream().noneMatch(name::startsWith)
-                    && !SecretMasking.mayBeSecret(name)) {
-                  values.put(Tags.of("node", node.name(), "name", name, "value", value), 1.0);
+                    && !Secrets.isSecretName(name)) {
+                  values.put(
+                      Tags.of(
+                          "node",
+                          node.name(),
+                          "name",
+                          name,
+                          "value",
+                          Secrets.maskValue(name, value)),
+                      1.0);
                 }
               });
     }

@@ -4,9 +4,9 @@ import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.process.ProgramRunner.Program;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
-import dev.drover.executor.process.SecretMasking;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentCall;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
+import dev.drover.model.config.Secrets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -169,7 +169,8 @@ public final class FenceAgentProgram implements FenceAgent {
   /** Returns the last part of the error output in one line. The last messages explain most. */
   private static String lastErrorOutput(FenceAgentCall call, String errorOutput) {
     List<String> lines =
-        SecretMasking.mask(errorOutput, call.parameters())
+        Secrets.of(call.parameters())
+            .maskText(errorOutput)
             .lines()
             .map(String::strip)
             .filter(line -> !line.isEmpty())

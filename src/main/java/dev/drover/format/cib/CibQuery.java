@@ -3,11 +3,11 @@ package dev.drover.format.cib;
 import dev.drover.format.NodeNumber;
 import dev.drover.format.xml.XmlElement;
 import dev.drover.format.xml.XmlWriter;
+import dev.drover.model.config.Secrets;
 import dev.drover.model.status.ClusterState;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -31,31 +31,25 @@ import org.w3c.dom.NodeList;
  * because agents connect to all nodes that are online.
  */
 public final class CibQuery {
-  private static final String MASK = "***";
+
   private static final String SOURCE = "source";
 
   private CibQuery() {}
 
-  /**
-   * Returns the complete state as XML.
-   *
-   * @param isSecret whether the value of a resource parameter must be masked
-   */
-  public static String all(ClusterState state, Predicate<String> isSecret) {
-    return write(toPublicTree(state, isSecret));
+  /** Returns the complete state as XML, without secrets. */
+  public static String all(ClusterState state) {
+    return write(toPublicTree(state));
   }
 
   /**
    * Returns the elements that an XPath expression selects, as XML. Several elements are children of
    * an element {@code xpath-query}.
    *
-   * @param isSecret whether the value of a resource parameter must be masked
    * @return null if nothing matches
    * @throws IllegalArgumentException if the expression is invalid; the message is for people
    */
-  public static @Nullable String find(
-      ClusterState state, String xpath, Predicate<String> isSecret) {
-    List<XmlElement> matches = select(toDocument(toPublicTree(state, isSecret)), xpath);
+  public static @Nullable String find(ClusterState state, String xpath) {
+    List<XmlElement> matches = select(toDocument(toPublicTree(state)), xpath);
     if (matches.isEmpty()) {
       return null;
     }
@@ -67,13 +61,18 @@ public final class CibQuery {
     return write(list);
   }
 
-  private static XmlElement toPublicTree(ClusterState state, Predicate<String> isSecret) {
+  private static XmlElement toPublicTree(ClusterState state) {
     XmlElement tree = CibWriter.toTree(state);
     tree.selfAndDescendants()
         .filter(element -> element.is("instance_attributes"))
         .flatMap(parameters -> parameters.children("nvpair"))
-        .filter(parameter -> isSecret.test(parameter.get("name", "")))
-        .forEach(parameter -> parameter.attributes().put("value", MASK));
+        .forEach(
+            parameter ->
+                parameter
+                    .attributes()
+                    .computeIfPresent(
+                        "value",
+                        (key, value) -> Secrets.maskValue(parameter.get("name", ""), value)));
     String leader = tree.get("dc-uuid");
     tree.selfAndDescendants()
         .filter(element -> element.is("node", "node_state"))

@@ -6,49 +6,40 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.drover.model.config.Secrets;
 import java.util.Map;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 
-/** Masks secrets in JSON, which stays valid. */
+/** Masks the values of a JSON document, which stays valid. */
 public final class JsonMasking {
   private static final JsonMapper JSON = new JsonMapper();
 
-  private final Predicate<String> isSecret;
-  private final UnaryOperator<String> maskText;
+  private JsonMasking() {}
 
-  private JsonMasking(Predicate<String> isSecret, UnaryOperator<String> maskText) {
-    this.isSecret = isSecret;
-    this.maskText = maskText;
-  }
-
-  /**
-   * Replaces secrets.
-   *
-   * @param isSecret whether the member with a name contains one
-   * @param maskText replaces those in other texts
-   */
-  public static String mask(
-      String json, Predicate<String> isSecret, UnaryOperator<String> maskText) {
+  /** Masks a report: each value if it is JSON, else the whole text. */
+  public static String mask(String report, Secrets secrets) {
+    if (!report.startsWith("{")) {
+      return secrets.maskText(report);
+    }
     try {
-      JsonNode masked = new JsonMasking(isSecret, maskText).mask(JSON.readTree(json));
-      return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(masked);
-    } catch (JsonProcessingException invalid) {
-      throw new IllegalArgumentException("expected JSON", invalid);
+      return JSON.writerWithDefaultPrettyPrinter()
+          .writeValueAsString(mask("", JSON.readTree(report), secrets));
+    } catch (JsonProcessingException otherText) {
+      return secrets.maskText(report);
     }
   }
 
-  private JsonNode mask(JsonNode node) {
+  private static JsonNode mask(String name, JsonNode node, Secrets secrets) {
     if (node instanceof ObjectNode object) {
       for (Map.Entry<String, JsonNode> member : object.properties()) {
-        boolean isMasked = member.getValue().isTextual() && isSecret.test(member.getKey());
-        member.setValue(isMasked ? TextNode.valueOf("***") : mask(member.getValue()));
+        member.setValue(mask(member.getKey(), member.getValue(), secrets));
       }
     } else if (node instanceof ArrayNode array) {
       for (int i = 0; i < array.size(); i++) {
-        array.set(i, mask(array.get(i)));
+        array.set(i, mask("", array.get(i), secrets));
       }
     }
-    return node.isTextual() ? TextNode.valueOf(maskText.apply(node.asText())) : node;
+    return node.isTextual()
+        ? TextNode.valueOf(secrets.maskText(Secrets.maskValue(name, node.asText())))
+        : node;
   }
 }

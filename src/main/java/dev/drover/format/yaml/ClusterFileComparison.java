@@ -1,40 +1,49 @@
 package dev.drover.format.yaml;
 
 import dev.drover.format.InputException;
+import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.Secrets;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the differences between two configurations, one in each line. */
 public final class ClusterFileComparison {
   private static final int MAX_VALUE_LENGTH = 120;
-  private static final String MASK = "***";
 
-  private final Predicate<String> isSecret;
+  /** Stands for a secret during the comparison, so that a changed one is found. */
+  private static final Pattern NUMBERED_MASK = Pattern.compile("\\*{3}\\d+\\*{3}");
+
   private final List<String> lines = new ArrayList<>();
 
-  private ClusterFileComparison(Predicate<String> isSecret) {
-    this.isSecret = isSecret;
-  }
+  private ClusterFileComparison() {}
 
   /**
    * Returns a line for each difference. It begins with {@code +} for an addition, {@code -} for a
-   * removal, and {@code ~} for another value. Form and comments of files do not matter.
-   *
-   * @param isSecret returns whether the values of parameters with this name must not be shown
+   * removal, and {@code ~} for another value. Form and comments of files do not matter. Secrets are
+   * masked.
    */
   public static List<String> differences(
-      Configuration before, Configuration after, Predicate<String> isSecret) {
-    ClusterFileComparison comparison = new ClusterFileComparison(isSecret);
-    comparison.compare("", tree(before), tree(after));
-    return comparison.lines;
+      Configuration before, Configuration after, BiPredicate<AgentId, String> isPrivate) {
+    Map<String, Integer> numbers = new HashMap<>();
+    UnaryOperator<String> mask =
+        secret ->
+            Secrets.MASK + numbers.computeIfAbsent(secret, added -> numbers.size()) + Secrets.MASK;
+    ClusterFileComparison comparison = new ClusterFileComparison();
+    comparison.compare(
+        "",
+        tree(Secrets.replace(before, isPrivate, mask)),
+        tree(Secrets.replace(after, isPrivate, mask)));
+    return comparison.lines.stream().map(ClusterFileComparison::withoutNumbers).toList();
   }
 
   private static YamlNode tree(Configuration configuration) {
@@ -50,9 +59,9 @@ public final class ClusterFileComparison {
       return;
     }
     if (before == null) {
-      lines.add("+ " + path + text(path, after));
+      lines.add("+ " + path + text(after));
     } else if (after == null) {
-      lines.add("- " + path + text(path, before));
+      lines.add("- " + path + text(before));
     } else {
       Optional<Map<String, YamlNode>> itemsBefore = NamedItems.of(before);
       Optional<Map<String, YamlNode>> itemsAfter = NamedItems.of(after);
@@ -61,8 +70,7 @@ public final class ClusterFileComparison {
         compareItems(path, itemsBefore.get(), itemsAfter.get());
       }
       if (lines.size() == count) {
-        lines.add(
-            "~ " + path + text(path, before) + " ->" + text(path, after).replaceFirst("^:", ""));
+        lines.add("~ " + path + text(before) + " ->" + text(after).replaceFirst("^:", ""));
       }
     }
   }
@@ -76,32 +84,16 @@ public final class ClusterFileComparison {
   }
 
   /** Returns a value after a colon, on one line; nothing for a missing value. */
-  private String text(String path, @Nullable YamlNode node) {
-    String name = path.substring(path.lastIndexOf(' ') + 1);
-    YamlNode shown = node == null ? null : withoutSecrets(name, node);
+  private static String text(@Nullable YamlNode shown) {
     if (shown == null || (shown instanceof YamlNode.Scalar scalar && scalar.isMissing())) {
       return "";
     }
-    String text = YamlNodes.toLine(shown);
+    String text = withoutNumbers(YamlNodes.toLine(shown));
     return ": "
         + (text.length() <= MAX_VALUE_LENGTH ? text : text.substring(0, MAX_VALUE_LENGTH) + "…");
   }
 
-  private YamlNode withoutSecrets(String name, YamlNode node) {
-    if (node instanceof YamlNode.Mapping map) {
-      Map<String, YamlNode.Entry> entries = new LinkedHashMap<>();
-      map.entries()
-          .forEach(
-              (key, entry) ->
-                  entries.put(
-                      key,
-                      new YamlNode.Entry(entry.keyPosition(), withoutSecrets(key, entry.value()))));
-      return new YamlNode.Mapping(entries, map.position());
-    }
-    if (node instanceof YamlNode.Sequence list) {
-      return new YamlNode.Sequence(
-          list.items().stream().map(item -> withoutSecrets(name, item)).toList(), list.position());
-    }
-    return isSecret.test(name) ? new YamlNode.Scalar(MASK, node.position()) : node;
+  private static String withoutNumbers(String text) {
+    return NUMBERED_MASK.matcher(text).replaceAll(Secrets.MASK);
   }
 }

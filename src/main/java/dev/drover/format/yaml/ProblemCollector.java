@@ -37,10 +37,6 @@ public final class ProblemCollector {
     return new ProblemCollector(source, true);
   }
 
-  boolean isStored() {
-    return isStored;
-  }
-
   public void add(
       TextPosition position, String found, String expected, @Nullable String suggestion) {
     if (problems.size() < LIMIT) {

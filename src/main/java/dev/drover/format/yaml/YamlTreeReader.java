@@ -44,11 +44,11 @@ public final class YamlTreeReader {
   /** The maximum size of a file in bytes. */
   private static final int MAX_SIZE = 16 << 20;
 
-  /** The maximum length of a value. The parser's time grows with the square of it. */
+  /**
+   * The maximum length of a value. The parser's time grows with the square of it. No stored
+   * configuration exceeds it, because no entry of the replicated log is larger.
+   */
   private static final int MAX_VALUE_LENGTH = 1 << 20;
-
-  /** No entry of the replicated log is larger, so no stored configuration has a longer value. */
-  private static final int MAX_STORED_VALUE_LENGTH = 4 << 20;
 
   private static final int MAX_DEPTH = 40;
 
@@ -89,16 +89,14 @@ public final class YamlTreeReader {
     /** More than the parser reads in advance. */
     private static final int LOOKAHEAD = 8192;
 
-    private final int limit;
     private int count;
 
-    LimitedReader(String text, int limit) {
+    LimitedReader(String text) {
       super(text);
-      this.limit = limit;
     }
 
     boolean isExceeded() {
-      return count > limit + LOOKAHEAD;
+      return count > MAX_VALUE_LENGTH + LOOKAHEAD;
     }
 
     @Override
@@ -114,8 +112,7 @@ public final class YamlTreeReader {
   private YamlTreeReader(String text, ProblemCollector problems, NodeListener listener) {
     LoaderOptions limits = new LoaderOptions();
     limits.setCodePointLimit(MAX_SIZE);
-    this.input =
-        new LimitedReader(text, problems.isStored() ? MAX_STORED_VALUE_LENGTH : MAX_VALUE_LENGTH);
+    this.input = new LimitedReader(text);
     this.parser = new ParserImpl(new StreamReader(input), limits);
     this.problems = problems;
     this.listener = listener;
@@ -227,7 +224,7 @@ public final class YamlTreeReader {
         throw problems.stopWith(
             position(event.getEndMark()),
             "a longer value or comment",
-            "at most " + input.limit + " characters");
+            "at most " + MAX_VALUE_LENGTH + " characters");
       }
       String message = String.valueOf(e.getMessage()).lines().findFirst().orElse("something else");
       throw problems.stopWith(position(event.getEndMark()), message, "YAML");

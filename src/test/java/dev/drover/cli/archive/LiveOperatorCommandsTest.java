@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.drover.cli.Drover;
 import dev.drover.daemon.TestCluster;
+import dev.drover.daemon.TestScripts;
+import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteFileReader;
@@ -46,12 +49,36 @@ class LiveOperatorCommandsTest {
           agent: ocf:test:service
           parameters: {api_token: secret-parameter}
           operations: [{operation: monitor, interval: 10s, parameters: {key: secret-operation}}]
+        - primitive: db
+          agent: ocf:test:private
+          parameters:
+            pin: secret-private
+            pwd: secret-pwd
+            hexadecimal_kg: secret-kg
+            url: postgres://u:secret-url@db/shop
+          operations: [{operation: monitor, interval: 10s, parameters: {dsn: host=db password=secret-dsn}}]
         - primitive: power
           agent: stonith:fence_ring
           parameters: {pcmk_host_list: "a", passwd: secret-device}
         - bundle: box
           options: {target-role: Stopped}
           container: {engine: podman, image: x, options: "-e PASSWORD=secret-container"}
+      alerts:
+        - alert: chat
+          path: /bin/true
+          recipients: ["https://u:secret-recipient@chat.example", "https://chat.example/secret-path"]
+      """;
+
+  /** An agent with a private parameter. Its start fails, and it prints other secrets. */
+  private static final String AGENT =
+      """
+      #!/bin/sh
+      case "$1" in
+        meta-data) echo '<resource-agent name="private"><parameters>
+          <parameter name="pin" private="1"/></parameters></resource-agent>' ;;
+        start) echo "ocf-exit-reason:no access to $OCF_RESKEY_url with $OCF_RESKEY_pwd" >&2; exit 1 ;;
+        monitor) exit 7 ;;
+      esac
       """;
 
   private TestCluster cluster;
@@ -61,6 +88,7 @@ class LiveOperatorCommandsTest {
   void start(@TempDir Path temporaryFolder) throws Exception {
     folder = temporaryFolder;
     cluster = new TestCluster(folder, "a");
+    TestScripts.write(folder, "ocf/resource.d/test/private", AGENT);
     cluster.addOperator("rita", OperatorRole.READ);
     cluster.addOperator("otto", OperatorRole.OPERATE);
     for (String operator : List.of("ann", "rita", "otto")) {
@@ -101,15 +129,48 @@ class LiveOperatorCommandsTest {
 
   @Test
   @Order(1)
-  void readerSeesEverythingButPasswords() {
+  void readerSeesEverythingButPasswords() throws Exception {
     assertRun(0, "", "ann", "attribute set a db_password secret-word");
     for (String command : List.of("status --full", "events", "attribute show a")) {
       String shown = assertRun(0, "db_password", "rita", command);
-      assertFalse(shown.contains("secret-word"), shown);
+      assertFalse(shown.contains("secret-"), shown);
+    }
+    assertRun(0, "", "ann", "attribute set --transient a dsn postgres://u:secret-transient@db");
+    cluster.waitUntil(
+        "the start has failed",
+        () -> run("rita", "status").contains("no access to postgres://u:***@db/shop with ***"));
+    for (String command :
+        List.of(
+            "status --full",
+            "status --output-as json",
+            "events",
+            "attribute show a",
+            "why db",
+            "why a",
+            "resource config",
+            "alert list")) {
+      String shown = assertRun(0, "", "rita", command);
+      assertFalse(shown.contains("secret-"), shown);
     }
     String configuration = assertRun(0, "api_token: '***'", "rita", "config show");
     assertFalse(configuration.contains("secret-"), configuration);
-    assertTrue(configuration.contains("ocf:test:service"), configuration);
+    assertTrue(configuration.contains("postgres://u:***@db/shop"), configuration);
+    Path masked = Files.writeString(path("masked.yaml"), configuration.substring("0\n".length()));
+    String refusal =
+        assertRun(65, "db: found the mask `***` in `pin`", "ann", "config apply --force " + masked);
+    assertFalse(refusal.contains("secret-"), refusal);
+    Path changed =
+        Files.writeString(path("changed.yaml"), CONFIGURATION.replace("secret-", "secret-new-"));
+    String difference =
+        assertRun(
+            0,
+            "~ resources / db / parameters / pin: \"***\" -> \"***\"",
+            "ann",
+            "config diff " + changed);
+    assertFalse(difference.contains("secret-"), difference);
+    assertRun(65, "a: found the mask", "ann", "attribute set a db_password ***");
+    assertRun(0, CONFIGURATION, "otto", "config show");
+    assertRun(0, "`db_password` of a is `secret-word`", "ann", "config show");
     for (String command :
         List.of("node standby a", "resource disable web", "resource cleanup web")) {
       assertRun(1, "this needs the role `operate`", "rita", command);
@@ -166,6 +227,12 @@ class LiveOperatorCommandsTest {
     assertTrue(saved.get("events.txt").contains("web on a: start succeeded"), saved::toString);
     assertTrue(saved.get("configuration.yaml").contains("fence_ring"), saved::toString);
 
+    String file = saved.get("configuration.yaml");
+    assertEquals(4, ClusterFileReader.read(file, "report").configuration().resources().size());
+    assertTrue(new JsonMapper().readTree(saved.get("status.json")).isObject(), saved::toString);
+    assertEquals(
+        "ring",
+        SiteFileReader.read(Files.writeString(path("s.yaml"), saved.get("site.yaml"))).cluster());
     Path siteFile = folder.resolve("ann.yaml");
     Files.writeString(
         folder.resolve("commented.yaml"), Files.readString(siteFile) + "# password: secret-site\n");
@@ -173,6 +240,7 @@ class LiveOperatorCommandsTest {
         """
         fence_ring -p secret-device failed
         fence_ring --password=secret-log
+        db: secret-private was refused
         -----BEGIN PRIVATE KEY-----
         secret-key
         -----END PRIVATE KEY-----
@@ -189,6 +257,7 @@ class LiveOperatorCommandsTest {
     for (Map<String, String> report : List.of(saved, texts)) {
       report.forEach((name, text) -> assertFalse(text.contains("secret-"), name + "\n" + text));
     }
+    assertFalse(cluster.log().contains("secret-"), cluster::log);
   }
 
   @Test
@@ -201,20 +270,25 @@ class LiveOperatorCommandsTest {
 
     assertRun(0, "done", "ann", "resource clear web");
     assertRun(0, "done", "ann", "node standby a");
+    assertRun(0, "done", "ann", "attribute set a db_password secret-other");
     assertRun(0, "applied", "ann", "resource delete power --force");
     String changed = run("ann", "config show");
     String plan = assertRun(0, "+ resources / power", "ann", restore("--dry-run "));
     assertTrue(plan.contains("  web is banned from a\n"), plan);
     assertTrue(plan.contains("  `standby` of a is no longer overridden\n"), plan);
+    assertTrue(plan.contains("`db_password` of a is `***`"), plan);
+    assertFalse(plan.contains("secret-"), plan);
     assertEquals(changed, run("ann", "config show"));
 
     assertRun(0, "restored", "ann", restore(""));
-    assertEquals(before, run("ann", "config show"));
+    assertEquals(
+        before.lines().sorted().toList(), run("ann", "config show").lines().sorted().toList());
 
     FutureTask<String> following = new FutureTask<>(() -> run("rita", "events --follow"));
     new Thread(following).start();
     try {
-      assertRun(0, "done", "ann", "cluster operator remove rita");
+      assertRun(0, "the name `rita` is not checked", "ann", "cluster operator remove rita");
+      assertRun(0, "has no operator `rota`", "ann", "cluster operator remove rota " + folder);
       String followed = following.get(1, TimeUnit.MINUTES);
       assertTrue(
           followed.startsWith("1\n") && followed.contains("the operator `rita` was removed"),

@@ -64,4 +64,14 @@ class ClusterOperatorCommandTest extends ClusterCommandTestBase {
     assertEquals(0, add(shop, "ann", "read"), this::allOutput);
     assertEquals(73, add(shop, "ann", "administer"), this::allOutput);
   }
+
+  @Test
+  void findsOperatorsByTheNamesInTheirCertificates() throws IOException {
+    Path shop = createCluster();
+    assertEquals(0, add(shop, "ann", "read"), this::allOutput);
+
+    assertEquals(
+        List.of("operator-alice", "operator-bob", "operator-carol", "operator", "ann"),
+        new ClusterFolder(shop).findOperators());
+  }
 }

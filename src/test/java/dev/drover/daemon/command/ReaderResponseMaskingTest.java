@@ -3,6 +3,9 @@ package dev.drover.daemon.command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.state.ClusterStateSnapshot;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.status.ClusterState;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerIdentity;
 import org.junit.jupiter.api.Test;
@@ -10,7 +13,12 @@ import org.junit.jupiter.api.Test;
 class ReaderResponseMaskingTest {
   private static String shown(OperatorRole role, String command, String text) {
     PeerIdentity sender = new PeerIdentity("ring", role.certificateRole(), "ann");
-    return ReaderResponseMasking.mask(sender, command, CommandResponse.ok(text)).text();
+    return ReaderResponseMasking.mask(
+            sender,
+            command,
+            CommandResponse.ok(text),
+            new ClusterState(Configuration.EMPTY, ClusterStateSnapshot.empty().status()))
+        .text();
   }
 
   @Test

@@ -44,7 +44,7 @@ class CibQueryTest {
   }
 
   private @Nullable String find(String xpath) {
-    return CibQuery.find(state, xpath, name -> name.contains("passwd"));
+    return CibQuery.find(state, xpath);
   }
 
   /** The agent {@code rabbitmq-cluster} takes the value from each line. */
@@ -81,12 +81,12 @@ class CibQueryTest {
     String number = Long.toString(NodeNumber.of("n2", "n2"));
     String found = String.valueOf(find("//*[starts-with(name(), 'node') and @id=/cib/@dc-uuid]"));
     assertTrue(found.contains("<node id=") && found.contains("<node_state id="), found);
-    assertTrue(CibQuery.all(state, name -> false).contains("dc-uuid=\"" + number + "\""), number);
+    assertTrue(CibQuery.all(state).contains("dc-uuid=\"" + number + "\""), number);
   }
 
   @Test
   void masksPasswords() {
-    String all = CibQuery.all(state, name -> name.contains("passwd"));
+    String all = CibQuery.all(state);
     assertTrue(all.startsWith("<cib "), all);
     assertFalse(all.contains("geheim"), all);
     assertNull(find("//nvpair[@value='geheim']"));

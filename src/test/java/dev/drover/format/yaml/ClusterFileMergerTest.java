@@ -3,6 +3,7 @@ package dev.drover.format.yaml;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.format.yaml.ClusterFileMerger.MergeResult;
+import dev.drover.model.config.Secrets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +25,7 @@ class ClusterFileMergerTest {
     return ClusterFileComparison.differences(
         ClusterFileReader.read(before, "before").configuration(),
         ClusterFileReader.read(after, "after").configuration(),
-        "password"::equals);
+        Secrets.WITHOUT_METADATA);
   }
 
   private static MergeResult merge(String changed, String present) throws Exception {

@@ -93,13 +93,12 @@ class YamlTreeReaderTest {
   }
 
   @Test
-  void longValueIsRejectedUnlessStored() throws InputException {
+  void valueIsLimitedToTheSizeOfLogEntry() throws InputException {
     String text = "a: 1\nb: " + "x ".repeat(600_000) + "x";
 
     assertEquals(
         "test.yaml:2:2: found `a longer value or comment`, expected at most 1048576 characters",
         assertThrows(InputException.class, () -> parse(text)).getMessage());
-    assertEquals(
-        "a map", YamlTreeReader.parse(text, ProblemCollector.forStoredText("t")).displayText());
+    assertEquals("a map", parse(text.substring(0, 1 << 20)).displayText());
   }
 }

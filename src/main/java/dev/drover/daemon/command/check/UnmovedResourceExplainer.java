@@ -137,7 +137,7 @@ public record UnmovedResourceExplainer(Configuration configuration, Decision dec
                 constraint.node());
     String end =
         "; `drover resource clear %s` ends that"
-            .formatted(ShellCommand.quote(constraint.resource()));
+            .formatted(ShellCommand.quote(String.valueOf(constraint.resource())));
     return Overrides.isOverride(constraint)
         ? "another command " + effect + end
         : "the constraint `%s` %s%s"

@@ -1,0 +1,223 @@
+package dev.drover.model.config;
+
+import dev.drover.model.AgentId;
+import dev.drover.model.config.ConfigurationSettings.Owner;
+import dev.drover.model.config.ConfigurationSettings.Setting;
+import dev.drover.model.fact.ValueParser;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Finds and masks passwords and other secrets in values. Documents are masked before they are
+ * written, so they stay valid. An instance also knows secrets that free text may repeat.
+ */
+public final class Secrets {
+  public static final String MASK = "***";
+
+  /** Knows no values, and masks only what looks like a secret. */
+  public static final Secrets NONE = new Secrets(List.of());
+
+  /** Stands for agents' metadata where there is none: no parameter counts as private. */
+  public static final BiPredicate<AgentId, String> WITHOUT_METADATA = (agent, name) -> false;
+
+  /** Shorter secrets of a configuration are not searched in texts, as they are parts of words. */
+  private static final int MIN_LENGTH = 4;
+
+  private static final String SECRET_WORD =
+      "passw|passphrase|pass(?![a-z])|pwd|(?<![a-z])pw(?![a-z])|secret|token|community|credential|hexadecimal.kg";
+
+  /** Matches the names of secrets, but not of files or scripts with one, nor of failure records. */
+  private static final Pattern SECRET_NAME =
+      Pattern.compile(
+          "(?is)(?!fail-count-|last-failure-|.*(script|file)$).*("
+              + SECRET_WORD
+              + "|(api|private|access)_?key|key$).*");
+
+  /**
+   * Matches {@code NAME=VALUE}, {@code "NAME": "VALUE"}, {@code --NAME VALUE}, and the {@code
+   * `NAME` of NODE is `VALUE`} of events that older releases have stored.
+   */
+  private static final Pattern SETTING =
+      Pattern.compile(
+          "(?i)((?:"
+              + SECRET_WORD
+              + "|key)[\\w.-]{0,60})"
+              + "(?:[\"'`]?(?: ?[=:] ?| (?:of [^ `]{1,99} )?is (?=`))|(?<=--[\\w.-]{1,99}) )"
+              + "(?:\"([^\"\n]*)|'([^'\n]*)|`([^`\n]*)|([^\\s\"'`]+))");
+
+  private static final Pattern PRIVATE_KEY =
+      Pattern.compile("(?s)(-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(?:-----END [A-Z ]*-----|\\z))");
+
+  /** Matches a password, or a token in place of the user. */
+  private static final Pattern URL_CREDENTIAL =
+      Pattern.compile(
+          "://[^\\s/:@]{0,200}(?:@[^\\s/:@]{1,200})?:(\\S{1,1000})@|https?://([^\\s/:@]{1,1000})@");
+
+  private static final Pattern URL_PATH = Pattern.compile("https?://[^\\s/]{1,1000}/([^\\s\"'`]+)");
+
+  /** Matches a part of a URL that suggests that its path grants access. */
+  private static final Pattern SECRET_URL =
+      Pattern.compile("(?i)hook|/\\*\\*\\*$|/(?=[\\w:-]{0,99}\\d)[\\w:-]{20,}(?:[/?]|$)");
+
+  /** The longest first, because a secret may be a part of another one. */
+  private final List<String> values;
+
+  private Secrets(List<String> values) {
+    this.values =
+        values.stream()
+            .filter(value -> !value.isBlank() && ValueParser.parseBoolean(value).isEmpty())
+            .distinct()
+            .sorted(Comparator.comparingInt(String::length).reversed())
+            .toList();
+  }
+
+  /** Returns the secrets among the parameters of an agent. */
+  public static Secrets of(Map<String, String> parameters) {
+    return new Secrets(
+        settings(parameters).stream()
+            .flatMap(each -> find(each, WITHOUT_METADATA).stream())
+            .toList());
+  }
+
+  /**
+   * Returns the secrets of a cluster.
+   *
+   * @param attributes transient attributes of each node
+   * @param isPrivate whether an agent declares a parameter as private
+   */
+  public static Secrets of(
+      Configuration configuration,
+      List<Map<String, String>> attributes,
+      BiPredicate<AgentId, String> isPrivate) {
+    List<Setting> settings = ConfigurationSettings.list(configuration);
+    attributes.forEach(each -> settings.addAll(settings(each)));
+    // To mask a name that everybody knows would reveal that it is also a password.
+    Set<String> names = new HashSet<>();
+    configuration.nodes().forEach(node -> names.add(node.name()));
+    settings.forEach(setting -> names.add(setting.owner().name()));
+    return new Secrets(
+        settings.stream()
+            .flatMap(setting -> find(setting, isPrivate).stream())
+            .filter(secret -> secret.length() >= MIN_LENGTH && !names.contains(secret))
+            .toList());
+  }
+
+  private static List<Setting> settings(Map<String, String> values) {
+    return values.entrySet().stream().map(each -> setting(each.getKey(), each.getValue())).toList();
+  }
+
+  private static Setting setting(String name, String value) {
+    return new Setting(Owner.named(""), name, value);
+  }
+
+  /** Masks the known secrets in a text, and whatever else looks like a secret. */
+  public String maskText(String text) {
+    String masked = text;
+    for (String secret : values) {
+      masked = masked.replace(secret, MASK);
+    }
+    return replaceParts(masked, false, secret -> MASK);
+  }
+
+  /** Returns whether the whole value of a setting with this name is secret. */
+  public static boolean isSecretName(String name) {
+    return SECRET_NAME.matcher(name).matches();
+  }
+
+  /** Masks the value of a setting, or its secret parts. */
+  public static String maskValue(String name, String value) {
+    return replace(setting(name, value), WITHOUT_METADATA, secret -> MASK);
+  }
+
+  /**
+   * Replaces each secret in a configuration.
+   *
+   * @param isPrivate whether an agent declares a parameter as private
+   */
+  public static Configuration replace(
+      Configuration configuration,
+      BiPredicate<AgentId, String> isPrivate,
+      UnaryOperator<String> replacement) {
+    return ConfigurationSettings.replace(
+        configuration, setting -> replace(setting, isPrivate, replacement));
+  }
+
+  /**
+   * Returns whether a value has the mask in place of a secret, so that it was copied from output.
+   */
+  public static boolean isMasked(String name, String value) {
+    return value.equals(MASK) || find(setting(name, value), WITHOUT_METADATA).contains(MASK);
+  }
+
+  private static List<String> find(Setting setting, BiPredicate<AgentId, String> isPrivate) {
+    List<String> found = new ArrayList<>();
+    replace(
+        setting,
+        isPrivate,
+        secret -> {
+          found.add(secret);
+          return secret;
+        });
+    return found;
+  }
+
+  private static String replace(
+      Setting setting, BiPredicate<AgentId, String> isPrivate, UnaryOperator<String> replacement) {
+    String name = setting.name();
+    if (isSecretName(name)
+        || setting.owner().agents().stream().anyMatch(agent -> isPrivate.test(agent, name))) {
+      return replacement.apply(setting.value());
+    }
+    boolean isWebhook = setting.owner().isAlert() || SECRET_URL.matcher(name).find();
+    return replaceParts(setting.value(), isWebhook, replacement);
+  }
+
+  /** Replaces private keys, credentials in URLs, and the values of settings within a text. */
+  private static String replaceParts(
+      String text, boolean isWebhook, UnaryOperator<String> replacement) {
+    String result = replaceMatches(text, PRIVATE_KEY, match -> true, replacement);
+    result = replaceMatches(result, URL_CREDENTIAL, match -> true, replacement);
+    result =
+        replaceMatches(
+            result,
+            URL_PATH,
+            url -> isWebhook || SECRET_URL.matcher(url.group()).find(),
+            replacement);
+    return replaceMatches(result, SETTING, match -> isSecretName(match.group(1)), replacement);
+  }
+
+  /** Replaces the last group that each secret match contains. */
+  private static String replaceMatches(
+      String text,
+      Pattern pattern,
+      Predicate<MatchResult> isSecret,
+      UnaryOperator<String> replacement) {
+    StringBuilder result = new StringBuilder();
+    int copied = 0;
+    Matcher match = pattern.matcher(text);
+    for (int start = 0; match.find(start); ) {
+      int group = match.groupCount();
+      while (match.group(group) == null) {
+        group--;
+      }
+      // A value that is not secret may contain another setting.
+      start = match.start(group);
+      if (isSecret.test(match)) {
+        result.append(text, copied, start).append(replacement.apply(match.group(group)));
+        copied = match.end(group);
+        start = copied;
+      }
+    }
+    return result.append(text, copied, text.length()).toString();
+  }
+}
