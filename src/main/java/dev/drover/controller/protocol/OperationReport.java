@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  *     cannot reload, or if the operation does not need them
  * @param startRecord what the service was started with, if a probe found it running with another
  *     agent or other parameters than assigned; otherwise null
- * @param wasStopped true if a probe or first monitor found the service stopped, and a stop on this
- *     node had ended it, of which the leader may not know, or if such a stop was interrupted;
- *     otherwise null
+ * @param wasStopped true if a probe, first monitor or demotion found the service stopped, and a
+ *     stop on this node had ended it, of which the leader may not know, or if such a stop was
+ *     interrupted; otherwise null
  */
 public record OperationReport(
     long serial,

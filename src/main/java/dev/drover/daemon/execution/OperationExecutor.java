@@ -254,7 +254,8 @@ public final class OperationExecutor {
       queues.remove(resource);
     }
     boolean wasStopped =
-        runner.takeFoundStopped(resource) && !assignment.operation().isExpectedResult(result);
+        (runner.takeFoundStopped(resource) || isDemotionOfStoppedService(assignment, result))
+            && !assignment.operation().isExpectedResult(result);
     if (!reportInterruptedStop(assignment, result)) {
       addResult(
           new OperationReport(
@@ -275,6 +276,15 @@ public final class OperationExecutor {
     }
     processExits.resultReceived(ResourceOperationQueue.toAgentCall(assignment), result, false);
     processExits.operationEnded(resource);
+  }
+
+  /** Whether a leader demotes a service because it does not know that this node has stopped it. */
+  private boolean isDemotionOfStoppedService(
+      OperationAssignment assignment, OperationResult result) {
+    OperationHistoryWriter.HistoryEntry entry = assignment.operation().entry();
+    return entry.task().equals("demote")
+        && result.isAsExpected(entry.task(), OcfExitCode.NOT_RUNNING)
+        && startRecords.find(entry.resource()) == null;
   }
 
   private void runMonitorsNow(String resource) {

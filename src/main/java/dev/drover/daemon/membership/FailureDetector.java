@@ -125,7 +125,10 @@ public final class FailureDetector {
       probes.remove(peer);
     } else {
       daemonLogger.warn(peer.name() + " is unreachable");
-      reachable.remove(peer);
+      if (!reachable.remove(peer)) {
+        // The node is given its time again, so an earlier probe does not count.
+        probes.remove(peer);
+      }
       int absence = absences.merge(peer, 1, Integer::sum);
       awaitReturn(peer, absence, Duration.ZERO, null);
     }

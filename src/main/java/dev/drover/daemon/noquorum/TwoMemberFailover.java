@@ -79,7 +79,7 @@ public final class TwoMemberFailover {
   /**
    * Creates a failover that does nothing yet.
    *
-   * @param onAbsentMember reports that a member was not reachable since this process started
+   * @param onAbsentMember begins the time in which an unreachable member may return
    * @param isClosed whether this member is closed
    */
   public TwoMemberFailover(
@@ -234,9 +234,12 @@ public final class TwoMemberFailover {
         .ifPresent(
             member -> {
               isPeerDecided = true;
-              onAbsentMember.accept(
-                  new PeerIdentity(context.site().cluster(), PeerRole.MEMBER, member.name()));
+              reportAbsent(member.name());
             });
+  }
+
+  private void reportAbsent(String member) {
+    onAbsentMember.accept(new PeerIdentity(context.site().cluster(), PeerRole.MEMBER, member));
   }
 
   /** Checks once a second whether a lost member can be fenced now, or leadership can resume. */
@@ -291,7 +294,13 @@ public final class TwoMemberFailover {
           if (state != checking) {
             return;
           }
-          if (isReachable) {
+          if (isReachable
+              && waiting.isWithoutNetwork()
+              && loss.cause() == PairState.Cause.UNREACHABLE) {
+            // Without a network, this node could not tell whether the other one was well.
+            state = new PairState.Together();
+            reportAbsent(loss.member());
+          } else if (isReachable) {
             startFencing(loss);
           } else {
             keepWaiting(

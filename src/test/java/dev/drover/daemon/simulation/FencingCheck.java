@@ -5,8 +5,10 @@ import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.virtual.VirtualTime;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Checks that a node had a cause to be fenced when the device was asked: it was off, cut off from a
@@ -35,6 +37,7 @@ final class FencingCheck {
   private final Map<String, Long> lastCauses = new HashMap<>();
   private final Map<String, Long> lastDisturbances = new HashMap<>();
   private final Map<String, Absence> absences = new HashMap<>();
+  private final Set<String> runningMachines = new HashSet<>();
   private final Map<List<String>, Long> lastRequests = new HashMap<>();
 
   FencingCheck(SimulatedCluster cluster) {
@@ -53,7 +56,10 @@ final class FencingCheck {
       if (isBroken || !machine.isRunning()) {
         lastDisturbances.put(machine.name, time.millis());
       }
-      if (machine.isRunning()) {
+      // A daemon that exits again at once may have sent no heartbeat.
+      if (!machine.isRunning()) {
+        runningMachines.remove(machine.name);
+      } else if (!runningMachines.add(machine.name)) {
         absences.remove(machine.name);
       }
       if (isBroken || (!machine.isRunning() && !isExcused(machine))) {

@@ -135,14 +135,18 @@ final class ProgressCheck {
     }
   }
 
-  /** Whether only its watchdog could fence a node, but it was lost right after it had joined. */
-  private boolean isLostBeforeFirstLease(NodeState node, List<SimulatedMachine> group) {
+  /**
+   * Whether only its watchdog could fence a node, which was lost right after it had joined, or has
+   * left services running.
+   */
+  private boolean isAwayWithoutLease(NodeState node, List<SimulatedMachine> group) {
     return setup.has(Setup.Feature.WATCHDOGS)
         && !namesOf(group).contains(node.name())
-        && "false".equals(node.membershipStatus())
-        && "member".equals(node.expected())
         && node.selfFencingTimeMs() == 0
-        && secondsInCluster.getOrDefault(node.name(), 0) <= 3;
+        && (node.hasLeftWithRunningResources()
+            || ("false".equals(node.membershipStatus())
+                && "member".equals(node.expected())
+                && secondsInCluster.getOrDefault(node.name(), 0) <= 3));
   }
 
   /** Notes that a daemon has started. Its node joins again, even if it was never marked as lost. */
@@ -251,7 +255,7 @@ final class ProgressCheck {
     ClusterState state = controller.state();
     cluster.operator.checkChangesKept(state);
     checkFailuresAreReal(state);
-    if (state.status().nodes().stream().anyMatch(node -> isLostBeforeFirstLease(node, group))) {
+    if (state.status().nodes().stream().anyMatch(node -> isAwayWithoutLease(node, group))) {
       return Optional.empty();
     }
     for (SimulatedMachine machine : group) {

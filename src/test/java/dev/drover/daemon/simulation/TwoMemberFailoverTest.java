@@ -45,6 +45,22 @@ class TwoMemberFailoverTest {
     }
   }
 
+  @Test
+  void memberThatHadNoNetworkGivesTheOtherOneItsTimeAgain() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2, Setup.Feature.NETWORK_CHECK)) {
+      Runnable reconnect = cluster.begin(Step.Kind.ISOLATE, "n1");
+      Runnable reachSwitch = cluster.begin(Step.Kind.LOSE_POWER_SWITCH, "n1");
+      cluster.machine("n2").killDaemonAndStartWithin(Duration.ofSeconds(12));
+      cluster.awaitLog("this node has no network");
+
+      reconnect.run();
+      reachSwitch.run();
+
+      cluster.assertFenced();
+      cluster.awaitAllOnline();
+    }
+  }
+
   /** Boots n2 again, which does not receive the entry that makes it a voter. */
   private static ScriptedCluster startWithStalledAddition() {
     ScriptedCluster cluster = ScriptedCluster.started(2);
