@@ -177,6 +177,10 @@ public final class NodeWorker implements AutoCloseable {
 
   /** Sends a leader all that it must know of this node. */
   public void reportTo(String newLeader) {
+    if (isShutDown() && isShutdownRequested) {
+      // This daemon is exiting, and would be fenced if it joined again.
+      return;
+    }
     sendReport(newLeader);
     if (isShutdownRequested) {
       messageSender.send(newLeader, new ClusterMessage.ShutdownRequest(node));

@@ -250,6 +250,17 @@ public final class ActiveLeader
   void reported(NodeReport report) {
     enqueue(
         () -> {
+          if (shutdownApprover.isApproved(report)) {
+            // The node must not join again: the confirmation is on its way, or was lost.
+            reportCollector.reported(report.node());
+            stateReplicator.whenCommitted(
+                isCommitted -> {
+                  if (isCommitted) {
+                    shutdownApprover.nodeStopped(report.node());
+                  }
+                });
+            return;
+          }
           if (clusterController.isOutdated(report)) {
             announceLeadership(report.node());
             return;
@@ -487,6 +498,7 @@ public final class ActiveLeader
 
   @Override
   public void confirmShutdown(String node) {
+    shutdownApprover.approve(node);
     stateReplicator.sendAfterCommit(() -> shutdownApprover.nodeStopped(node));
   }
 

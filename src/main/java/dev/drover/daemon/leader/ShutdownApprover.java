@@ -1,11 +1,14 @@
 package dev.drover.daemon.leader;
 
 import dev.drover.controller.protocol.ClusterMessage;
+import dev.drover.controller.protocol.NodeReport;
 import dev.drover.model.status.ClusterState;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.replica.RaftReplica;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -25,6 +28,10 @@ final class ShutdownApprover {
   private final BooleanSupplier isClosed;
   private final Set<String> membersBeingRemoved = new LinkedHashSet<>();
   private final Set<String> waitingNodes = new LinkedHashSet<>();
+
+  /** The start ids of the daemons that may shut down, by node. */
+  private final Map<String, String> approvedDaemons = new HashMap<>();
+
   private boolean isLeaderStopped;
 
   /**
@@ -43,8 +50,29 @@ final class ShutdownApprover {
     this.isClosed = isClosed;
   }
 
+  /** Notes that the present daemon of a node may shut down, which is not committed yet. */
+  void approve(String node) {
+    currentState.get().status().nodes().stream()
+        .filter(recorded -> recorded.name().equals(node))
+        .forEach(
+            recorded ->
+                approvedDaemons.put(
+                    node, recorded.flags().getOrDefault(NodeReport.DAEMON_START_ID, "")));
+  }
+
+  /**
+   * Returns whether a report comes from a daemon that may shut down, and so may exit at any moment.
+   */
+  boolean isApproved(NodeReport report) {
+    return report.daemonStartId().equals(approvedDaemons.get(report.node()));
+  }
+
   /** Handles that nothing runs on a node any more. */
   void nodeStopped(String node) {
+    if (membersBeingRemoved.contains(node)) {
+      // Its vote is needed until the removal ends.
+      return;
+    }
     if (node.equals(dependencies.node())) {
       isLeaderStopped = true;
       stopLeaderLast();
@@ -82,9 +110,7 @@ final class ShutdownApprover {
 
   /** Removes one of two members, because the other one would have no majority without its vote. */
   private void removeFromTwoMembers(String node) {
-    if (!membersBeingRemoved.add(node)) {
-      return;
-    }
+    membersBeingRemoved.add(node);
     var unused =
         replica
             .removeOther(node)

@@ -4,6 +4,7 @@ import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.virtual.VirtualTime;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,17 +28,22 @@ final class FencingCheck {
 
   /** The time in which a daemon did not run although its machine did. */
   private static final class Absence {
-    private long sinceMillis;
+    private final long sinceMillis;
     private long portOpenMillis;
     private boolean hasEnded;
+
+    Absence(long sinceMillis) {
+      this.sinceMillis = sinceMillis;
+    }
   }
 
   private final SimulatedCluster cluster;
   private final VirtualTime time;
   private final Map<String, Long> lastCauses = new HashMap<>();
   private final Map<String, Long> lastDisturbances = new HashMap<>();
-  private final Map<String, Absence> absences = new HashMap<>();
+  private final Map<String, List<Absence>> absences = new HashMap<>();
   private final Set<String> runningMachines = new HashSet<>();
+  private final Set<String> startedDaemons = new HashSet<>();
   private final Map<List<String>, Long> lastRequests = new HashMap<>();
 
   FencingCheck(SimulatedCluster cluster) {
@@ -86,14 +92,22 @@ final class FencingCheck {
 
   /** Returns whether a daemon is still within the time that the manual gives it to return. */
   private boolean isExcused(SimulatedMachine machine) {
-    Absence absence =
-        absences.computeIfAbsent(
-            machine.name,
-            first -> {
-              Absence begun = new Absence();
-              begun.sinceMillis = time.millis();
-              return begun;
-            });
+    List<Absence> begun = absences.computeIfAbsent(machine.name, first -> new ArrayList<>());
+    if (startedDaemons.remove(machine.name) || begun.isEmpty()) {
+      begun.add(new Absence(time.millis()));
+    }
+    return begun.stream().allMatch(absence -> isExcused(machine, absence));
+  }
+
+  /**
+   * Notes that a daemon has started. If it exits at once, another absence begins for those who
+   * heard it.
+   */
+  void daemonStarted(String name) {
+    startedDaemons.add(name);
+  }
+
+  private boolean isExcused(SimulatedMachine machine, Absence absence) {
     DaemonProcess process = machine.process();
     long elapsed = time.millis() - absence.sinceMillis;
     long restart = PATIENCE.restart().toMillis() - 1_000;

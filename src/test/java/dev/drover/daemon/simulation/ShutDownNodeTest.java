@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -11,6 +12,25 @@ import org.junit.jupiter.api.Test;
 class ShutDownNodeTest {
   private static final String TRANSFER = " transfers leadership before it shuts down";
   private static final String STOPS_ALONE = "the cluster has no leader: n1 stops its own resources";
+
+  @Test
+  void reportThatCrossesTheConfirmationDoesNotUndoTheShutdown() {
+    try (ScriptedCluster cluster =
+        ScriptedCluster.started(2, Setup.Feature.TWO_LINKS, Setup.Feature.SLOW_DISKS)) {
+      SimulatedMachine leaving = cluster.machine(cluster.awaitFollower());
+      leaving.services.callTimes.put("monitor web", Duration.ofSeconds(5));
+      leaving.shutDown();
+      assertTrue(
+          cluster.simulation.time.runUntil(
+              () -> cluster.isLogged("shutdown allowed"), Duration.ofSeconds(30)));
+
+      leaving.process().connections.iterator().next().close();
+
+      cluster.assertFenced();
+      cluster.awaitStatus("OFFLINE: [ " + leaving.name + " ]");
+      assertFalse(cluster.isLogged("rejoined the cluster"), cluster::log);
+    }
+  }
 
   @Test
   void eitherOfTwoMembersShutsDownAndReturns() {

@@ -172,6 +172,7 @@ final class SimulatedMachine implements Closeable {
   private void startDaemon(DaemonProcess started) {
     DaemonLogger logger = cluster.logger(name);
     cluster.progress.daemonStarted(name);
+    cluster.fencingCheck.daemonStarted(name);
     try {
       DataFolderPermissions.ensurePrivate(site.dataFolder(), logger);
       if (site.role() == PeerRole.WORKER) {
