@@ -52,7 +52,8 @@ final class ConfigurationApplier {
       CommandSender sender,
       ConfigurationCheckpoints checkpoints,
       Mode mode) {
-    this.client = new ConfigurationClient(session, checkpoints, mode.isForced(), sender::warn);
+    this.client =
+        new ConfigurationClient(session, checkpoints, mode.isForced(), false, sender::warn);
     this.sender = sender;
 
     this.mode = mode;

@@ -110,8 +110,12 @@ final class PolicyCommand implements Runnable {
           paths
               .filter(Files::isRegularFile)
               .filter(file -> file.toString().endsWith(".drl"))
-              .limit(MAX_FILES)
+              .limit(MAX_FILES + 1L)
               .toList();
+      if (rules.size() > MAX_FILES) {
+        throw new ParameterException(
+            spec.commandLine(), "`%s` has more than %d rule files".formatted(folder, MAX_FILES));
+      }
       for (Path file : rules) {
         files.put(
             folder.relativize(file).toString(), Files.readString(file, StandardCharsets.UTF_8));

@@ -16,6 +16,7 @@ import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.format.InputException;
 import dev.drover.model.Score;
+import dev.drover.model.config.Secrets;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,7 +89,11 @@ final class ClusterRestoration {
                 index));
       }
       for (ConfigurationOverride override : plan.overrides()) {
-        if (!isMaintenance(override)) {
+        if (override.value() != null && Secrets.isMasked(override.name(), override.value())) {
+          client
+              .warn()
+              .accept("not restored, because the backup has only a mask: " + override.describe());
+        } else if (!isMaintenance(override)) {
           make(override);
         }
       }

@@ -12,6 +12,9 @@ import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.ConfigurationSettings;
+import dev.drover.model.config.Secrets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,12 +63,25 @@ public final class RestoreCommand implements Callable<Integer> {
           ConfigurationCheckpoints.of(site.readOperatorSite().cluster(), System.getenv());
       ClusterRestoration restoration =
           new ClusterRestoration(
-              new ConfigurationClient(session, checkpoints, isForced, sender::warn), backup, plan);
+              new ConfigurationClient(session, checkpoints, isForced, true, sender::warn),
+              backup,
+              plan);
       if (plan.hasNewConfiguration()) {
+        warnAboutMasks(new ShownConfiguration(0, backup.configuration()).configuration(), sender);
         sender.print(FailedCommandException.requireSuccess(restoration.preview()));
       }
       return isDryRun ? ExitCode.OK.number() : sender.print(restoration.run(present));
     }
+  }
+
+  private static void warnAboutMasks(Configuration configuration, CommandSender sender) {
+    ConfigurationSettings.list(configuration).stream()
+        .filter(setting -> Secrets.isMasked(setting.name(), setting.value()))
+        .forEach(
+            setting ->
+                sender.warn(
+                    "the backup has the mask `%s` in `%s` of `%s`%nhint: set the real value after the restore"
+                        .formatted(Secrets.MASK, setting.name(), setting.owner().name())));
   }
 
   private static String describe(

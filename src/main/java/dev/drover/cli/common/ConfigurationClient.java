@@ -14,12 +14,14 @@ import java.util.function.Consumer;
  * Previews and replaces the configuration of a running cluster, and keeps checkpoints of it.
  *
  * @param isForced whether to accept agents that no node has, and parameters that they do not know
+ * @param isRestoring whether the files come from a backup
  * @param warn receives what went wrong without preventing a change
  */
 public record ConfigurationClient(
     CommandSession session,
     ConfigurationCheckpoints checkpoints,
     boolean isForced,
+    boolean isRestoring,
     Consumer<String> warn) {
   /**
    * Asks what a file would change.
@@ -35,7 +37,9 @@ public record ConfigurationClient(
       throws IOException {
     return session.send(
         new PreviewConfiguration(
-            new ConfigurationFile(name, text, isForced), overrideChanges, isForAdministrators));
+            new ConfigurationFile(name, text, isForced, isRestoring),
+            overrideChanges,
+            isForAdministrators));
   }
 
   /**
@@ -48,7 +52,8 @@ public record ConfigurationClient(
     keep(former);
     CommandResponse response =
         session.send(
-            new ApplyConfiguration(new ConfigurationFile(name, text, isForced), expectedIndex));
+            new ApplyConfiguration(
+                new ConfigurationFile(name, text, isForced, isRestoring), expectedIndex));
     return response.succeeded()
         ? response.withText(
             "applied, the configuration's index is "

@@ -4,6 +4,7 @@ import dev.drover.cli.common.ConfigurationCheckpoints;
 import dev.drover.cli.common.ConfigurationClient;
 import dev.drover.cli.common.FailedCommandException;
 import dev.drover.cli.common.ShownConfiguration;
+import dev.drover.cli.configuration.ConfigurationStore.ConfigurationText;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.LocationRequest;
 import dev.drover.controller.protocol.OperatorRequest;
@@ -46,6 +47,7 @@ final class ClusterStore implements ConfigurationStore {
             new CommandClient(site).open(),
             ConfigurationCheckpoints.of(site.cluster(), System.getenv()),
             acceptsMissingAgents,
+            false,
             warnings::add);
   }
 

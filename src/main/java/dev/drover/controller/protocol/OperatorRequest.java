@@ -109,15 +109,27 @@ public sealed interface OperatorRequest {
    * A configuration file that an operator sends.
    *
    * @param isForced whether to accept agents that no node has
+   * @param isRestored whether the file comes from a backup, so that checks of new input do not
+   *     apply
    */
-  record ConfigurationFile(String name, String text, boolean isForced) {
+  record ConfigurationFile(String name, String text, boolean isForced, boolean isRestored) {
+    public ConfigurationFile(String name, String text, boolean isForced) {
+      this(name, text, isForced, false);
+    }
+
     private CommandArguments arguments() {
-      return NONE.with("name", name).with("text", text).withFlag("force", isForced);
+      return NONE.with("name", name)
+          .with("text", text)
+          .withFlag("force", isForced)
+          .withFlag("restored", isRestored);
     }
 
     private static ConfigurationFile read(CommandArguments arguments) {
       return new ConfigurationFile(
-          arguments.require("name"), arguments.require("text"), arguments.has("force"));
+          arguments.require("name"),
+          arguments.require("text"),
+          arguments.has("force"),
+          arguments.has("restored"));
     }
   }
 

@@ -220,7 +220,9 @@ final class ConfigurationCommandHandler {
     rejectRemoteNodes(configuration);
     compatibilityCheck.check(file.name(), file.text(), configuration);
     ReplicatedState.View present = replicatedState.current();
-    NewSettingsCheck.check(file.name(), configuration, present.state().configuration());
+    if (!file.isRestored()) {
+      NewSettingsCheck.check(file.name(), configuration, present.state().configuration());
+    }
     compatibilityCheck.checkAddedAliases(file.name(), file.text(), present.snapshot());
     compatibilityCheck.checkAddedOptions(
         file.name(),

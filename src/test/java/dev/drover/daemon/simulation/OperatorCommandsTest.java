@@ -54,6 +54,22 @@ class OperatorCommandsTest {
   }
 
   @Test
+  void maskIsAcceptedOnlyFromBackup() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(1)) {
+      Map<String, String> masked =
+          file(
+              cluster
+                  .configuration()
+                  .replace("options: {priority: 10}", "parameters: {password: \"***\"}"));
+      assertRefused(
+          CommandResponse.INVALID,
+          "the mask `***` in `password`",
+          cluster.send("config-apply", with(masked, "force", "")));
+      cluster.succeed("config-apply", with(masked, "restored", ""));
+    }
+  }
+
+  @Test
   void standbyAndBanMoveResourceUntilTheyAreCleared() {
     try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
       Map<String, String> standby =
