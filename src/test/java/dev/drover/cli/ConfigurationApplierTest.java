@@ -56,7 +56,7 @@ class ConfigurationApplierTest {
 
   @BeforeEach
   void start() throws Exception {
-    cluster = new TestCluster(folder, "a", "b", "agent1");
+    cluster = new TestCluster(folder, "a", "b", "agent1").withSlowFailureDetection();
     TestScripts.write(folder, "ocf/resource.d/test/lamp", LAMP);
     cluster.start("a", "b", "agent1").applyConfiguration(TestScripts.TWO_NODE_CONFIGURATION);
     checkpoints = new ConfigurationCheckpoints(folder.resolve("checkpoints"));

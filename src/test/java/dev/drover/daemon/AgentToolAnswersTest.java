@@ -83,7 +83,8 @@ class AgentToolAnswersTest {
 
   @Test
   void answersAreThoseOfPacemaker() throws Exception {
-    try (TestCluster cluster = new TestCluster(folder, "node1", "node2")) {
+    try (TestCluster cluster =
+        new TestCluster(folder, "node1", "node2").withSlowFailureDetection()) {
       TestScripts.write(folder, "ocf/resource.d/heartbeat/Dummy", AGENT);
       cluster.start("node1", "node2").applyConfiguration(CLUSTER);
       cluster.waitUntil("an instance is promoted", () -> cluster.status().contains("Promoted"));

@@ -30,7 +30,7 @@ class ClusterProblemsTest {
 
   @Test
   void problemsAreNamedUntilTheyAreMended() throws Exception {
-    try (TestCluster cluster = new TestCluster(folder, "a", "b", "c")) {
+    try (TestCluster cluster = new TestCluster(folder, "a", "b", "c").withSlowFailureDetection()) {
       TestScripts.write(folder, "ocf/resource.d/test/broken", BROKEN_AGENT);
       cluster.start("a", "b", "c").applyConfiguration(TestScripts.THREE_NODE_CONFIGURATION);
       cluster.waitUntil("web is monitored", () -> cluster.isLogged("web on a: monitor succeeded"));

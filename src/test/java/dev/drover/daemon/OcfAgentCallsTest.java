@@ -109,7 +109,8 @@ class OcfAgentCallsTest {
 
   @Test
   void liveMigrationCausesNoMonitorFailure() throws Exception {
-    try (TestCluster cluster = new TestCluster(folder, "a", "b").withProcessWatch()) {
+    try (TestCluster cluster =
+        new TestCluster(folder, "a", "b").withSlowFailureDetection().withProcessWatch()) {
       TestScripts.write(folder, "ocf/resource.d/test/guest", MIGRATING_AGENT);
       cluster.start("a", "b").applyConfiguration(MIGRATION_CLUSTER);
       cluster.waitUntil(

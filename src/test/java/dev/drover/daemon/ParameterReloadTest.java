@@ -75,7 +75,7 @@ class ParameterReloadTest {
 
   @Test
   void changedParameterIsReloadedIfPossibleAndRestartsServiceOtherwise() throws Exception {
-    try (TestCluster cluster = new TestCluster(folder, "a", "b")) {
+    try (TestCluster cluster = new TestCluster(folder, "a", "b").withSlowFailureDetection()) {
       TestScripts.write(folder, "ocf/resource.d/test/lamp", OCF_1_1_AGENT);
       TestScripts.write(folder, "ocf/resource.d/test/horn", OCF_1_0_AGENT);
       cluster.start("a", "b").applyConfiguration(CLUSTER);

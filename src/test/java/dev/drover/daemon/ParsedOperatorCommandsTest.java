@@ -28,7 +28,7 @@ class ParsedOperatorCommandsTest {
 
   @BeforeEach
   void start() throws Exception {
-    cluster = new TestCluster(folder, "a", "b").withoutRestarts();
+    cluster = new TestCluster(folder, "a", "b").withSlowFailureDetection().withoutRestarts();
     cluster.start("a", "b").applyConfiguration(TestScripts.TWO_NODE_CONFIGURATION);
     cluster.waitUntil("web is monitored", () -> cluster.isLogged("web on a: monitor succeeded"));
   }

@@ -63,7 +63,7 @@ class PromotionTest {
   @TempDir Path folder;
 
   private TestCluster createCluster(String... names) throws Exception {
-    TestCluster cluster = new TestCluster(folder, names);
+    TestCluster cluster = new TestCluster(folder, names).withSlowFailureDetection();
     TestScripts.write(folder, "ocf/resource.d/test/replica", REPLICA);
     return cluster;
   }

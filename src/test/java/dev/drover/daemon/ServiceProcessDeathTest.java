@@ -45,21 +45,28 @@ class ServiceProcessDeathTest {
       cluster.start("a").applyConfiguration(CLUSTER);
       cluster.waitUntil("the monitor succeeded", () -> cluster.agentCalls().size() == 1);
       String first = pid();
-      killService();
+      killWatchedService(cluster);
       cluster.waitUntil(
           "the service runs again", () -> !pid().equals(first) && cluster.agentCalls().size() == 2);
       String second = pid();
       cluster.powerOff("a");
+      RecordingProcessTable.FOUND.remove(second);
       cluster.start("a");
       cluster.waitUntil(
           "a probe and the monitor succeeded", () -> cluster.agentCalls().size() == 4);
       assertEquals(second, pid(), "the service ran while the daemon was down");
-      killService();
+      killWatchedService(cluster);
       cluster.waitUntil(
           "the service runs again",
           () -> !pid().equals(second) && cluster.agentCalls().size() == 5);
       assertEquals(List.of(), cluster.unexpectedErrors());
     }
+  }
+
+  /** A process that exits before the daemon has found it is noticed only by the next monitor. */
+  private void killWatchedService(TestCluster cluster) throws IOException {
+    cluster.waitUntil("the process is watched", () -> RecordingProcessTable.FOUND.contains(pid()));
+    killService();
   }
 
   /** Returns the service's process number; empty if it does not run. */

@@ -52,6 +52,8 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
   private final List<String> workerNames;
   private @Nullable TestNetwork network;
   private SiteConfiguration.Heartbeat heartbeat = SiteConfiguration.Heartbeat.DEFAULT;
+  private SiteConfiguration.ElectionTimeout electionTimeout =
+      SiteConfiguration.ElectionTimeout.DEFAULT;
   private SiteConfiguration.Timeouts timeouts = SiteConfiguration.Timeouts.DEFAULT;
   private final Map<String, Daemon> daemons = new LinkedHashMap<>();
   private @Nullable SimulatedAgents simulatedAgents;
@@ -107,6 +109,16 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
   TestCluster withHeartbeat(Duration interval, int missed) {
     heartbeat = new SiteConfiguration.Heartbeat(interval, missed);
     return this;
+  }
+
+  /**
+   * Lets links and leadership survive the stalls of a busy machine, for tests that are not about
+   * failures.
+   */
+  public TestCluster withSlowFailureDetection() {
+    electionTimeout =
+        new SiteConfiguration.ElectionTimeout(Duration.ofMillis(1500), Duration.ofSeconds(3));
+    return withHeartbeat(heartbeat.interval(), 20);
   }
 
   /** Watches the processes of resources on nodes that are started from now on. */
@@ -233,7 +245,7 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
         all,
         tls(name),
         heartbeat,
-        SiteConfiguration.ElectionTimeout.DEFAULT,
+        electionTimeout,
         timeouts,
         new SiteConfiguration.ResourceAgents(
             folder.resolve("ocf"),

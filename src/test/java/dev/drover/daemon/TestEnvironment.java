@@ -7,6 +7,7 @@ import dev.drover.daemon.core.LocalMachine;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.executor.InstalledAgents;
+import dev.drover.executor.ProcessWatch.ProcessTable;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.executor.systemd.FakeSystemctl;
@@ -67,6 +68,11 @@ public final class TestEnvironment extends SystemEnvironment {
   private static Machine machineOf(SiteConfiguration site) throws IOException {
     String bootId = boot(site.dataFolder());
     return new LocalMachine() {
+      @Override
+      public ProcessTable processes() {
+        return new RecordingProcessTable(super.processes());
+      }
+
       @Override
       public String bootId() {
         return bootId;

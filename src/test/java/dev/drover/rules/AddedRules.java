@@ -48,10 +48,16 @@ public final class AddedRules {
 
   private AddedRules() {}
 
-  /** Returns the built-in rules with both additions, which do not affect each other. */
-  public static Map<String, String> withShippedRules() throws IOException {
+  /** Returns the built-in rules, and some that never stop firing if a node has a rack. */
+  public static Map<String, String> withEndlessRules() throws IOException {
     Map<String, String> rules = ShippedRules.files();
     rules.put("1-assess/endless.drl", ENDLESS);
+    return rules;
+  }
+
+  /** Returns the built-in rules with both additions, which do not affect each other. */
+  public static Map<String, String> withShippedRules() throws IOException {
+    Map<String, String> rules = withEndlessRules();
     rules.put("3-score/own.drl", ONLY_ON_A);
     return rules;
   }

@@ -70,7 +70,7 @@ class LiveSwitchoverTest {
 
   @Test
   void promotedRoleMovesWhileBothInstancesRun() throws Exception {
-    try (TestCluster cluster = new TestCluster(folder, "a", "b", "c")) {
+    try (TestCluster cluster = new TestCluster(folder, "a", "b", "c").withSlowFailureDetection()) {
       TestScripts.write(folder, "ocf/resource.d/test/db", AGENT);
       Files.writeString(
           folder.resolve("operator.yaml"),

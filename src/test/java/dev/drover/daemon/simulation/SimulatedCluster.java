@@ -140,7 +140,12 @@ final class SimulatedCluster implements AutoCloseable {
   }
 
   PlannerLoader rules(DaemonLogger logger) {
-    return new PlannerLoader(RULES, folder -> SCHEDULER::decideWithAgentCalls, logger);
+    return new PlannerLoader(
+        RULES,
+        folder ->
+            (folder.equals(RULES) ? SCHEDULER : SchedulerLoader.create(folder))
+                ::decideWithAgentCalls,
+        logger);
   }
 
   DaemonLogger logger(String machine) {
