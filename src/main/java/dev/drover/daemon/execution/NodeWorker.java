@@ -48,6 +48,7 @@ public final class NodeWorker implements AutoCloseable {
   private boolean isShutdownRequested;
   private boolean isRemovedFromMembers;
   private boolean isShutdownAllowed;
+  private boolean isShutdownRecorded;
   private @Nullable Consumer<OperationReport> localListener;
 
   /**
@@ -145,8 +146,7 @@ public final class NodeWorker implements AutoCloseable {
     } else if (message instanceof ClusterMessage.FencedNotice notice) {
       restartAfterFencing(sender, notice.token());
     } else if (message instanceof ClusterMessage.ShutdownConfirmation confirmation) {
-      isRemovedFromMembers = confirmation.isRemovedFromMembers();
-      allowShutdown();
+      shutdownConfirmedByLeader(confirmation);
     } else {
       return false;
     }
@@ -177,13 +177,22 @@ public final class NodeWorker implements AutoCloseable {
 
   /** Sends a leader all that it must know of this node. */
   public void reportTo(String newLeader) {
-    if (isShutDown() && isShutdownRequested) {
+    if (isShutdownRecorded && isShutDown()) {
       // This daemon is exiting, and would be fenced if it joined again.
       return;
     }
     sendReport(newLeader);
     if (isShutdownRequested) {
       messageSender.send(newLeader, new ClusterMessage.ShutdownRequest(node));
+    }
+  }
+
+  /** Handles a confirmation, unless it answers the request of an earlier daemon. */
+  private void shutdownConfirmedByLeader(ClusterMessage.ShutdownConfirmation confirmation) {
+    isRemovedFromMembers |= confirmation.isRemovedFromMembers();
+    isShutdownRecorded |= isShutdownRequested;
+    if (isShutdownRequested || isRemovedFromMembers) {
+      allowShutdown();
     }
   }
 

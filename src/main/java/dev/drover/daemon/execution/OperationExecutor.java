@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Runs assigned operations, one per resource at a time, and keeps their results until the leader
@@ -284,7 +283,7 @@ public final class OperationExecutor {
     OperationHistoryWriter.HistoryEntry entry = assignment.operation().entry();
     return entry.task().equals("demote")
         && result.isAsExpected(entry.task(), OcfExitCode.NOT_RUNNING)
-        && startRecords.find(entry.resource()) == null;
+        && startRecords.isCleanlyStopped(entry.resource());
   }
 
   private void runMonitorsNow(String resource) {
@@ -308,15 +307,14 @@ public final class OperationExecutor {
         || !startRecords.hasInterruptedStop(entry.resource())) {
       return false;
     }
-    // The plain result of another probe or first monitor would replace this one.
+    // The plain result of another probe or first monitor would replace this one. After a first
+    // monitor, the other monitors are removed.
     boolean isLast =
-        Stream.concat(
-                queues.values().stream().flatMap(queue -> queue.assignments().stream()),
-                monitors.withoutResult().stream())
-            .noneMatch(
-                other ->
-                    !other.equals(assignment)
-                        && other.operation().entry().resource().equals(entry.resource()));
+        !queues.containsKey(entry.resource())
+            && (entry.intervalMs() > 0
+                || monitors.withoutResult().stream()
+                    .noneMatch(
+                        other -> other.operation().entry().resource().equals(entry.resource())));
     if (isLast) {
       startRecords.forgetInterruptedStop(entry.resource());
     }

@@ -35,6 +35,9 @@ public final class StartRecords {
   /** Resources that an earlier daemon was stopping when it ended, until the leader is told. */
   private final Set<String> interruptedStops = new HashSet<>();
 
+  /** Resources whose record was removed without a stop. */
+  private final Set<String> vanished = new HashSet<>();
+
   /** Reads the records that a store has kept. */
   StartRecords(StartRecordStore store) {
     this.store = store;
@@ -54,6 +57,11 @@ public final class StartRecords {
   /** Returns the record of a resource; null if it was not started, or was stopped since. */
   synchronized @Nullable StartRecord find(String resource) {
     return records.get(resource);
+  }
+
+  /** Returns whether a resource has no record, and was not found dead since its last stop. */
+  synchronized boolean isCleanlyStopped(String resource) {
+    return !records.containsKey(resource) && !vanished.contains(resource);
   }
 
   /** Returns the resources that were started, and not stopped since. */
@@ -127,6 +135,7 @@ public final class StartRecords {
     } else if (task(assignment).equals("stop")) {
       if (succeeded) {
         remove(resource);
+        vanished.remove(resource);
       } else if (result.status() != OperationResult.CANCELLED) {
         doubtful.add(resource);
         Optional.ofNullable(records.get(resource))
@@ -166,6 +175,7 @@ public final class StartRecords {
   synchronized void remove(String resource) {
     doubtful.remove(resource);
     if (records.remove(resource) != null) {
+      vanished.add(resource);
       store.delete(resource);
     }
   }

@@ -135,10 +135,24 @@ class NodeWorkerTest {
   }
 
   @Test
+  void ignoresConfirmationForAnEarlierDaemon() throws Exception {
+    try (TestCluster cluster = new TestCluster(folder, "a", "b");
+        NodeEventLoop loop = new NodeEventLoop("events", daemonLogger);
+        NodeWorker worker = newWorker(cluster, loop)) {
+      loop.execute(
+          () -> worker.handleMessage("b", new ClusterMessage.ShutdownConfirmation("a", false)));
+      CompletableFuture<Void> shutdown = worker.requestShutdown();
+      drain(loop);
+      assertFalse(shutdown.isDone());
+    }
+  }
+
+  @Test
   void shutdownWaitsForRunningStop() throws Exception {
     try (TestCluster cluster = new TestCluster(folder, "a", "b");
         NodeEventLoop loop = new NodeEventLoop("events", daemonLogger);
         NodeWorker worker = newWorker(cluster, loop)) {
+      var unused = worker.requestShutdown();
       loop.execute(
           () -> {
             worker.handleMessage(
