@@ -169,7 +169,7 @@ final class ConfigurationApplier {
               String.join("\n  ", base.get().read().differences(present, client.session()::send)));
     }
     return text.append(
-            "\nMaybe `--merge` keeps these changes and adds yours; `--force` overwrites them")
+            "\nhint: use `--merge` to keep these changes and add yours, or `--force` to overwrite them")
         .toString();
   }
 

@@ -123,7 +123,7 @@ class ParsedOperatorCommandsTest {
         """
         These rules change what the cluster does:
           if a fails: web does not run: no available node may run it
-        Maybe `--force` is meant, which accepts that""",
+        hint: use `--force` to apply them anyway""",
         harmful.text());
     rules.put("force", "");
     assertEquals(0, cluster.sendCommand("policy-plan", rules).exitCode());

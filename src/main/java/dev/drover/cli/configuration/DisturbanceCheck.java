@@ -49,7 +49,7 @@ record DisturbanceCheck(Set<String> subjects) {
     ChangePreview preview = response.result().preview();
     return preview == null
         ? cannotTell(
-            "the leader runs an older release, which cannot tell what would stop or move\nMaybe update it first")
+            "the leader runs an older release, which cannot tell what would stop or move\nhint: upgrade it first")
         : checkDisturbed(preview.disturbed());
   }
 

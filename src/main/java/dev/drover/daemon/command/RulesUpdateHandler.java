@@ -75,7 +75,7 @@ final class RulesUpdateHandler {
           CommandResponse response =
               changes.isHarmful() && !command.isForced()
                   ? CommandResponse.rejected(
-                      changes.text() + "\nMaybe `--force` is meant, which accepts that")
+                      changes.text() + "\nhint: use `--force` to apply them anyway")
                   : CommandResponse.ok(changes.text());
           return () -> request.respond().accept(response);
         },

@@ -23,8 +23,8 @@ import java.util.regex.Pattern;
 
 /**
  * Recovers the {@link ResponseData} from the text of a response that a member of an older release
- * has sent or forwarded. No other class reads texts that are meant for people. The texts here are
- * those of the older releases, so they never change.
+ * has sent or forwarded. No other class of the client reads texts meant for people. The texts here
+ * are those of the older releases, so they never change.
  */
 public final class LegacyResponseAdapter {
   /** Sends a request, and returns the response as it arrives. */
@@ -146,7 +146,7 @@ public final class LegacyResponseAdapter {
         && !text.startsWith("Nothing is wrong.")
         && !text.contains("\"problems\"")) {
       return CommandResponse.unavailable(
-          "the leader runs an older release, which does not know `--check`%nMaybe update it first, or leave out `--check`"
+          "the leader runs an older release, which does not know `--check`%nhint: upgrade it first, or omit `--check`"
               .formatted());
     }
     Part part = request.part();
