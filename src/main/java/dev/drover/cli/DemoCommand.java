@@ -1,5 +1,6 @@
 package dev.drover.cli;
 
+import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.FailedCommandException;
 import dev.drover.cli.demo.DemoCluster;
@@ -108,7 +109,8 @@ final class DemoCommand implements Callable<Integer> {
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(option -> !option.startsWith("-agentlib") && !option.startsWith("-javaagent"))
         .forEach(command::add);
-    command.add("-Ddrover.home=" + Drover.home().toAbsolutePath().normalize());
+    command.add(
+        "-Ddrover.home=" + DefaultScheduler.installationFolder().toAbsolutePath().normalize());
     command.addAll(List.of("-cp", absoluteClassPath(), Drover.class.getName(), "daemon"));
     return command;
   }
@@ -121,7 +123,7 @@ final class DemoCommand implements Callable<Integer> {
   }
 
   private static String readClusterFile() throws IOException {
-    Path file = Drover.home().resolve(CLUSTER_FILE);
+    Path file = DefaultScheduler.installationFolder().resolve(CLUSTER_FILE);
     if (Files.exists(file)) {
       return Files.readString(file);
     }

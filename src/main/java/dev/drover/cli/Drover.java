@@ -1,16 +1,25 @@
 package dev.drover.cli;
 
-import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.configuration.AlertCommand;
+import dev.drover.cli.configuration.AttributeCommand;
+import dev.drover.cli.configuration.ConfigCommand;
 import dev.drover.cli.configuration.ConstraintCommand;
 import dev.drover.cli.configuration.GroupCommand;
+import dev.drover.cli.configuration.NodeCommand;
 import dev.drover.cli.configuration.OperationCommand;
 import dev.drover.cli.configuration.PacemakerArguments;
 import dev.drover.cli.configuration.PropertyCommand;
+import dev.drover.cli.configuration.ResourceCommand;
 import dev.drover.cli.configuration.TagCommand;
 import dev.drover.cli.configuration.TicketCommand;
+import dev.drover.cli.daemon.DaemonCommand;
+import dev.drover.cli.daemon.WorkerDaemonCommand;
+import dev.drover.cli.fencing.FenceCommand;
+import dev.drover.cli.fencing.StonithCommand;
+import dev.drover.cli.policy.PolicyCommand;
+import dev.drover.cli.policy.RulesCommand;
 import dev.drover.cli.setup.ClusterCommand;
 import dev.drover.cli.simulation.SimulateCommand;
 import dev.drover.cli.simulation.TestCommand;
@@ -20,7 +29,6 @@ import dev.drover.cli.status.QuorumCommand;
 import dev.drover.cli.status.StatusCommand;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
@@ -144,11 +152,6 @@ public final class Drover implements Runnable {
         .filter(type -> !COMMANDS_ABOUT_OTHERS.contains(type))
         .findFirst()
         .orElse(null);
-  }
-
-  /** Returns the folder in which Drover is installed. The launcher script sets it. */
-  public static Path home() {
-    return DefaultScheduler.installationFolder();
   }
 
   @Override

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.cli.Drover;
+import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.config.ResourceConfig;
 import java.io.PrintWriter;
@@ -154,7 +154,8 @@ class BenchmarkTest {
 
   @Test
   void usesTheCollectorOptionsOfTheLauncher() throws Exception {
-    String launcher = Files.readString(Drover.home().resolve("packaging/launcher.sh"));
+    String launcher =
+        Files.readString(DefaultScheduler.installationFolder().resolve("packaging/launcher.sh"));
     DroverScheduler.COLLECTOR_OPTIONS.forEach(
         option -> assertTrue(launcher.contains(option), option));
   }

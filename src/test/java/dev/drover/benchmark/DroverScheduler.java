@@ -1,6 +1,7 @@
 package dev.drover.benchmark;
 
 import dev.drover.cli.Drover;
+import dev.drover.cli.common.DefaultScheduler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -86,7 +87,7 @@ final class DroverScheduler implements MeasuredScheduler {
     command.addAll(COLLECTOR_OPTIONS);
     command.addAll(
         List.of(
-            "-Ddrover.home=" + Drover.home(),
+            "-Ddrover.home=" + DefaultScheduler.installationFolder(),
             "-cp",
             System.getProperty("java.class.path"),
             Drover.class.getName()));

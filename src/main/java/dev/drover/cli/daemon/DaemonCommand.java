@@ -1,5 +1,6 @@
-package dev.drover.cli;
+package dev.drover.cli.daemon;
 
+import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SchedulerLoader.TransitionPlannerLoader;
 import dev.drover.cli.common.ShutdownTimeoutOption;
@@ -31,7 +32,7 @@ import picocli.CommandLine.Spec;
     },
     footerHeading = "%nExample:%n",
     footer = "  drover daemon --site /etc/drover/site.yaml")
-final class DaemonCommand implements Callable<Integer> {
+public final class DaemonCommand implements Callable<Integer> {
   @Mixin private SiteOption site = new SiteOption();
 
   @Mixin private ShutdownTimeoutOption shutdown = new ShutdownTimeoutOption();
@@ -56,7 +57,8 @@ final class DaemonCommand implements Callable<Integer> {
         new MemberDaemon(
             configuration,
             environment,
-            new PlannerLoader(Drover.home().resolve("rules"), ruleLoader, daemonLogger),
+            new PlannerLoader(
+                DefaultScheduler.installationFolder().resolve("rules"), ruleLoader, daemonLogger),
             daemonLogger);
     // Exit without moving resources, so that a new process reads the log again as after a crash.
     var unused =

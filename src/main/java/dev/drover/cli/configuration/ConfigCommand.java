@@ -1,4 +1,4 @@
-package dev.drover.cli;
+package dev.drover.cli.configuration;
 
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.ConfigurationCheckpoints;
@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
     name = "config",
     description = "Show, change or convert the configuration of a cluster.",
     subcommands = {ConfigConvertCommand.class})
-final class ConfigCommand implements Runnable {
+public final class ConfigCommand implements Runnable {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT)
           .withZone(ZoneId.systemDefault());

@@ -1,4 +1,4 @@
-package dev.drover.cli;
+package dev.drover.cli.fencing;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -10,7 +10,7 @@ import picocli.CommandLine.Spec;
     name = "fence",
     description = "Confirm the fencing of nodes in a running cluster.",
     subcommands = FenceConfirmCommand.class)
-final class FenceCommand implements Runnable {
+public final class FenceCommand implements Runnable {
   @Spec private CommandSpec spec;
 
   @Override

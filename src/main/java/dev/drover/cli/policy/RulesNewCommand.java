@@ -1,5 +1,6 @@
-package dev.drover.cli;
+package dev.drover.cli.policy;
 
+import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.UnknownWordErrors;
 import dev.drover.format.DurableFiles;
@@ -107,7 +108,7 @@ final class RulesNewCommand implements Callable<Integer> {
   }
 
   private static void copyShippedRulesTo(Path folder) throws IOException {
-    Path shipped = Drover.home().resolve("rules");
+    Path shipped = DefaultScheduler.installationFolder().resolve("rules");
     try (Stream<Path> found = Files.walk(shipped)) {
       for (Path file : found.filter(path -> path.toString().endsWith(".drl")).toList()) {
         Path copy = folder.resolve(shipped.relativize(file).toString());

@@ -1,5 +1,6 @@
-package dev.drover.cli;
+package dev.drover.cli.policy;
 
+import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.RuleWarnings;
 import dev.drover.cli.common.UnknownWordErrors;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Spec;
     },
     footerHeading = "%nExample:%n",
     footer = "  drover rules --stage 3-score")
-final class RulesCommand implements Callable<Integer> {
+public final class RulesCommand implements Callable<Integer> {
   @Option(
       names = "--rules",
       paramLabel = "DIR",
@@ -70,7 +71,7 @@ final class RulesCommand implements Callable<Integer> {
 
   /** Returns the selected folder of rules, or the one that Drover comes with. */
   Path folder() {
-    return folder != null ? folder : Drover.home().resolve("rules");
+    return folder != null ? folder : DefaultScheduler.installationFolder().resolve("rules");
   }
 
   /** Describes the number of rules and files, such as {@code 3 rules in 1 file}. */

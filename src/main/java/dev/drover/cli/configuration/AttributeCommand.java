@@ -1,4 +1,4 @@
-package dev.drover.cli;
+package dev.drover.cli.configuration;
 
 import dev.drover.cli.common.NodeName;
 import dev.drover.cli.common.SiteOption;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "attribute",
     description = "Show or change the attributes of nodes in a running cluster.")
-final class AttributeCommand implements Runnable {
+public final class AttributeCommand implements Runnable {
   @Spec private CommandSpec spec;
 
   @Override

@@ -1,4 +1,4 @@
-package dev.drover.cli;
+package dev.drover.cli.daemon;
 
 import dev.drover.cli.common.ShutdownTimeoutOption;
 import dev.drover.cli.common.SiteOption;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
     },
     footerHeading = "%nExample:%n",
     footer = "  drover agent --reboot-after 60")
-final class WorkerDaemonCommand implements Callable<Integer> {
+public final class WorkerDaemonCommand implements Callable<Integer> {
   @Mixin private SiteOption site = new SiteOption();
   @Mixin private ShutdownTimeoutOption shutdown = new ShutdownTimeoutOption();
 

@@ -1,4 +1,4 @@
-package dev.drover.cli;
+package dev.drover.cli.configuration;
 
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.ConfigurationCheckpoints;

@@ -1,4 +1,4 @@
-package dev.drover.cli;
+package dev.drover.cli.fencing;
 
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.protocol.OperatorRequest.ConfirmPoweredOff;

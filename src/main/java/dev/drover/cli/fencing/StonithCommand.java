@@ -1,4 +1,4 @@
-package dev.drover.cli;
+package dev.drover.cli.fencing;
 
 import dev.drover.cli.agents.ResourceAgentCommands;
 import dev.drover.cli.common.SiteOption;
@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
       ResourceAgentCommands.StonithListCommand.class,
       ResourceAgentCommands.StonithDescribeCommand.class
     })
-final class StonithCommand extends StonithConfigurationCommands implements Runnable {
+public final class StonithCommand extends StonithConfigurationCommands implements Runnable {
   @Spec private CommandSpec spec;
 
   @Override

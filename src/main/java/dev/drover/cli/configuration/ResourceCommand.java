@@ -1,13 +1,7 @@
-package dev.drover.cli;
+package dev.drover.cli.configuration;
 
 import dev.drover.cli.agents.ResourceAgentCommands;
 import dev.drover.cli.agents.ResourceDebugCommand;
-import dev.drover.cli.configuration.CleanupCommands;
-import dev.drover.cli.configuration.FailCountCommand;
-import dev.drover.cli.configuration.GroupCommand;
-import dev.drover.cli.configuration.LocationCommands;
-import dev.drover.cli.configuration.OperationCommand;
-import dev.drover.cli.configuration.ResourceConfigurationCommands;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -32,7 +26,7 @@ import picocli.CommandLine.Spec;
       ResourceAgentCommands.AgentsCommand.class,
       ResourceAgentCommands.DescribeCommand.class
     })
-final class ResourceCommand extends ResourceConfigurationCommands implements Runnable {
+public final class ResourceCommand extends ResourceConfigurationCommands implements Runnable {
   @Spec private CommandSpec spec;
 
   @Override

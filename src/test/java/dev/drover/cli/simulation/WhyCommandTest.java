@@ -1,10 +1,11 @@
-package dev.drover.cli;
+package dev.drover.cli.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.drover.cli.Drover;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,8 +1,7 @@
-package dev.drover.cli;
+package dev.drover.cli.configuration;
 
 import dev.drover.cli.common.NodeName;
 import dev.drover.cli.common.SiteOption;
-import dev.drover.cli.configuration.NodeConfigurationCommands;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
@@ -20,7 +19,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "node",
     description = "Control standby and maintenance mode of nodes, and change their attributes.")
-final class NodeCommand extends NodeConfigurationCommands implements Runnable {
+public final class NodeCommand extends NodeConfigurationCommands implements Runnable {
   @Spec private CommandSpec spec;
 
   @Override

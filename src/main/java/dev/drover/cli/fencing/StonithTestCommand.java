@@ -1,4 +1,4 @@
-package dev.drover.cli;
+package dev.drover.cli.fencing;
 
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SiteOption;

@@ -1,8 +1,9 @@
-package dev.drover.cli;
+package dev.drover.cli.policy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.cli.Drover;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

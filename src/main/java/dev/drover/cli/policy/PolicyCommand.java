@@ -1,4 +1,4 @@
-package dev.drover.cli;
+package dev.drover.cli.policy;
 
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.ExitCode;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
 
 /** Implements {@code drover policy}, which replaces the rules of a running cluster. */
 @Command(name = "policy", description = "Change the rules by which a running cluster decides.")
-final class PolicyCommand implements Runnable {
+public final class PolicyCommand implements Runnable {
   private static final int MAX_FILES = 1000;
 
   @Spec private CommandSpec spec;

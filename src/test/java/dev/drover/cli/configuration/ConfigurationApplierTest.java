@@ -1,12 +1,13 @@
-package dev.drover.cli;
+package dev.drover.cli.configuration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.cli.ConfigurationApplier.Mode;
+import dev.drover.cli.Drover;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.ConfigurationCheckpoints;
 import dev.drover.cli.common.ShownConfiguration;
+import dev.drover.cli.configuration.ConfigurationApplier.Mode;
 import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.TestScripts;
 import dev.drover.daemon.command.client.CommandClient;

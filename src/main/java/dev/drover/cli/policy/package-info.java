@@ -1,0 +1,5 @@
+/** The commands that list, check, create and deploy rules. */
+@NullMarked
+package dev.drover.cli.policy;
+
+import org.jspecify.annotations.NullMarked;
