@@ -49,6 +49,10 @@ public final class NodeWorker implements AutoCloseable {
   private boolean isRemovedFromMembers;
   private boolean isShutdownAllowed;
   private boolean isShutdownRecorded;
+
+  /** Whether the leader may count this node as offline, although it has not asked to shut down. */
+  private boolean hasIgnoredConfirmation;
+
   private @Nullable Consumer<OperationReport> localListener;
 
   /**
@@ -191,6 +195,7 @@ public final class NodeWorker implements AutoCloseable {
   private void shutdownConfirmedByLeader(ClusterMessage.ShutdownConfirmation confirmation) {
     isRemovedFromMembers |= confirmation.isRemovedFromMembers();
     isShutdownRecorded |= isShutdownRequested;
+    hasIgnoredConfirmation |= !isShutdownRequested;
     if (isShutdownRequested || isRemovedFromMembers) {
       allowShutdown();
     }
@@ -236,7 +241,9 @@ public final class NodeWorker implements AutoCloseable {
     loop.execute(
         () -> {
           isShutdownRequested = true;
-          if (leader != null) {
+          if (leader != null && hasIgnoredConfirmation) {
+            reportTo(leader);
+          } else if (leader != null) {
             messageSender.send(leader, new ClusterMessage.ShutdownRequest(node));
           }
         });

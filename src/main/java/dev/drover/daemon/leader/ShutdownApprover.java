@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -52,12 +53,21 @@ final class ShutdownApprover {
 
   /** Notes that the present daemon of a node may shut down, which is not committed yet. */
   void approve(String node) {
-    currentState.get().status().nodes().stream()
+    approvedDaemons.put(node, presentDaemon(node).orElse(""));
+  }
+
+  private Optional<String> presentDaemon(String node) {
+    return currentState.get().status().nodes().stream()
         .filter(recorded -> recorded.name().equals(node))
-        .forEach(
-            recorded ->
-                approvedDaemons.put(
-                    node, recorded.flags().getOrDefault(NodeReport.DAEMON_START_ID, "")));
+        .findFirst()
+        .map(recorded -> recorded.flags().get(NodeReport.DAEMON_START_ID));
+  }
+
+  /** Whether another daemon has joined since the approval, which may run resources again. */
+  private boolean hasRestarted(String node) {
+    return presentDaemon(node)
+        .filter(daemon -> !daemon.equals(approvedDaemons.get(node)))
+        .isPresent();
   }
 
   /**
@@ -69,6 +79,9 @@ final class ShutdownApprover {
 
   /** Handles that nothing runs on a node any more. */
   void nodeStopped(String node) {
+    if (hasRestarted(node)) {
+      return;
+    }
     if (membersBeingRemoved.contains(node)) {
       // Its vote is needed until the removal ends.
       return;
@@ -94,6 +107,7 @@ final class ShutdownApprover {
 
   private void stopLeaderLast() {
     if (isLeaderStopped && membersBeingRemoved.isEmpty()) {
+      waitingNodes.removeIf(this::hasRestarted);
       waitingNodes.forEach(
           node ->
               dependencies

@@ -68,6 +68,19 @@ class ShutDownNodeTest {
   }
 
   @Test
+  void memberThatAnOperatorMarkedAsShutDownExitsWhenItIsStopped() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
+      String follower = cluster.awaitFollower();
+      cluster.succeed("amend", Operator.nodeAttribute(follower, "shutdown", "1"));
+      cluster.awaitStatus("OFFLINE: [ " + follower + " ]");
+
+      cluster.shutDown(follower);
+
+      cluster.assertFenced();
+    }
+  }
+
+  @Test
   void bothMembersShutDownTogether() {
     try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
       cluster.shutDown("n1", "n2");
