@@ -7,6 +7,7 @@ import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.protocol.OperationReport;
 import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.command.ClusterObserver.UndecidedObservation;
+import dev.drover.daemon.command.socket.CommandSocketServer;
 import dev.drover.daemon.core.DecisionWarmUp;
 import dev.drover.daemon.core.LostNodeMarker;
 import dev.drover.daemon.core.NodeContext;
@@ -34,6 +35,7 @@ import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -46,7 +48,11 @@ import org.jspecify.annotations.Nullable;
  * witness. On the event loop only.
  */
 public final class ClusterMember
-    implements NodeConnections.NodeListener, LeadershipListener, PausableLeadership, AutoCloseable {
+    implements NodeConnections.NodeListener,
+        LeadershipListener,
+        PausableLeadership,
+        CommandSocketServer.Handler,
+        AutoCloseable {
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
   private final NodeContext context;
@@ -409,6 +415,22 @@ public final class ClusterMember
               context.statistics().measure(parts.rules.planner()), context.clock().instant());
     }
     activeLeader.configured(parts.replicatedState.current().state().configuration());
+  }
+
+  @Override
+  public void checkLeader(Consumer<Boolean> respond) {
+    context.loop().execute(() -> respond.accept(parts.leadershipManager.reachableLeader() != null));
+  }
+
+  @Override
+  public void handleLocalCommand(
+      PeerIdentity operator,
+      Instant certificateTime,
+      ClusterMessage.CommandRequest command,
+      Consumer<ClusterMessage.CommandResponse> respond) {
+    context
+        .loop()
+        .execute(() -> parts.commandRouter.handle(operator, certificateTime, command, respond));
   }
 
   /** Handles a request that a resource agent on this node makes by one of its tools. */

@@ -1,5 +1,6 @@
 package dev.drover.daemon;
 
+import dev.drover.daemon.command.socket.CommandSocketServer;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.membership.HostProbe;
@@ -11,6 +12,7 @@ import dev.drover.fencing.KernelWatchdog.DeviceOpener;
 import dev.drover.fencing.KernelWatchdog.WatchdogProperties;
 import dev.drover.fencing.agent.FenceAgent;
 import dev.drover.raft.engine.RaftEngine;
+import dev.drover.transport.Admission;
 import dev.drover.transport.Connector;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +46,9 @@ public interface DaemonEnvironment extends AutoCloseable {
 
   /** Passes the requests of the agents' tools to a handler, until the result is closed. */
   AutoCloseable serveAgentTools(ToolRequestFolder.RequestHandler handler);
+
+  /** Passes the commands of operators on this machine to a handler, until the result is closed. */
+  AutoCloseable serveLocalCommands(Admission admission, CommandSocketServer.Handler handler);
 
   WatchdogProperties watchdogProperties(Path device);
 

@@ -50,6 +50,9 @@ public final class MemberDaemon implements Daemon {
     this.parts = runtime.parts;
     this.member = new ClusterMember(runtime, rules);
     NodeContext context = runtime.context;
+    if (site.role() == PeerRole.MEMBER) {
+      parts.register(environment.serveLocalCommands(new SiteAdmission(site), member));
+    }
     NodeTransport transport =
         parts.register(
             new NodeTransport(
@@ -75,6 +78,7 @@ public final class MemberDaemon implements Daemon {
     context
         .loop()
         .execute(() -> member.start(transport::timeSinceHeartbeat, transport::reachableTime));
+
     parts.register(
         MonitoringServer.start(context, environment::condition, member::health, member::observe));
   }

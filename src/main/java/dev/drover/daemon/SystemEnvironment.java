@@ -1,5 +1,7 @@
 package dev.drover.daemon;
 
+import dev.drover.daemon.command.socket.CommandSocket;
+import dev.drover.daemon.command.socket.CommandSocketServer;
 import dev.drover.daemon.core.CertificateReloader;
 import dev.drover.daemon.core.Closer;
 import dev.drover.daemon.core.DaemonLogger;
@@ -24,6 +26,7 @@ import dev.drover.fencing.KernelWatchdog.WatchdogProperties;
 import dev.drover.fencing.agent.FenceAgent;
 import dev.drover.raft.engine.RaftEngine;
 import dev.drover.raft.ratis.RatisEngine;
+import dev.drover.transport.Admission;
 import dev.drover.transport.ConnectionFactory;
 import dev.drover.transport.ConnectionFactory.NetworkThreads;
 import dev.drover.transport.ConnectionLimits;
@@ -138,6 +141,20 @@ public class SystemEnvironment implements DaemonEnvironment {
   @Override
   public AutoCloseable serveAgentTools(ToolRequestFolder.RequestHandler handler) {
     return new AgentTools(site.dataFolder()).serve(handler, logger::warn);
+  }
+
+  @Override
+  public AutoCloseable serveLocalCommands(
+      Admission admission, CommandSocketServer.Handler handler) {
+    CommandSocket socket = CommandSocket.in(site.dataFolder());
+    try {
+      return new CommandSocketServer(socket, credentials.trustManager(), admission, handler);
+    } catch (IOException failure) {
+      logger.log(
+          "local commands use the network: cannot listen at `%s`: %s"
+              .formatted(socket.file(), failure.getMessage()));
+      return () -> {};
+    }
   }
 
   @Override

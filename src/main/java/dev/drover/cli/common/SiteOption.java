@@ -1,6 +1,7 @@
 package dev.drover.cli.common;
 
 import dev.drover.daemon.command.client.CommandClient;
+import dev.drover.daemon.command.socket.CommandSocket;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.transport.peer.PeerRole;
@@ -48,7 +49,18 @@ public final class SiteOption {
 
   /** Creates a sender that prints responses to the given writers. */
   public CommandSender createSender(PrintWriter out, PrintWriter err) throws InputException {
-    return new CommandSender(new CommandClient(readOperatorSite()), out, err);
+    return new CommandSender(createClient(), out, err);
+  }
+
+  /**
+   * Creates a client. If the site file is that of a member, it prefers the daemon of that member.
+   */
+  public CommandClient createClient() throws InputException {
+    SiteConfiguration operator = readOperatorSite();
+    SiteConfiguration selected = Files.exists(file()) ? readSite() : operator;
+    return new CommandClient(
+        operator,
+        selected.role() == PeerRole.MEMBER ? CommandSocket.in(selected.dataFolder()) : null);
   }
 
   /** Returns the selected site file. */

@@ -149,7 +149,7 @@ public final class CleanupCommands {
     int cleanUp(ResourceFinder finder) throws IOException, InputException {
       Duration timeout = wait.timeout(spec);
       HistorySelection selection = HistorySelection.read(spec.commandLine(), resource, words, node);
-      try (ClusterStore store = new ClusterStore(site.readOperatorSite(), false)) {
+      try (ClusterStore store = new ClusterStore(site.createClient(), false)) {
         selection.checkNode(store.read().toDocument());
         String selected = selection.resource();
         Collection<String> names =

@@ -4,6 +4,7 @@ import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.FailedCommandException;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.protocol.OperatorRequest.StopNodes;
+import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
@@ -128,7 +129,7 @@ public final class ClusterStopCommand implements Callable<Integer> {
   private static boolean haveStopped(
       Set<String> stopping, SiteConfiguration operatorSite, boolean stopsAllMembers)
       throws InputException {
-    try (ClusterStore store = new ClusterStore(operatorSite, false)) {
+    try (ClusterStore store = new ClusterStore(new CommandClient(operatorSite), false)) {
       for (YamlNode each : YamlNodes.items(YamlNodes.get(store.readStatus(), "daemons"))) {
         if (each instanceof YamlNode.Mapping daemon
             && stopping.contains(YamlNodes.getText(daemon, "node"))

@@ -40,11 +40,11 @@ final class ClusterStore implements ConfigurationStore {
    *
    * @param acceptsMissingAgents whether to accept resource agents that no node has installed
    */
-  ClusterStore(SiteConfiguration site, boolean acceptsMissingAgents) throws IOException {
-    this.site = site;
+  ClusterStore(CommandClient cluster, boolean acceptsMissingAgents) throws IOException {
+    site = cluster.site();
     client =
         new ConfigurationClient(
-            new CommandClient(site).open(),
+            cluster.open(),
             ConfigurationCheckpoints.of(site.cluster(), System.getenv()),
             acceptsMissingAgents,
             false,

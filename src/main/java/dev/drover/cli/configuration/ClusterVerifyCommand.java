@@ -42,9 +42,7 @@ public final class ClusterVerifyCommand implements Callable<Integer> {
   public Integer call() throws IOException, InputException {
     Path selected = file;
     try (ConfigurationStore store =
-        selected == null
-            ? new ClusterStore(site.readOperatorSite(), false)
-            : new FileStore(selected)) {
+        selected == null ? new ClusterStore(site.createClient(), false) : new FileStore(selected)) {
       ConfigurationText configuration = store.read();
       List<String> warnings = new ArrayList<>();
       if (selected == null || configuration.isCib()) {

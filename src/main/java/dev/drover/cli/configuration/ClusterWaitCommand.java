@@ -42,7 +42,7 @@ public final class ClusterWaitCommand implements Callable<Integer> {
                     new ParameterException(
                         spec.commandLine(),
                         "found the time `" + time + "`, expected one such as `30s`"));
-    try (ClusterStore store = new ClusterStore(site.readOperatorSite(), false)) {
+    try (ClusterStore store = new ClusterStore(site.createClient(), false)) {
       if (new ClusterWait(store).awaitCompletion(store.read(), timeout)) {
         return ExitCode.OK.number();
       }

@@ -46,6 +46,6 @@ final class SourceOptions {
    * @param acceptsMissingAgents whether to accept resource agents that no node has installed
    */
   ClusterStore openCluster(boolean acceptsMissingAgents) throws IOException, InputException {
-    return new ClusterStore(site.readOperatorSite(), acceptsMissingAgents);
+    return new ClusterStore(site.createClient(), acceptsMissingAgents);
   }
 }

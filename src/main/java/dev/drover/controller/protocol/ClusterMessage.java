@@ -164,13 +164,22 @@ public sealed interface ClusterMessage {
    *
    * @param requestId chosen by the sender, and repeated in the response
    * @param requester the operator or node that sends the command
+   * @param certifiedAt when the certificate of a forwarded operator was created, in milliseconds
+   *     since 1970; otherwise null
    */
   record CommandRequest(
       @StoredName("number") long requestId,
       @StoredName("by") String requester,
       @StoredName("verb") String command,
-      @StoredName("words") Map<String, String> arguments)
-      implements ClusterMessage {}
+      @StoredName("words") Map<String, String> arguments,
+      @Nullable Long certifiedAt)
+      implements ClusterMessage {
+    /** Creates a request that is not forwarded for an operator. */
+    public CommandRequest(
+        long requestId, String requester, String command, Map<String, String> arguments) {
+      this(requestId, requester, command, arguments, null);
+    }
+  }
 
   /**
    * The response to a {@link CommandRequest}.

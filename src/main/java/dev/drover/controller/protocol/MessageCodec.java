@@ -137,6 +137,19 @@ public final class MessageCodec {
     return decode(JSON, bytes, 1, ENTRY_TYPES.get(kind - 1));
   }
 
+  public static byte[] encode(ResponseData data) {
+    return toJson(data);
+  }
+
+  /**
+   * Decodes the data of a response.
+   *
+   * @throws IOException if the bytes are invalid
+   */
+  public static ResponseData decodeResponseData(byte[] bytes) throws IOException {
+    return decode(STRICT_JSON, bytes, 0, ResponseData.class);
+  }
+
   public static byte[] encode(EntryResult entryResult) {
     return toJson(entryResult);
   }

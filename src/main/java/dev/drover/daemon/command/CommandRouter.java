@@ -87,50 +87,81 @@ public final class CommandRouter {
    */
   public void commandReceived(
       PeerIdentity from, @Nullable Connection connection, ClusterMessage.CommandRequest command) {
+    handle(
+        from,
+        connection == null ? Instant.EPOCH : connection.certificateTime(),
+        command,
+        response -> {
+          if (connection != null) {
+            NodeConnections.send(connection, response);
+          } else {
+            messageSender.send(from.name(), response);
+          }
+        });
+  }
+
+  /**
+   * Carries out a command if its sender may give it, and masks the response for that sender.
+   *
+   * @param certificateTime when the sender's certificate was created
+   */
+  public void handle(
+      PeerIdentity from,
+      Instant certificateTime,
+      ClusterMessage.CommandRequest command,
+      Consumer<CommandResponse> reply) {
     Consumer<CommandResponse> respond =
         response -> {
           CommandResponse visible =
               ReaderResponseMasking.mask(
                   from, command.command(), response, replicatedState.current().state());
-          CommandResponse numbered =
+          reply.accept(
               new CommandResponse(
-                  command.requestId(), visible.exitCode(), visible.text(), response.data());
-          if (connection != null) {
-            NodeConnections.send(connection, numbered);
-          } else {
-            messageSender.send(from.name(), numbered);
-          }
+                  command.requestId(), visible.exitCode(), visible.text(), response.data()));
         };
-    String rejectionReason = rejectionReason(from, connection, command);
+    boolean isOriginalSender = from.role().isOperator() || from.role() == PeerRole.WORKER;
+    String requestedBy = isOriginalSender ? from.name() : command.requester();
+    // The leader checks this again, because a follower may not know of a removal yet.
+    Long certifiedAt =
+        from.role().isOperator()
+            ? Long.valueOf(certificateTime.toEpochMilli())
+            : isOriginalSender ? null : command.certifiedAt();
+    String rejectionReason =
+        isRemoved(requestedBy, certifiedAt)
+            ? "the operator `%s` was removed%nhint: create a new certificate with `drover cluster operator add`"
+                .formatted(requestedBy)
+            : rejectionReason(from, command);
     if (rejectionReason != null) {
       respond.accept(CommandResponse.rejected(rejectionReason));
       return;
     }
-    boolean isOriginalSender = from.role().isOperator() || from.role() == PeerRole.WORKER;
-    String requestedBy = isOriginalSender ? from.name() : command.requester();
     execute(
         new ClusterMessage.CommandRequest(
             command.requestId(),
             requestedBy,
             CommandPermissions.permittedVerb(from, command.command()),
-            command.arguments()),
+            command.arguments(),
+            certifiedAt),
         respond);
   }
 
+  private boolean isRemoved(String operator, @Nullable Long certifiedAt) {
+    return certifiedAt != null
+        && OperatorRevocation.isRevoked(
+            replicatedState.current().snapshot().overrides(),
+            operator,
+            Instant.ofEpochMilli(certifiedAt));
+  }
+
   private @Nullable String rejectionReason(
-      PeerIdentity from, @Nullable Connection connection, ClusterMessage.CommandRequest command) {
+      PeerIdentity from, ClusterMessage.CommandRequest command) {
     if (from.role() == PeerRole.WORKER) {
       return AgentToolHandler.rejectionReason(from.name(), command);
     }
     if (!from.role().isOperator()) {
       return null;
     }
-    Instant certificateTime = connection == null ? Instant.EPOCH : connection.certificateTime();
-    if (OperatorRevocation.isRevoked(
-        replicatedState.current().snapshot().overrides(), from.name(), certificateTime)) {
-      return "the operator `%s` was removed%nMaybe `drover cluster operator add` creates a new certificate"
-          .formatted(from.name());
-    }
+
     return command.command().startsWith(MEMBER_VERB_PREFIX)
         ? "`" + command.command() + "` is for members only"
         : CommandPermissions.rejectionReason(from, command);

@@ -55,7 +55,11 @@ public final class PendingRequests {
     if (!messageSender.send(
         node,
         new ClusterMessage.CommandRequest(
-            number, request.requester(), request.command(), request.arguments()))) {
+            number,
+            request.requester(),
+            request.command(),
+            request.arguments(),
+            request.certifiedAt()))) {
       fail(number, "is unreachable");
     }
   }

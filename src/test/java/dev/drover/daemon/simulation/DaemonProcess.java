@@ -2,6 +2,7 @@ package dev.drover.daemon.simulation;
 
 import dev.drover.daemon.Daemon;
 import dev.drover.daemon.DaemonEnvironment;
+import dev.drover.daemon.command.socket.CommandSocketServer;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.membership.HostProbe;
@@ -188,6 +189,12 @@ final class DaemonProcess implements DaemonEnvironment {
   public AutoCloseable serveAgentTools(ToolRequestFolder.RequestHandler handler) {
     toolHandler = handler;
     return () -> toolHandler = null;
+  }
+
+  @Override
+  public AutoCloseable serveLocalCommands(
+      Admission admission, CommandSocketServer.Handler handler) {
+    return () -> {};
   }
 
   @Override

@@ -78,7 +78,8 @@ final class Operator {
     send(member, nextMark(), command, arguments, respond);
   }
 
-  private void send(
+  /** The same for an operator with a name. */
+  void send(
       String member,
       String mark,
       String command,

@@ -5,8 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest.Encoded;
+import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
+import dev.drover.controller.state.OperatorRevocation;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Sends the commands of operators to a running cluster. */
@@ -207,6 +211,30 @@ class OperatorCommandsTest {
       assertTrue(json.contains("\"present\" : 1"), json);
       assertTrue(json.contains("\"quorate\" : false"), json);
       assertEquals(CommandResponse.UNAVAILABLE, cluster.send("config-index", Map.of()).exitCode());
+    }
+  }
+
+  @Test
+  void leaderRejectsARemovedOperatorWhomAFollowerStillAdmits() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
+      String leader = cluster.awaitLeader();
+      String follower = cluster.awaitFollower();
+      cluster.begin(Step.Kind.BLOCK_REPLICATION, follower);
+      Encoded removal = new OverrideConfiguration(OperatorRevocation.of("rita")).encode();
+      assertTrue(cluster.sendTo(leader, removal.verb(), removal.arguments().values()).succeeded());
+
+      CompletableFuture<CommandResponse> response = new CompletableFuture<>();
+      cluster.simulation.operator.send(
+          follower,
+          "rita",
+          "amend",
+          Operator.nodeAttribute("n1", "standby", "true"),
+          response::complete);
+      cluster.await("a response", response::isDone);
+
+      assertTrue(
+          response.join().text().startsWith("the operator `rita` was removed"),
+          response.join().text());
     }
   }
 }

@@ -2,35 +2,19 @@ package dev.drover.daemon.command.client;
 
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.OperatorRequest;
-import dev.drover.daemon.messaging.NodeConnections;
-import dev.drover.format.DaemonThreads;
-import dev.drover.transport.Backoff;
-import dev.drover.transport.Connection;
-import dev.drover.transport.ConnectionFactory;
-import dev.drover.transport.ConnectionFactory.NetworkThreads;
-import dev.drover.transport.ConnectionLimits;
-import dev.drover.transport.Dialer;
-import dev.drover.transport.peer.Address;
+import dev.drover.daemon.command.socket.CommandSocket;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
-import dev.drover.transport.tls.TlsCredentials;
 import java.io.IOException;
-import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
-import java.util.Random;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /** Sends an operator's command to the first member that answers. */
 public final class CommandClient {
   private final SiteConfiguration site;
+  private final @Nullable CommandSocket socket;
 
   /**
    * Creates a client with the certificate that the site file names.
@@ -39,11 +23,22 @@ public final class CommandClient {
    *     may use
    */
   public CommandClient(SiteConfiguration site) {
+    this(site, null);
+  }
+
+  /** Creates a client that prefers the daemon of this machine, if it has a socket. */
+  public CommandClient(SiteConfiguration site, @Nullable CommandSocket socket) {
     if (site.role() != PeerRole.OPERATOR) {
       throw new IllegalArgumentException(
           "the role `" + site.role().text() + "`: expected `operator`");
     }
     this.site = site;
+    this.socket = socket;
+  }
+
+  /** Returns the operator's site file. */
+  public SiteConfiguration site() {
+    return site;
   }
 
   /**
@@ -52,7 +47,7 @@ public final class CommandClient {
    * @throws IOException if the certificate cannot be read
    */
   public CommandSession open() throws IOException {
-    return new CommandSession(site);
+    return new CommandSession(site, socket);
   }
 
   /**
@@ -67,47 +62,24 @@ public final class CommandClient {
   }
 
   /**
-   * Sends several commands of one operator over connections that stay open. If a connection ends,
-   * the next command uses another. Thread-safe.
+   * Sends several commands of one operator. Each goes to the daemon of this machine if that admits
+   * the operator, and otherwise over the network. Thread-safe.
    */
   public static final class CommandSession implements AutoCloseable {
-    private static final Duration FIRST_RETRY = Duration.ofMillis(200);
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(70);
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
     private final SiteConfiguration site;
-    private final CommandClientConnections connections = new CommandClientConnections();
-    private final ScheduledExecutorService timer =
-        Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("calling"));
-    private final List<Dialer> dialers = new ArrayList<>();
-    private final NetworkThreads networkThreads = new NetworkThreads();
+    private final @Nullable CommandSocket socket;
+    private @Nullable NetworkSession network;
 
-    CommandSession(SiteConfiguration site) throws IOException {
+    private CommandSession(SiteConfiguration site, @Nullable CommandSocket socket)
+        throws IOException {
       this.site = site;
-      ConnectionFactory connectionFactory;
-      try {
-        connectionFactory =
-            new ConnectionFactory(
-                TlsCredentials.read(site.tls()), ConnectionLimits.defaults(), networkThreads);
-      } catch (IOException e) {
-        timer.shutdownNow();
-        networkThreads.close();
-        throw e;
-      }
-      for (SiteConfiguration.Member member : site.members()) {
-        if (member.isWitness()) {
-          continue;
-        }
-        for (Address address : member.addresses()) {
-          dialers.add(
-              connectionFactory.connect(
-                  new InetSocketAddress(address.host(), address.port()),
-                  site.identityOf(member),
-                  connections,
-                  new Backoff(FIRST_RETRY, FIRST_RETRY.multipliedBy(5), new Random()),
-                  timer));
-        }
-      }
+      // The network reports unreadable credentials at once, before a command could be retried.
+      boolean hasCredentials =
+          Files.isReadable(site.tls().key()) && Files.isReadable(site.tls().certificate());
+      this.socket = hasCredentials ? socket : null;
+      this.network = this.socket == null ? new NetworkSession(site) : null;
     }
 
     /**
@@ -128,35 +100,29 @@ public final class CommandClient {
     /** Sends a verb with its arguments, and returns the response as it arrives. */
     public ClusterMessage.CommandResponse sendRaw(String verb, Map<String, String> arguments)
         throws IOException {
-      Connection connection = connections.awaitConnection(CONNECT_TIMEOUT);
-      CompletableFuture<ClusterMessage.CommandResponse> response = new CompletableFuture<>();
-      long number = connections.register(connection, response);
-      try {
-        if (!NodeConnections.send(
-            connection, new ClusterMessage.CommandRequest(number, site.node(), verb, arguments))) {
-          throw new IOException(connection.peer().name() + " accepts no command at present");
-        }
-        return response.get(RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-      } catch (TimeoutException e) {
-        throw new IOException(connection.peer().name() + " did not respond", e);
-      } catch (ExecutionException e) {
-        Throwable cause = e.getCause();
-        throw new IOException(
-            String.valueOf(cause == null ? e.getMessage() : cause.getMessage()), e);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new IOException("interrupted", e);
-      } finally {
-        connections.forget(number);
+      ClusterMessage.CommandResponse response =
+          socket == null
+              ? null
+              : socket.send(
+                  site.tls().certificate(),
+                  new ClusterMessage.CommandRequest(0, site.node(), verb, arguments),
+                  RESPONSE_TIMEOUT);
+      return response != null ? response : network().send(verb, arguments, RESPONSE_TIMEOUT);
+    }
+
+    private synchronized NetworkSession network() throws IOException {
+      if (network == null) {
+        network = new NetworkSession(site);
       }
+      return network;
     }
 
     /** Closes the connections. Commands without a response fail. */
     @Override
-    public void close() {
-      dialers.forEach(Dialer::close);
-      timer.shutdownNow();
-      networkThreads.close();
+    public synchronized void close() {
+      if (network != null) {
+        network.close();
+      }
     }
   }
 }

@@ -1,0 +1,102 @@
+package dev.drover.daemon.command.client;
+
+import dev.drover.controller.protocol.ClusterMessage;
+import dev.drover.daemon.messaging.NodeConnections;
+import dev.drover.format.DaemonThreads;
+import dev.drover.transport.Backoff;
+import dev.drover.transport.Connection;
+import dev.drover.transport.ConnectionFactory;
+import dev.drover.transport.ConnectionFactory.NetworkThreads;
+import dev.drover.transport.ConnectionLimits;
+import dev.drover.transport.Dialer;
+import dev.drover.transport.peer.Address;
+import dev.drover.transport.peer.SiteConfiguration;
+import dev.drover.transport.tls.TlsCredentials;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Sends commands over TLS connections to all members, which stay open. Thread-safe. */
+final class NetworkSession implements AutoCloseable {
+  private static final Duration FIRST_RETRY = Duration.ofMillis(200);
+
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+
+  private final SiteConfiguration site;
+  private final CommandClientConnections connections = new CommandClientConnections();
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("calling"));
+  private final List<Dialer> dialers = new ArrayList<>();
+  private final NetworkThreads networkThreads = new NetworkThreads();
+
+  NetworkSession(SiteConfiguration site) throws IOException {
+    this.site = site;
+    ConnectionFactory connectionFactory;
+    try {
+      connectionFactory =
+          new ConnectionFactory(
+              TlsCredentials.read(site.tls()), ConnectionLimits.defaults(), networkThreads);
+    } catch (IOException e) {
+      timer.shutdownNow();
+      networkThreads.close();
+      throw e;
+    }
+    for (SiteConfiguration.Member member : site.members()) {
+      if (member.isWitness()) {
+        continue;
+      }
+      for (Address address : member.addresses()) {
+        dialers.add(
+            connectionFactory.connect(
+                new InetSocketAddress(address.host(), address.port()),
+                site.identityOf(member),
+                connections,
+                new Backoff(FIRST_RETRY, FIRST_RETRY.multipliedBy(5), new Random()),
+                timer));
+      }
+    }
+  }
+
+  /** Sends a verb with its arguments, and returns the response as it arrives. */
+  ClusterMessage.CommandResponse send(String verb, Map<String, String> arguments, Duration timeout)
+      throws IOException {
+    Connection connection = connections.awaitConnection(CONNECT_TIMEOUT);
+    CompletableFuture<ClusterMessage.CommandResponse> response = new CompletableFuture<>();
+    long number = connections.register(connection, response);
+    try {
+      if (!NodeConnections.send(
+          connection, new ClusterMessage.CommandRequest(number, site.node(), verb, arguments))) {
+        throw new IOException(connection.peer().name() + " accepts no command at present");
+      }
+      return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (TimeoutException e) {
+      throw new IOException(connection.peer().name() + " did not respond", e);
+    } catch (ExecutionException e) {
+      Throwable cause = e.getCause();
+      throw new IOException(String.valueOf(cause == null ? e.getMessage() : cause.getMessage()), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    } finally {
+      connections.forget(number);
+    }
+  }
+
+  /** Closes the connections. Commands without a response fail. */
+  @Override
+  public void close() {
+    dialers.forEach(Dialer::close);
+    timer.shutdownNow();
+    networkThreads.close();
+  }
+}
