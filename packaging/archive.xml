@@ -1,7 +1,7 @@
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0"
           xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
           xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 https://maven.apache.org/xsd/assembly-2.2.0.xsd">
-  <!-- drover-VERSION.tar.gz: a folder that runs wherever it is. The Debian package is made from it. -->
+  <!-- drover-VERSION.tar.gz: a directory that runs wherever it is. The Debian package is made from it. -->
   <id>archive</id>
   <formats>
     <format>tar.gz</format>
@@ -61,7 +61,7 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <!-- an empty folder, for the archive of loaded classes -->
+      <!-- an empty directory, for the archive of loaded classes -->
       <directory>packaging</directory>
       <outputDirectory>cache</outputDirectory>
       <excludes>

@@ -1,5 +1,5 @@
-# Finds Java, and starts Drover with the options that suit the command. Both starters read this file: `drover` in a checkout
-# and `packaging/drover` in an installation. They set `home` (the program's folder), `jar`, and `cache` (a folder for files
+# Finds Java, and starts Drover with the options that suit the command. Both launchers read this file: `drover` in a checkout
+# and `packaging/drover` in an installation. They set `home` (the program's directory), `jar`, and `cache` (a directory for files
 # that can be created again).
 #
 # An archive of the loaded classes makes a start a third faster. The first command of a user who may write to `cache` creates
@@ -10,9 +10,14 @@ archive=$cache/drover.jsa
 archived=$cache/drover.archived # what the last attempt to create an archive was for, so that a failure is not repeated
 remembered=$cache/drover.java
 
+# die CAUSE HINT [EXIT_CODE]: prints an error as Drover does, and exits
 die() {
-  echo "drover: $1" >&2
-  exit 69
+  error=error: hint=hint:
+  if [ -t 2 ] && [ -z "${NO_COLOR:-}" ] && [ "${TERM:-dumb}" != dumb ]; then
+    error='\033[1;31merror:\033[0m' hint='\033[36mhint:\033[0m'
+  fi
+  printf '%b %s\n%b %s\n' "$error" "$1" "$hint" "$2" >&2
+  exit "${3:-69}"
 }
 
 # prints the major version of a Java. Notices, such as the one about JAVA_TOOL_OPTIONS, may precede the line with the version
@@ -20,7 +25,7 @@ major() {
   "$1" -version 2>&1 | sed -n '/^[^ ]* version "/ { s/^[^"]*"\(1\.\)\{0,1\}\([0-9]*\).*/\2/p; q; }'
 }
 
-# searches JAVA_HOME, the path and the folder of Debian; the result is stored beside the archive
+# searches JAVA_HOME, PATH and Debian's directory; the result is stored next to the archive
 find_java() {
   if [ -z "${JAVA_HOME:-}" ] && [ -r "$remembered" ]; then
     read -r java <"$remembered" || java=
@@ -37,8 +42,7 @@ find_java() {
       fi
     fi
   done
-  die "Java 17 or later was not found.
-Maybe \`apt-get install $java_package\` (Debian), or set JAVA_HOME"
+  die "Java 17 or later was not found" "run \`apt-get install $java_package\` (Debian), or set JAVA_HOME"
 }
 
 # of two simultaneous first starts only one does the work
@@ -63,7 +67,7 @@ is_archived() {
 }
 
 # runs a command to find the classes that it needs, and archives them; without an archive a start is only slower. The exit
-# code 1 only means that an expectation of the scenario does not hold
+# code 1 only means that the scenario failed
 dump() {
   if [ "$(major "$java")" -ge 25 ]; then
     # also contains linked classes

@@ -10,14 +10,14 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: The daemon at {{ $labels.instance }} does not answer
-          description: "Its machine is off, or the daemon has ended. On that machine: `systemctl status drover`"
+          description: "Its machine is off, or the daemon has exited. On that machine: `systemctl status drover`"
 
       - alert: DroverDaemonHangs
         expr: drover_event_loop_responds == 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: The daemon at {{ $labels.instance }} handles no events
+          summary: The daemon at {{ $labels.instance }} is not processing events
           description: "Its log says why: `journalctl -u drover -n 50`"
 
       - alert: DroverNoQuorum
@@ -41,7 +41,7 @@ groups:
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: The resource {{ $labels.subject }} should run, and does not
+          summary: The resource {{ $labels.subject }} should be running, but is not
           description: "`drover status` says why, and what to do."
 
       - alert: DroverResourceFailed
@@ -49,7 +49,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The resource {{ $labels.resource }} has failed on {{ $labels.node }}
-          description: "When its cause is removed: `drover resource cleanup {{ $labels.resource }}`"
+          description: "After you have fixed the cause: `drover resource cleanup {{ $labels.resource }}`"
 
       - alert: DroverFencingFailed
         expr: max by (job) (increase(drover_fencings_total{result="failed"}[10m])) > 0
@@ -62,7 +62,7 @@ groups:
         expr: drover_certificate_end_timestamp_seconds - time() < 30 * 86400
         labels: {severity: warning}
         annotations:
-          summary: The certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}
+          summary: The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}
           description: "From then on no other node accepts its connections: `drover cluster renew DIR`"
 
       - alert: DroverDiskFull
@@ -71,4 +71,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has only {{ $value | humanize1024 }}B left for its data"
-          description: The daemon ends when the disk is full.
+          description: The daemon exits when the disk is full.

@@ -56,13 +56,13 @@ tests:
           - exp_labels: {job: drover, instance: b, severity: critical}
             exp_annotations:
               summary: The daemon at b does not answer
-              description: "Its machine is off, or the daemon has ended. On that machine: `systemctl status drover`"
+              description: "Its machine is off, or the daemon has exited. On that machine: `systemctl status drover`"
       - eval_time: 4m
         alertname: DroverDaemonHangs
         exp_alerts:
           - exp_labels: {job: drover, instance: a, severity: critical}
             exp_annotations:
-              summary: The daemon at a handles no events
+              summary: The daemon at a is not processing events
               description: "Its log says why: `journalctl -u drover -n 50`"
       - eval_time: 4m
         alertname: DroverNoQuorum
@@ -83,7 +83,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: drover, subject: web, severity: critical}
             exp_annotations:
-              summary: The resource web should run, and does not
+              summary: The resource web should be running, but is not
               description: "`drover status` says why, and what to do."
       - eval_time: 4m
         alertname: DroverResourceFailed
@@ -91,7 +91,7 @@ tests:
           - exp_labels: {job: drover, node: b, resource: web, severity: warning}
             exp_annotations:
               summary: The resource web has failed on b
-              description: "When its cause is removed: `drover resource cleanup web`"
+              description: "After you have fixed the cause: `drover resource cleanup web`"
       - eval_time: 4m
         alertname: DroverFencingFailed
         exp_alerts:
@@ -104,7 +104,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: drover, instance: a, severity: warning}
             exp_annotations:
-              summary: The certificate of a ends in 1d 0h 0m 0s
+              summary: The certificate of a expires in 1d 0h 0m 0s
               description: "From then on no other node accepts its connections: `drover cluster renew DIR`"
       - eval_time: 6m
         alertname: DroverDiskFull
@@ -112,4 +112,4 @@ tests:
           - exp_labels: {job: drover, instance: a, severity: warning}
             exp_annotations:
               summary: a has only 1MiB left for its data
-              description: The daemon ends when the disk is full.
+              description: The daemon exits when the disk is full.

@@ -6,7 +6,7 @@ import time
 
 from random_machines import HEARTBEAT_PORT, METRICS_PORT, NODES, Machine, agent_calls, lab, must, read, wait_until
 
-# `restart` and `boot` of `patience` in seconds, less a heartbeat interval and the error of the lab's measurement
+# `restart` and `boot` of `grace-periods` in seconds, less a heartbeat interval and the error of the lab's measurement
 RESTART_TIMEOUT, BOOT_TIMEOUT = 4.3, 19
 SLOW_START = 15  # seconds; longer than the restart of a daemon, and shorter than the timeout of the start
 EXIT_TIMEOUT = 60  # seconds

@@ -19,8 +19,8 @@ cluster:
   start-failure-is-fatal: {type: boolean, default: "true", meaning: "Ban a resource from a node after one failed start there, without counting up to migration-threshold."}
   enable-startup-probes: {type: boolean, default: "true", meaning: "Probe for active resources on a node before any resource starts there."}
   fencing-enabled: {type: boolean, default: "true", was: [stonith-enabled], meaning: "Fence lost nodes to be sure of their state; if false, lost nodes count as harmless."}
-  fencing-action: {type: choice, values: [reboot, "off"], default: reboot, was: [stonith-action], meaning: "What a fence device does to a node."}
-  fencing-timeout: {type: duration, default: 60s, was: [stonith-timeout], meaning: "How long a fence device may take."}
+  fencing-action: {type: choice, values: [reboot, "off"], default: reboot, was: [stonith-action], meaning: "What a fencing device does to a node."}
+  fencing-timeout: {type: duration, default: 60s, was: [stonith-timeout], meaning: "How long a fencing device may take."}
   fencing-max-attempts: {type: integer, default: "10", was: [stonith-max-attempts], meaning: "How often fencing a node may fail before it is no longer tried again at once."}
   fencing-reaction: {type: choice, values: [stop, panic], default: stop, was: [fence-reaction], meaning: "In Pacemaker: what a node does when it learns of its own fencing; Drover ignores it."}
   fencing-watchdog-timeout: {type: signed-duration, default: "0", was: [stonith-watchdog-timeout], meaning: "How long fencing waits for the watchdog of a node that no device can fence; 0 not to rely on watchdogs, negative for as long as the node and the leader need."}
@@ -29,9 +29,9 @@ cluster:
   concurrent-fencing: {type: boolean, default: "true", meaning: "Fence several nodes at the same time."}
   fence-remote-without-quorum: {type: boolean, default: "false", meaning: "In Pacemaker: whether remote nodes are fenced without quorum; Drover ignores it."}
   priority-fencing-delay: {type: duration, default: "0", meaning: "How long to wait before fencing the node whose resources have the highest priority, so that it wins when the cluster splits."}
-  priority-fencing-power-check: {type: boolean, default: "false", meaning: "Ask the fence devices for the power status during priority-fencing-delay, and skip the rest of that delay if the node is off."}
+  priority-fencing-power-check: {type: boolean, default: "false", meaning: "Ask the fencing devices for the power status during priority-fencing-delay, and skip the rest of that delay if the node is off."}
   node-pending-timeout: {type: duration, default: "0", meaning: "How long a node may take from joining the membership to being ready before it is fenced; 0 for no limit."}
-  node-return-timeout: {type: duration, default: 5s, meaning: "How long a node that left with running services may take to return, once the cluster may act on them again, before it is fenced; daemons use the value of patience, restart in their site file instead."}
+  node-return-timeout: {type: duration, default: 5s, meaning: "How long a node that left with running services may take to return, once the cluster may act on them again, before it is fenced; daemons use restart of grace-periods in their site file instead."}
   shutdown-lock: {type: boolean, default: "false", meaning: "Keep the resources of a node that was shut down cleanly for its return."}
   shutdown-lock-limit: {type: duration, default: "0", meaning: "How long resources are kept for a node that was shut down; 0 for no limit."}
   stop-removed-resources: {type: boolean, default: "true", was: [stop-orphan-resources], meaning: "Stop a resource that is active but no longer configured."}

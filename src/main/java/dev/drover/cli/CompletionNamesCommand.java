@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
     name = "complete-names",
     hidden = true,
     description =
-        "Print the nodes or resources that may follow the given words of a command line. For the completion of shells.")
+        "Print the nodes or resources that may follow the given words. Used by shell completion.")
 final class CompletionNamesCommand implements Callable<Integer> {
   /** The labels of values that are names of resources or nodes. */
   private static final Set<String> LABELS = Set.of("RESOURCE", "NODE", WhyCommand.SUBJECT_LABEL);

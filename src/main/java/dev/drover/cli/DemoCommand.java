@@ -41,20 +41,21 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "demo",
     description = {
-      "Run a live cluster on this machine to try it out: two members and a witness as processes on 127.0.0.1, with dummy services and a fencing device that kills nodes.",
+      "Try out a live cluster on this machine.",
+"Two members and a witness run as processes on 127.0.0.1, with dummy services and a fencing device that kills nodes.",
       "The prompt shows what to try. `quit`, the end of the input or Ctrl-C stops the cluster."
     },
     footerHeading = "%nExample:%n",
-    footer = "  drover demo --folder try")
+    footer = "  drover demo --directory try")
 final class DemoCommand implements Callable<Integer> {
   private static final String CLUSTER_FILE = "scenarios/validator-pair/cluster.yaml";
   private static final int CERTIFICATE_DAYS = 60;
 
   @Option(
-      names = "--folder",
+      names = {"--directory", "--folder"},
       paramLabel = "DIR",
       description =
-          "A new folder for files, certificates and logs, which is kept at the end (default: a temporary folder, which is deleted).")
+          "A new directory for files, certificates and logs, which is kept on exit (default: a temporary directory, which is deleted).")
   private @Nullable Path requestedFolder;
 
   @Spec private CommandSpec spec;
@@ -129,7 +130,7 @@ final class DemoCommand implements Callable<Integer> {
     }
     try (InputStream resource = DemoCluster.class.getResourceAsStream("cluster.yaml")) {
       if (resource == null) {
-        throw new IllegalStateException("`cluster.yaml` is missing in this program");
+        throw new IllegalStateException("`cluster.yaml` is missing from the jar");
       }
       return new String(resource.readAllBytes(), StandardCharsets.UTF_8);
     }

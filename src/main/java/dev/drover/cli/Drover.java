@@ -1,5 +1,7 @@
 package dev.drover.cli;
 
+import picocli.CommandLine.Help;
+import dev.drover.cli.common.ColorWriter;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.configuration.AlertCommand;
@@ -47,7 +49,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "drover",
     description =
-        "Keeps services running on a cluster of computers. The rules in rules/ decide where.",
+        "Keep services running on a cluster of machines, with rules that decide where.",
     subcommands = {
       WorkerDaemonCommand.class,
       AlertCommand.class,
@@ -83,16 +85,16 @@ import picocli.CommandLine.Spec;
     scope = CommandLine.ScopeType.INHERIT,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:success, and all expectations hold",
-      "1:an expectation does not hold, or the cluster rejected the command",
+      "0:success",
+      "1:a test or check failed, or the cluster rejected the command",
       "64:the command line is invalid",
       "65:an input file or a rule is invalid",
       "66:an input file does not exist",
       "69:Java or a tool is missing, or no member can answer",
-      "70:an internal error of Drover",
+      "70:internal error",
       "73:a file cannot be created",
       "74:a file cannot be read or written",
-      "75:the cluster did not finish in the time that --wait gives it"
+      "75:--wait timed out"
     })
 public final class Drover implements Runnable {
   private static final Set<Class<?>> COMMANDS_ABOUT_OTHERS =
@@ -100,11 +102,11 @@ public final class Drover implements Runnable {
 
   @Spec private CommandSpec spec;
 
-  /** Runs one command, and ends the process with its exit code. */
+  /** Runs one command, and exits with its exit code. */
   public static void main(String[] args) {
     SchedulerLoader.preloadIfSimulating(args);
-    PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-    PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
+    PrintWriter out = ColorWriter.open(System.out, 1);
+    PrintWriter err = ColorWriter.open(System.err, 2);
     System.exit(run(out, err, args));
   }
 
@@ -115,12 +117,13 @@ public final class Drover implements Runnable {
     Object onlyCommand = needsAllCommands(args) ? null : findCommand(args[0]);
     CommandLine command =
         (onlyCommand == null
-                ? new CommandLine(new Drover())
+                ? CommandGroup.install(new CommandLine(new Drover()))
                 : new CommandLine(onlyCommand).setCommandName("drover " + args[0]))
             .setOut(out)
             .setErr(err)
+.setColorScheme(Help.defaultColorScheme(out instanceof ColorWriter ? Help.Ansi.ON : Help.Ansi.OFF))
             .setExecutionExceptionHandler(new ErrorReporter())
-            .setParameterExceptionHandler((error, parsedArgs) -> reportUsageError(error, args))
+            .setParameterExceptionHandler((error, parsedArgs) -> ErrorReporter.reportUsageError(error, args))
             .setCaseInsensitiveEnumValuesAllowed(true)
             .setUnmatchedOptionsArePositionalParams(
                 !isSimulation && PacemakerArguments.containNegativeScore(args))
@@ -156,24 +159,10 @@ public final class Drover implements Runnable {
 
   @Override
   public void run() {
-    throw new ParameterException(spec.commandLine(), "expected a command such as `drover rules`");
+    throw new ParameterException(spec.commandLine(), "expected a command such as `drover status`");
   }
 
-  private static int reportUsageError(ParameterException error, String[] args) {
-    CommandLine command = error.getCommandLine();
-    PrintWriter err = command.getErr();
-    Optional<String> explanation = PacemakerArguments.explain(args);
-    if (explanation.isPresent()) {
-      err.println("drover: " + explanation.get());
-      return ExitCode.USAGE.number();
-    }
-    err.println("drover: " + error.getMessage());
-    boolean hasSuggestion = String.valueOf(error.getMessage()).contains("Maybe ");
-    if (!hasSuggestion && !CommandLine.UnmatchedArgumentException.printSuggestions(error, err)) {
-      err.println("Maybe `" + command.getCommandSpec().qualifiedName() + " --help` helps");
-    }
-    return ExitCode.USAGE.number();
-  }
+
 
   /** Provides the version of the jar. */
   static final class Version implements IVersionProvider {

@@ -1,7 +1,12 @@
 package dev.drover.cli;
 
+import static dev.drover.format.SpellingSuggestion.hintLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.UnmatchedArgumentException;
+import picocli.CommandLine.ParameterException;
+import dev.drover.cli.configuration.PacemakerArguments;
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.FailureMessage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -24,19 +29,51 @@ final class ErrorReporter implements IExecutionExceptionHandler {
   }
 
   /**
-   * Prints the error that ended a command, including any {@link Error} such as a lack of memory.
+   * Prints the error that aborted a command, including any {@link Error} such as a lack of memory.
    *
    * @return the exit code for the error
    */
   static int report(Throwable failure, PrintWriter err) {
     ExitCode code = ExitCode.forFailure(failure);
     if (code == ExitCode.INTERNAL_ERROR) {
-      err.println("drover: internal error: " + failure + crashFileNote(failure));
+      Diagnostics.error(err, "internal error: " + failure + crashFileNote(failure));
     } else {
-      err.println(FailureMessage.of(failure));
+      Diagnostics.error(err, failure);
     }
-    err.flush();
     return code.number();
+  }
+
+  /** Prints an error in the command line, and returns the exit code for it. */
+  static int reportUsageError(ParameterException error, String[] args) {
+    CommandSpec command = error.getCommandLine().getCommandSpec();
+    Diagnostics.error(
+        error.getCommandLine().getErr(),
+        PacemakerArguments.explain(args)
+            .orElse(
+                describe(error, command)
+                    + "\nhint: see `"
+                    + command.qualifiedName()
+                    + " --help`"));
+    return ExitCode.USAGE.number();
+  }
+
+  /** Gives the messages of picocli the form of Drover's own. */
+  private static String describe(ParameterException error, CommandSpec command) {
+    if (error instanceof UnmatchedArgumentException unmatched
+        && !unmatched.getUnmatched().isEmpty()) {
+      String word = unmatched.getUnmatched().get(0);
+      if (word.startsWith("-")) {
+        String name = word.split("=", 2)[0];
+        return "unknown option `" + name + "`" + hintLine(name, command.optionsMap().keySet());
+      }
+      return command.subcommands().isEmpty()
+          ? "unexpected argument `" + word + "`"
+          : "unknown command `" + word + "`" + hintLine(word, command.subcommands().keySet());
+    }
+    String message = String.valueOf(error.getMessage());
+    boolean isFromPicocli =
+        error.getClass() != ParameterException.class || error.getArgSpec() != null;
+    return isFromPicocli ? Character.toLowerCase(message.charAt(0)) + message.substring(1) : message;
   }
 
   private static String crashFileNote(Throwable failure) {
@@ -58,7 +95,7 @@ final class ErrorReporter implements IExecutionExceptionHandler {
     private CrashFile() {}
 
     /**
-     * Writes the file to the system's folder for temporary files. Only its owner can read it.
+     * Writes the file to the system's directory for temporary files. Only its owner can read it.
      *
      * @throws IOException if the file cannot be written
      */

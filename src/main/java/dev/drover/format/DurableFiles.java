@@ -101,13 +101,13 @@ public final class DurableFiles {
     }
   }
 
-  /** Moves a file or folder to another name in the same folder, and replaces an existing file. */
+  /** Moves a file or directory to another name in the same directory, and replaces an existing file. */
   public static void replace(Path from, Path to) throws IOException {
     Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     syncFolder(parentOf(to));
   }
 
-  /** Copies a file. The caller syncs the target folder, once for all its files. */
+  /** Copies a file. The caller syncs the target directory, once for all its files. */
   public static void copy(Path from, Path to) throws IOException {
     Files.copy(from, to);
     try (FileChannel out = FileChannel.open(to, StandardOpenOption.WRITE)) {
@@ -123,7 +123,7 @@ public final class DurableFiles {
     }
   }
 
-  /** Deletes a file, or a folder with its content, if the path exists. */
+  /** Deletes a file, or a directory with its content, if the path exists. */
   public static void delete(Path path) throws IOException {
     if (deleteWithoutSync(path)) {
       syncFolder(parentOf(path));
@@ -131,7 +131,7 @@ public final class DurableFiles {
   }
 
   /**
-   * Deletes a file, or a folder with its content, if the path exists. After a power failure it may
+   * Deletes a file, or a directory with its content, if the path exists. After a power failure it may
    * exist again, which does not matter for temporary files.
    *
    * @return whether the path existed
@@ -150,10 +150,10 @@ public final class DurableFiles {
     return parent == null ? path : parent;
   }
 
-  /** Syncs the names in a folder: which files were created, renamed or deleted. */
+  /** Syncs the names in a directory: which files were created, renamed or deleted. */
   public static void syncFolder(Path folder) throws IOException {
     if (!folder.getFileSystem().equals(FileSystems.getDefault())) {
-      return; // Other file systems cannot open a folder.
+      return; // Other file systems cannot open a directory.
     }
     try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
       channel.force(true);

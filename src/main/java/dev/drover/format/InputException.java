@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports that an input is invalid, with every problem found. The program then ends with exit code
+ * Reports that an input is invalid, with every problem found. The program then exits with exit code
  * 65.
  */
 public final class InputException extends Exception {
@@ -18,7 +18,7 @@ public final class InputException extends Exception {
    * @param column the column, from 1; 0 if unknown
    * @param found the invalid text
    * @param expected the valid alternatives, as the end of a sentence that begins with "expected"
-   * @param suggestion a possible correction, without the word "Maybe"; null if there is none
+   * @param suggestion the text after {@code hint:}; null if there is none
    */
   public record InputProblem(
       String source,
@@ -46,7 +46,7 @@ public final class InputException extends Exception {
               + PrintableText.of(", expected " + expected);
       return suggestion == null
           ? text
-          : text + System.lineSeparator() + "Maybe " + PrintableText.of(shorten(suggestion));
+          : text + System.lineSeparator() + "hint: " + PrintableText.of(shorten(suggestion));
     }
   }
 

@@ -57,7 +57,7 @@ public record InputFile(String name, InputStream content, boolean isXml) impleme
                 0,
                 archive,
                 "a cluster file, a scenario or a CIB",
-                "unpack it, and name the folder with its files instead"));
+                "unpack it, and specify the resulting directory instead"));
       }
       return new InputFile(path.toString(), content, isXml(beginning));
     } catch (DamagedArchiveException damaged) {

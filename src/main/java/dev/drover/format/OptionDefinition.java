@@ -92,12 +92,12 @@ public record OptionDefinition(
         "`true` or `false`",
         "true|false|on|off|yes|no|y|n|1|0"
             + "|True|False|On|Off|Yes|No|Y|N|TRUE|FALSE|ON|OFF|YES|NO"),
-    INTEGER("a whole number", "[+-]?\\d{1,9}"),
+    INTEGER("an integer", "[+-]?\\d{1,9}"),
     SCORE(
-        "a score: a whole number, INFINITY or -INFINITY",
+        "a score: an integer, INFINITY or -INFINITY",
         "[+-]?(\\d{1,9}|INFINITY)|red|yellow|green"),
     DURATION(
-        "a length of time such as 30s, 5min or PT1H",
+        "a duration such as 30s, 5min or PT1H",
         "\\+?\\d{1,9}(ms|msec|us|usec|s|sec|m|min|h|hr)?|P(?=.)(\\d+[YMWD])*(T(\\d+[HMS])+)?"),
     /** A duration for which a negative number has a meaning of its own. */
     SIGNED_DURATION(
@@ -107,7 +107,7 @@ public record OptionDefinition(
     TEXT("text", "[\\s\\S]*"),
     VERSION("a version", ".+"),
     INSTANT("a time such as 2026-01-31T12:00:00Z", ".+"),
-    CHOICE("one of the listed words", ".+");
+    CHOICE("one of the listed values", ".+");
 
     private final String expectation;
     private final Pattern pattern;

@@ -1,5 +1,6 @@
 package dev.drover.format;
 
+import org.jspecify.annotations.Nullable;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
@@ -22,6 +23,22 @@ public final class SpellingSuggestion {
    */
   public static Optional<String> closest(String word, Collection<String> candidates) {
     return closest(word, candidates, Math.max(1, Math.min(word.length(), MAX_LENGTH) / 3));
+  }
+
+  /** Returns the text of a hint that suggests a word. */
+  public static String didYouMean(String word) {
+    return "did you mean `" + word + "`?";
+  }
+
+  /** Returns the text of a hint that suggests the closest candidate; null if none is close. */
+  public static @Nullable String hint(String word, Collection<String> candidates) {
+    return closest(word, candidates).map(SpellingSuggestion::didYouMean).orElse(null);
+  }
+
+  /** Returns {@link #hint} as a line to append to a message; empty if no candidate is close. */
+  public static String hintLine(String word, Collection<String> candidates) {
+    String hint = hint(word, candidates);
+    return hint == null ? "" : "\nhint: " + hint;
   }
 
   /** Finds the closest candidate, however many edits it needs; empty if there is no candidate. */

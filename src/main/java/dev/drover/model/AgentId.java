@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param standard {@code ocf}, {@code systemd}, {@code lsb}, {@code service}, {@code stonith},
  *     {@code compose}, …
- * @param provider the vendor folder, for OCF only
+ * @param provider the vendor directory, for OCF only
  * @param type the agent's own name
  */
 @FormerName("Agent")

@@ -16,7 +16,7 @@ public record DateRange(int low, int high) {
   /**
    * Parses a range such as {@code 5}, {@code 9-16}, {@code 9-} or {@code -16}.
    *
-   * @return empty if the text is no range
+   * @return empty if the text is not a range
    */
   public static Optional<DateRange> parse(String text) {
     Matcher matcher = SYNTAX.matcher(text);

@@ -29,7 +29,7 @@ public final class DurationParser {
   private DurationParser() {}
 
   /**
-   * Returns milliseconds from 0 to {@link #MAXIMUM_MILLIS}; 0 if the text is no duration, as in
+   * Returns milliseconds from 0 to {@link #MAXIMUM_MILLIS}; 0 if the text is not a duration, as in
    * Pacemaker.
    */
   public static long parseMillisOrZero(String text) {
@@ -39,7 +39,7 @@ public final class DurationParser {
   /**
    * Returns milliseconds from 0 to {@link #MAXIMUM_MILLIS}.
    *
-   * @return empty if the text is no duration
+   * @return empty if the text is not a duration
    */
   public static OptionalLong parseMillis(String text) {
     if (text.equals("0")) {
@@ -55,7 +55,7 @@ public final class DurationParser {
   /**
    * Returns a duration of any length.
    *
-   * @return empty if the text is no duration
+   * @return empty if the text is not a duration
    */
   public static Optional<Duration> parse(String text) {
     if (text.regionMatches(true, 0, "P", 0, 1)) {

@@ -42,18 +42,18 @@ public final class IsoDateParser {
   /**
    * Parses a date.
    *
-   * @throws DateTimeException if the text is no date
+   * @throws DateTimeException if the text is not a date
    */
   public static Instant parse(String text) {
     return tryParse(text)
-        .orElseThrow(() -> new DateTimeException("`" + text + "` is no ISO 8601 date"))
+        .orElseThrow(() -> new DateTimeException("`" + text + "` is not an ISO 8601 date"))
         .toInstant();
   }
 
   /**
    * Parses a date with its offset.
    *
-   * @return empty if the text is no date
+   * @return empty if the text is not a date
    */
   public static Optional<OffsetDateTime> tryParse(String text) {
     Matcher whole = DATE_TIME.matcher(text.strip());

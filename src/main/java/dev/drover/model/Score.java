@@ -54,7 +54,7 @@ public record Score(int value) implements Comparable<Score> {
     }
   }
 
-  /** Like {@link #parse}, with a value for text that is no score. */
+  /** Like {@link #parse}, with a value for text that is not a score. */
   public static Score parse(String text, Score otherwise) {
     return parse(text).orElse(otherwise);
   }

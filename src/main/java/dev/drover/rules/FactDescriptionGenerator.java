@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 final class FactDescriptionGenerator {
   private static final String FACTS = "dev/drover/model/fact";
 
-  /** The files outside of that folder with values that fields can have. */
+  /** The files outside of that directory with values that fields can have. */
   private static final List<String> VALUES =
       List.of(
           "dev/drover/model/NodeKind.java",
@@ -40,7 +40,7 @@ final class FactDescriptionGenerator {
 
   private FactDescriptionGenerator() {}
 
-  /** Writes the description of all facts among the sources into the folder of classes. */
+  /** Writes the description of all facts among the sources into the directory of classes. */
   static void generate(Path sources, Path classes) throws IOException {
     JavaParser parser =
         new JavaParser(

@@ -48,7 +48,7 @@ final class RecordMethodGenerator {
     this.className = className;
   }
 
-  /** Generates the methods in every record below a folder of classes that has none yet. */
+  /** Generates the methods in every record below a directory of classes that has none yet. */
   static void generate(Path classes) throws IOException {
     try (Stream<Path> found = Files.walk(classes)) {
       for (Path file : found.filter(path -> path.toString().endsWith(".class")).toList()) {
@@ -62,7 +62,7 @@ final class RecordMethodGenerator {
   }
 
   /**
-   * Returns the class with generated methods; the same array if it is no record or already has
+   * Returns the class with generated methods; the same array if it is not a record or already has
    * them.
    */
   static byte[] withGeneratedMethods(byte[] code) {
@@ -207,7 +207,7 @@ final class RecordMethodGenerator {
       case Type.FLOAT -> Float.class;
       case Type.LONG -> Long.class;
       case Type.DOUBLE -> Double.class;
-      default -> throw new IllegalStateException(primitive + " is no primitive type");
+      default -> throw new IllegalStateException(primitive + " is not a primitive type");
     };
   }
 

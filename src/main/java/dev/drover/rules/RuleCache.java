@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Caches compiled rules on disk by the hash of their text, so that edited rules are compiled once.
  *
- * <p>Cached classes run as code. The cache therefore ignores a folder or file that another user
+ * <p>Cached classes run as code. The cache therefore ignores a directory or file that another user
  * owns or can write. If it cannot write, the rules are compiled again next time.
  */
 final class RuleCache {
@@ -36,15 +36,15 @@ final class RuleCache {
   /**
    * Creates a cache.
    *
-   * @param folder the folder of the cache, which need not exist yet
-   * @param owner the user who must own the folder and its files
+   * @param folder the directory of the cache, which need not exist yet
+   * @param owner the user who must own the directory and its files
    */
   RuleCache(Path folder, String owner) {
     this.folder = folder;
     this.owner = owner;
   }
 
-  /** Returns the cache of the current user; null if the user has no home folder. */
+  /** Returns the cache of the current user; null if the user has no home directory. */
   static @Nullable RuleCache forCurrentUser() {
     String cache = System.getenv("XDG_CACHE_HOME");
     String home = System.getProperty("user.home", "");

@@ -55,11 +55,11 @@ public final class RuleEngine {
   }
 
   /**
-   * Loads the rules of a folder, and compiles them if necessary.
+   * Loads the rules of a directory, and compiles them if necessary.
    *
-   * @param rulesDir a folder of stages ({@code 3-score/}), each with rule files ({@code
+   * @param rulesDir a directory of stages ({@code 3-score/}), each with rule files ({@code
    *     location.drl})
-   * @throws InvalidRulesException if the folder or a rule in it cannot be used
+   * @throws InvalidRulesException if the directory or a rule in it cannot be used
    */
   public static RuleEngine load(Path rulesDir) {
     return load(rulesDir, RuleCache.forCurrentUser());
@@ -69,7 +69,7 @@ public final class RuleEngine {
     return load(rulesDir, cache, null);
   }
 
-  /** Loads the rules of a folder, and records which of them fire. Decisions then take longer. */
+  /** Loads the rules of a directory, and records which of them fire. Decisions then take longer. */
   public static RuleEngine loadWithCoverage(Path rulesDir, RuleCoverage coverage) {
     return load(rulesDir, RuleCache.forCurrentUser(), coverage);
   }
@@ -155,7 +155,7 @@ public final class RuleEngine {
     return known;
   }
 
-  /** Returns whether these are the rules that Drover comes with, unchanged. */
+  /** Returns whether these are the built-in rules, unchanged. */
   public boolean isPackaged() {
     return isPackaged;
   }

@@ -48,7 +48,7 @@ record RuleFailure(String rule, String found, String expected) {
         return new RuleFailure(
             condition.group(2),
             condition.group(1),
-            "a condition without an error, but it ended with `" + describe(failure) + "`");
+            "a condition without an error, but it threw `" + describe(failure) + "`");
       }
     }
     return new RuleFailure(

@@ -58,7 +58,7 @@ record RuleModels(List<Rule> rules, ClassLoader loader) {
     return new RuleModels(rules, loader);
   }
 
-  /** Adds the precompiled rules of those files of a folder that were not edited. */
+  /** Adds the precompiled rules of those files of a directory that were not edited. */
   RuleModels withUnchangedFiles(RuleFolder folder, PrecompiledRules packaged) {
     Set<String> unchangedFiles =
         folder.files().stream()

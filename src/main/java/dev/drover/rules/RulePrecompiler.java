@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.kie.api.KieBase;
 
 /**
- * Compiles the rules folder into the jar during the build, and generates the methods of records.
+ * Compiles the rules directory into the jar during the build, and generates the methods of records.
  */
 public final class RulePrecompiler {
   private RulePrecompiler() {}
@@ -29,7 +29,7 @@ public final class RulePrecompiler {
   /**
    * Compiles the rules, unless their classes are up to date.
    *
-   * @param args the rules folder, which need not exist, and the folder of classes; the folder of
+   * @param args the rules directory, which need not exist, and the directory of classes; the directory of
    *     sources
    */
   public static void main(String[] args) throws Exception {

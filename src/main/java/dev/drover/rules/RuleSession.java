@@ -105,7 +105,7 @@ public final class RuleSession implements AutoCloseable {
    * Fires the rules of a stage until no more match. A stage can fire again after new facts were
    * inserted.
    *
-   * @param stage the folder of the stage, such as {@code 3-score}
+   * @param stage the directory of the stage, such as {@code 3-score}
    * @return the number of firings
    * @throws InvalidRulesException if the stage does not exist, or if its rules are endless or fail
    */
@@ -164,8 +164,8 @@ public final class RuleSession implements AutoCloseable {
     return problemFactory.create(
         mostFired.getKey(),
         "%d firings%s".formatted(mostFired.getValue()[0], last),
-        "rules that come to an end",
-        "it concludes a fact that makes it fire again");
+        "rules that terminate",
+        "check whether it concludes a fact that makes it fire again");
   }
 
   private boolean acceptMatch(Match match) {
@@ -202,9 +202,7 @@ public final class RuleSession implements AutoCloseable {
   public RuleProblem createUnknownNameProblem(
       Conclusion conclusion, String found, String expected, Set<String> knownNames) {
     String suggestion =
-        SpellingSuggestion.closest(found, knownNames)
-            .map(name -> "`" + name + "` is meant")
-            .orElse(null);
+        SpellingSuggestion.hint(found, knownNames);
     return createProblem(conclusion, found, expected, suggestion);
   }
 

@@ -1,7 +1,7 @@
 /**
  * Loads rules and runs them stage by stage. Only this package and its sub-packages use Drools.
  *
- * <p>Each folder below the rules folder is a stage, which is an agenda group in Drools. All rule
+ * <p>Each directory below the rules directory is a stage, which is an agenda group in Drools. All rule
  * files together form one DRL package.
  */
 @NullMarked

@@ -80,7 +80,7 @@ public final class ConnectionAcceptor implements AutoCloseable {
               String.valueOf(channel.remoteAddress()),
               null,
               limits.maxUnauthenticatedPerHost()
-                  + " unauthenticated connections from this host are the limit"));
+                  + " unauthenticated connections from this host: limit reached"));
       return;
     }
     channel.closeFuture().addListener(closed -> connectionLimiter.remove(countedConnection));

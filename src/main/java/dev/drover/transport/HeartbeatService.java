@@ -147,7 +147,7 @@ public final class HeartbeatService implements ConnectionListener, AutoCloseable
     } else if (!isActive(connection)) {
       throw new ProtocolViolationException(
           DisconnectReason.NO_HEARTBEAT,
-          "`%s` did not start with a heartbeat; maybe a command used the certificate of that node"
+          "`%s` did not start with a heartbeat; a command may have used the certificate of that node"
               .formatted(connection.peer().uri()));
     }
     synchronized (this) {

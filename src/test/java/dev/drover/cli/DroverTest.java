@@ -1,5 +1,10 @@
 package dev.drover.cli;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.stream.Stream;
+import picocli.CommandLine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -26,16 +31,43 @@ class DroverTest {
   @TempDir private Path temp;
 
   @Test
-  void helpListsTheCommands() {
+  void helpListsTheCommandsByTask() {
     assertEquals(0, run("--help"));
-    assertTrue(out.toString().contains("rules"), out.toString());
+    assertTrue(out.toString().matches("(?s).*\nFence nodes:\n  stonith +Manage [^\n]*\n  fence +Confirm .*"), out::toString);
+    assertFalse(out.toString().contains("Commands:"), out::toString);
   }
 
   @Test
-  void suggestsACommandForAMisspelledOne() {
-    assertEquals(64, run("ruls"));
-    assertTrue(err.toString().startsWith("drover: Unmatched argument"), err.toString());
-    assertTrue(err.toString().contains("rules"), err.toString());
+  void everyCommandIsInExactlyOneGroup() {
+    assertEquals(
+        new CommandLine(new Drover()).getSubcommands().values().stream()
+            .filter(command -> !command.getCommandSpec().usageMessage().hidden())
+            .map(CommandLine::getCommandName).distinct().sorted().toList(),
+        Stream.of(CommandGroup.values()).flatMap(group -> group.commands().stream()).sorted().toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cluster", "cluster verify", "cluster operator add", "stonith level"})
+  void helpShowsTheLastCommand(String command) {
+    assertEquals(0, run(("help " + command).split(" ")));
+    assertTrue(out.toString().startsWith("Usage: drover " + command + " ["), out::toString);
+    assertFalse(out.toString().contains("Fence nodes:"), out::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {
+    "ruls | unknown command `ruls` | did you mean `rules`? | drover",
+    "cluster verfy | unknown command `verfy` | did you mean `verify`? | drover cluster",
+    "status --ful=1 | unknown option `--ful` | did you mean `--full`? | drover status",
+    "status now | unexpected argument `now` | | drover status",
+    "node standby | missing required parameter: 'NODE' | | drover node standby",
+    "status --watch=x | invalid value for option '--watch': 'x' is not an int | | drover status",
+  })
+  void usageErrorsHaveTheCommonForm(String words, String cause, String hint, String command) {
+    assertEquals(64, run(words.split(" ")));
+    assertEquals(
+        "error: %s\n%shint: see `%s --help`\n".formatted(cause, hint == null ? "" : "hint: " + hint + "\n", command),
+        err.toString());
   }
 
   @Test
@@ -43,7 +75,7 @@ class DroverTest {
     String cluster = "scenarios/guests/needs-nothing.xml";
     assertEquals(65, run("simulate", cluster, "-u", "wm"));
     assertEquals(
-        cluster + ": found `wm`, expected a node of this cluster\nMaybe `vm` is meant\n",
+        "error: " + cluster + ": found `wm`, expected a node of this cluster\nhint: did you mean `vm`?\n",
         err.toString());
   }
 
@@ -62,7 +94,7 @@ class DroverTest {
     String cluster = "scenarios/guests/machine-stops.xml";
     assertEquals(64, run("simulate", "--profile", "--node-down", "vm", cluster));
     assertTrue(
-        err.toString().contains("found `--profile` with `--node-down`, expected one of them"),
+        err.toString().contains("error: `--profile` cannot be used with `--node-down`\n"),
         err.toString());
     assertEquals(64, run("simulate", "--output-dir", temp.toString(), "-O", "x", cluster));
     String scenario = "scenarios/validator-pair/active-node-loses-power.yaml";
@@ -110,8 +142,7 @@ class DroverTest {
   void missingRulesFolderIsReportedWithoutStackTrace() {
     assertEquals(65, run("rules", "--rules", temp.resolve("none").toString()));
     assertEquals(
-        temp
-            + "/none: found `nothing`, expected a folder with rules\nMaybe the right folder goes after --rules\n",
+        "error: " + temp + "/none: found `nothing`, expected a directory with rules\nhint: specify the directory with `--rules`\n",
         err.toString());
   }
 
@@ -130,7 +161,7 @@ class DroverTest {
   void internalErrorWritesStackTraceToCrashFile() throws IOException {
     Throwable failure = new IllegalStateException("broken", new IllegalArgumentException("deep"));
     assertEquals(70, ErrorReporter.report(failure, new PrintWriter(err)));
-    assertTrue(err.toString().startsWith("drover: internal error: "), err.toString());
+    assertTrue(err.toString().startsWith("error: internal error: "), err.toString());
     assertFalse(err.toString().contains("\tat "), err.toString());
     String text = takeCrashFileText();
     assertTrue(

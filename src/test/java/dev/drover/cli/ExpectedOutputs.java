@@ -23,7 +23,7 @@ final class ExpectedOutputs {
       cluster operator remove: done
       cluster renew: Renewed
       cluster report: Saved
-      cluster restore: The cluster is as in the backup.
+      cluster restore: The cluster already matches the backup.
       cluster verify: The configuration is valid
       cluster wait:
       config apply: configuration
@@ -39,7 +39,7 @@ final class ExpectedOutputs {
       node maintenance: done
       node standby: done
       node unstandby: done
-      policy apply: all members decide by these rules
+      policy apply: all members use these rules
       property list: no-quorum-policy: stop
       quorum status: with quorum
       resource agents: ocf:heartbeat:IPaddr2
@@ -65,13 +65,13 @@ final class ExpectedOutputs {
       status: Cluster Summary
       stonith config: fence-node1
       stonith describe: pcmk_host_list
-      stonith history: The cluster has fenced no node.
+      stonith history: No node has been fenced.
       stonith level config: fence-node1
       stonith level verify: All nodes and devices
       stonith list: stonith:fence_ipmilan
       stonith test: node2: works
       tag list: databases
-      test: 1 scenario holds
+      test: 1 scenario passed
       ticket grant: the ticket siteA is granted
       ticket revoke: the ticket siteA is revoked
       ticket standby: the ticket siteA is standby

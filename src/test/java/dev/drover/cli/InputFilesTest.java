@@ -171,20 +171,20 @@ class InputFilesTest {
       value = {
         "Cluster Name: c\\nCorosync Nodes:\\n a b | the output of `pcs config`",
         "node 1: a\\nprimitive web Dummy \\\\\\n  op monitor interval=10s | the output of `crm configure show`",
-        "totem {\\n  version: 2\\n} | a configuration of Corosync",
+        "totem {\\n  version: 2\\n} | a Corosync configuration",
       })
   void namesTheFormatOfOtherPrograms(String text, String format) throws IOException {
     Path file = write("c.txt", bytes(text.replace("\\n", "\n").replace("\\\\", "\\")));
     assertEquals(65, simulate(file.toString()));
-    assertTrue(err.toString().startsWith(file + ": found " + format), err::toString);
-    assertTrue(err.toString().contains("Maybe `cibadmin --query"), err::toString);
+    assertTrue(err.toString().startsWith("error: " + file + ": found " + format), err::toString);
+    assertTrue(err.toString().contains("hint: `cibadmin --query"), err::toString);
   }
 
   @Test
   void namesTheCommandThatRunsFeatures() throws IOException {
     Path file = write("web.feature", bytes("Feature: web\n  Scenario: x\n"));
     assertEquals(65, simulate(file.toString()));
-    assertTrue(err.toString().contains("Maybe `drover test` is meant"), err::toString);
+    assertTrue(err.toString().contains("hint: use `drover test` to run it"), err::toString);
   }
 
   @Test
@@ -192,7 +192,7 @@ class InputFilesTest {
     Path file = write("cib.xml", bytes(CIB.formatted("")));
     assertEquals(0, simulate(file.toString()));
     assertFalse(out.toString().contains("Start "), out::toString);
-    assertTrue(err.toString().contains("Maybe `--all-online` is meant"), err::toString);
+    assertTrue(err.toString().contains("hint: use `--all-online`"), err::toString);
     assertEquals(0, simulate("--all-online", file.toString()));
     assertTrue(out.toString().contains("Start      web"), out::toString);
   }

@@ -43,7 +43,7 @@ class ManualExamplesTest {
     }
 
     boolean showsUsageError() {
-      return output.stream().anyMatch(shown -> shown.startsWith("drover: "));
+      return output.stream().anyMatch(shown -> shown.matches("error: .* is a command of `pcs`.*"));
     }
   }
 

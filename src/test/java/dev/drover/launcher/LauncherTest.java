@@ -163,6 +163,18 @@ class LauncherTest {
     assertEquals(List.of("-version"), javaCalls());
   }
 
+  @Test
+  void errorsHaveTheFormOfDroversOwn() throws Exception {
+    Files.delete(home.resolve("target/drover.jar"));
+
+    assertEquals(
+        """
+        error: %s/bin/java has no compiler, which is needed to build Drover
+        hint: run `apt-get install openjdk-17-jdk-headless maven` (Debian)
+        """.formatted(javaHome),
+        start("rules"));
+  }
+
   private String start(String... arguments) throws Exception {
     return start(home.resolve("drover"), arguments);
   }

@@ -24,7 +24,7 @@ final class FactSyntaxException extends RuntimeException {
       Node node, String word, String expected, Collection<String> known) {
     String suggestion =
         SpellingSuggestion.closest(word, known)
-            .map(found -> "`" + found + "` is meant")
+            .map(found -> "did you mean `" + found + "`?")
             .orElse(null);
     return invalid(node, word, expected, suggestion);
   }

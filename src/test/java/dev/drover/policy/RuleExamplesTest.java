@@ -130,7 +130,7 @@ class RuleExamplesTest {
       if (rule.isEmpty()) {
         String near =
             SpellingSuggestion.closest(example.rule(), rules)
-                .map(name -> "\nMaybe `" + name + "` is meant")
+                .map(name -> "\nhint: did you mean `" + name + "`?")
                 .orElse("");
         wrong.add(where + "is no rule" + near);
       } else if (!rule.get().file().replace(".drl", ".yaml").equals(example.file())) {

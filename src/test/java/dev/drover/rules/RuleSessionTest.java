@@ -101,8 +101,8 @@ class RuleSessionTest {
       assertEquals(
           endless.resolve("1-a/a.drl")
               + ":2: found `1020 firings, the last because of [Isolate[node=n1, spares=1019]]`,"
-              + " expected rules that come to an end in rule `Each fact makes the next`\n"
-              + "Maybe it concludes a fact that makes it fire again",
+              + " expected rules that terminate in rule `Each fact makes the next`\n"
+              + "hint: check whether it concludes a fact that makes it fire again",
           problem.getMessage());
     }
   }
@@ -111,7 +111,7 @@ class RuleSessionTest {
   @CsvSource(
       delimiter = '~',
       value = {
-        "Isolate($n : node, 10 / spares > 1) ~ ~ :4: found `10 / spares > 1`, expected a condition without an error, but it ended with `ArithmeticException: / by zero`",
+        "Isolate($n : node, 10 / spares > 1) ~ ~ :4: found `10 / spares > 1`, expected a condition without an error, but it threw `ArithmeticException: / by zero`",
         "Isolate($n : node, $s : spares) ~ insertLogical(new Isolate($n, 10 / $s)); ~ :2: found `ArithmeticException: / by zero for [Isolate[node=n1, spares=0]]`, expected a conclusion without an error",
       })
   void namesRuleWithAnError(String when, String then, String message) {

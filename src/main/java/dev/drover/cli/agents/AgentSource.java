@@ -32,7 +32,7 @@ final class AgentSource {
       names = "--site",
       paramLabel = "FILE",
       description =
-          "Ask the nodes of the cluster that an operator's site file names (default: only this machine).")
+          "Query the nodes of the cluster in this operator's site file (default: only this machine).")
   private @Nullable Path site;
 
   @Spec(Spec.Target.MIXEE)

@@ -124,7 +124,7 @@ public final class ResourceAgentCommands {
     @Parameters(
         arity = "0..1",
         paramLabel = "STANDARD[:PROVIDER]",
-        description = "Only list these, such as `ocf:heartbeat`.")
+        description = "List only this standard or provider, such as `ocf:heartbeat`.")
     private @Nullable String filter;
 
     @Spec private CommandSpec spec;
@@ -145,7 +145,7 @@ public final class ResourceAgentCommands {
   public static final class DescribeCommand implements Callable<Integer> {
     @Mixin private AgentSource source = new AgentSource();
 
-    @Parameters(paramLabel = "AGENT", description = "Such as `ocf:heartbeat:IPaddr2` or `IPaddr2`.")
+    @Parameters(paramLabel = "AGENT", description = "The agent, such as `ocf:heartbeat:IPaddr2` or `IPaddr2`.")
     private String agent = "";
 
     @Mixin private OutputOption output = new OutputOption();
@@ -161,7 +161,7 @@ public final class ResourceAgentCommands {
   /** Implements {@code drover stonith list}. */
   @Command(
       name = "list",
-      description = "List the installed agents of fencing devices.",
+      description = "List the installed fence agents.",
       footerHeading = "%nExample:%n",
       footer = "  drover stonith list")
   public static final class StonithListCommand implements Callable<Integer> {
@@ -177,13 +177,13 @@ public final class ResourceAgentCommands {
   /** Implements {@code drover stonith describe}. */
   @Command(
       name = "describe",
-      description = "Describe the agent of a fencing device and its parameters.",
+      description = "Describe a fence agent and its parameters.",
       footerHeading = "%nExample:%n",
       footer = "  drover stonith describe fence_ipmilan")
   public static final class StonithDescribeCommand implements Callable<Integer> {
     @Mixin private AgentSource source = new AgentSource();
 
-    @Parameters(paramLabel = "AGENT", description = "Such as `fence_ipmilan`.")
+    @Parameters(paramLabel = "AGENT", description = "The agent, such as `fence_ipmilan`.")
     private String agent = "";
 
     @Mixin private OutputOption output = new OutputOption();

@@ -59,7 +59,7 @@ public final class ResourceDebugCommand implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "TASK",
-      description = "The task of the agent: monitor, validate-all, meta-data, start, stop, …")
+      description = "The action of the agent: monitor, validate-all, meta-data, start, stop, …")
   private String task = "";
 
   @Parameters(index = "1", paramLabel = "RESOURCE", description = "The name of the primitive.")
@@ -81,13 +81,13 @@ public final class ResourceDebugCommand implements Callable<Integer> {
       names = "--timeout",
       paramLabel = "TIME",
       defaultValue = "20s",
-      description = "The maximum duration of the task (default: ${DEFAULT-VALUE}).")
+      description = "The timeout of the action (default: ${DEFAULT-VALUE}).")
   private String timeout = "";
 
   @Option(
       names = "--force",
       description =
-          "Allow tasks that change the service. If the cluster runs it on another node, it may become active twice.")
+          "Allow actions that change the service. If the cluster runs it on another node, it may become active twice.")
   private boolean force;
 
   @Spec private CommandSpec spec;
@@ -97,7 +97,7 @@ public final class ResourceDebugCommand implements Callable<Integer> {
     if (!force && !READ_ONLY_TASKS.contains(task)) {
       throw new ParameterException(
           spec.commandLine(),
-          "found `%s`, expected one of %s: other tasks change the service without the cluster's knowledge%nMaybe add `--force`"
+          "found `%s`, expected one of %s: other actions change the service without the cluster's knowledge%nhint: use `--force` to run it anyway"
               .formatted(task, String.join(", ", READ_ONLY_TASKS)));
     }
     long limit =
@@ -197,9 +197,8 @@ public final class ResourceDebugCommand implements Callable<Integer> {
     OperationResult outcome = result.operationResult();
     String ending =
         outcome.status() == OperationResult.TIMEOUT
-            ? "did not end within " + timeout
-            : "ended with "
-                + outcome.exitCode()
+            ? "timed out after " + timeout
+            : "exited with " + outcome.exitCode()
                 + " ("
                 + OcfExitCode.describe(outcome.exitCode())
                 + ")";

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "backup",
     description = {
-      "Save what a running cluster knows as a `.tar.gz` archive of text files: the configuration, what commands changed beside it, the rules and the granted tickets.",
+      "Back up the configuration, overrides, rules and granted tickets of a running cluster as a `.tar.gz` archive of text files.",
       "Only you can read it, because a configuration may contain passwords."
     },
     footerHeading = "%nExample:%n",
@@ -42,7 +42,7 @@ public final class BackupCommand implements Callable<Integer> {
   @Option(
       names = "--with-keys",
       description =
-          "Also save the site file, certificates and private keys of this machine. With them, everyone can take the place of this node.")
+          "Also save the site file, certificates and private keys of this machine. Anyone who has them can impersonate this node.")
   private boolean hasKeys;
 
   @Parameters(paramLabel = "FILE", description = "The archive to create. It must not exist yet.")
@@ -77,7 +77,7 @@ public final class BackupCommand implements Callable<Integer> {
                 .getBytes(StandardCharsets.UTF_8)));
   }
 
-  /** Reads the site files, certificates and keys in a folder, and in those below it. */
+  /** Reads the site files, certificates and keys in a directory, and in those below it. */
   private static Map<String, String> readKeys(Path folder) throws IOException {
     List<Path> paths;
     try (Stream<Path> found = Files.walk(folder, 2)) {

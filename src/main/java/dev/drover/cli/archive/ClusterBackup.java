@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * What a cluster knows that outlives its nodes.
  *
  * @param configuration the text of the configuration file
- * @param overrides changes that commands made beside the configuration
- * @param rules text of each rule file by path; empty for the rules that Drover comes with
+ * @param overrides settings that commands have overridden
+ * @param rules text of each rule file by path; empty for the built-in rules
  * @param grantedTickets the tickets that the cluster had
  */
 record ClusterBackup(
@@ -49,7 +49,7 @@ record ClusterBackup(
   private static final String RULES = "rules/";
 
   private static final String CHANGES_COMMENT =
-      "# What commands such as `drover node standby` changed beside the configuration\n";
+      "# Overrides of the configuration, set by commands such as `drover node standby`\n";
 
   private static final String TICKETS_COMMENT =
       "# The tickets that were granted. `drover cluster restore` does not grant them again, because another cluster may have them.\n";

@@ -74,7 +74,7 @@ final class ClusterRestoration {
       if (!isUnchanged(present)) {
         make(formerMaintenance);
         return CommandResponse.rejected(
-            "another operator has changed the cluster meanwhile, so nothing was restored%nMaybe run the command again"
+            "another operator changed the cluster concurrently, so nothing was restored%nhint: run the command again"
                 .formatted());
       }
       if (plan.hasNewRules()) {
@@ -105,7 +105,7 @@ final class ClusterRestoration {
               : ExitCode.MISSING_SOFTWARE.number();
       return CommandResponse.of(
           exitCode,
-          "%s%nAt most a part was restored. The cluster stays in maintenance, so that nothing starts where it should not%nMaybe run the command again, or end that by `drover property unset maintenance-mode`"
+          "%s%nThe restore is incomplete. The cluster stays in maintenance mode, so that nothing starts in the wrong place%nhint: run the command again, or leave maintenance mode with `drover property unset maintenance-mode`"
               .formatted(failure.getMessage()));
     }
     return CommandResponse.ok("restored");

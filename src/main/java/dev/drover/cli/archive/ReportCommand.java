@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "report",
     description = {
-      "Save status, events, configuration, versions, and the site file and journal of this node as a `.tar.gz` archive of text files, for people who help you.",
+      "Collect diagnostics in a `.tar.gz` archive of text files: status, events, configuration, versions, and the site file and journal of this node.",
       "Passwords and keys are masked. Run it on each node for its journal."
     },
     footerHeading = "%nExample:%n",
@@ -43,7 +43,7 @@ public final class ReportCommand implements Callable<Integer> {
       paramLabel = "TIME",
       defaultValue = "1d",
       description =
-          "The time from which events and the journal are needed, such as `2026-01-31T03:00` (UTC) or `2h` (default: ${DEFAULT-VALUE}).")
+          "Include events and the journal since this time, such as `2026-01-31T03:00` (UTC) or `2h` (default: ${DEFAULT-VALUE}).")
   private String since = "";
 
   @Parameters(
@@ -69,7 +69,7 @@ public final class ReportCommand implements Callable<Integer> {
     TextArchive.write(archive, name, texts, now);
     PrintWriter out = spec.commandLine().getOut();
     out.printf(
-        "Saved %s in %s.%nPasswords and keys are masked. Names, addresses and what programs logged are not: look through it before you publish it.%n",
+        "Saved %s in %s.%nPasswords and keys are masked. Names, addresses and log messages are not: review the report before you share it.%n",
         String.join(", ", texts.keySet()), archive);
     out.flush();
     return ExitCode.OK.number();

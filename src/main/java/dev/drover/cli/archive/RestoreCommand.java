@@ -28,8 +28,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "restore",
     description = {
-      "Give a running cluster the configuration, rules and other settings of a backup.",
-      "The cluster may be new. The changes are printed first. Until all are made, the cluster is in maintenance, so that nothing starts where it should not."
+      "Restore the configuration, overrides and rules of a backup to a running cluster.",
+      "The cluster may be new. The changes are printed first. Until all are applied, the cluster is in maintenance mode, so that nothing starts in the wrong place."
     },
     footerHeading = "%nExample:%n",
     footer = "  drover cluster restore --dry-run validators.tar.gz")
@@ -42,7 +42,7 @@ public final class RestoreCommand implements Callable<Integer> {
   @Option(
       names = "--force",
       description =
-          "Accept resource agents that no node has installed, and parameters that an agent does not know.")
+          "Accept agents that are not installed, and unknown parameters.")
   private boolean isForced;
 
   @Parameters(paramLabel = "FILE", description = "An archive that `drover cluster backup` created.")
@@ -99,7 +99,7 @@ public final class RestoreCommand implements Callable<Integer> {
     }
     appendSection(
         text,
-        "Beside the configuration:",
+        "Overrides:",
         plan.overrides().stream().map(ConfigurationOverride::describe).toList());
     if (plan.hasNewRules()) {
       appendSection(
@@ -107,11 +107,11 @@ public final class RestoreCommand implements Callable<Integer> {
           "Rules:",
           List.of(
               backup.rules().isEmpty()
-                  ? "those that Drover comes with"
-                  : backup.rules().size() + " files of the backup"));
+                  ? "the built-in rules"
+                  : backup.rules().size() + " files from the backup"));
     }
     if (plan.isEmpty()) {
-      text.append("The cluster is as in the backup.\n");
+      text.append("The cluster already matches the backup.\n");
     }
     for (String ticket : backup.grantedTickets()) {
       if (!present.grantedTickets().contains(ticket)) {

@@ -38,7 +38,7 @@ final class TextArchive {
   /**
    * Creates an archive, completely or not at all.
    *
-   * @param folder the folder in the archive that contains all files
+   * @param folder the directory in the archive that contains all files
    * @throws FileAlreadyExistsException if the file exists; it is not changed
    */
   static void write(Path file, String folder, Map<String, String> texts, Instant time)
@@ -81,8 +81,8 @@ final class TextArchive {
   /**
    * Reads an archive.
    *
-   * @return the texts by path, without the folder that contains them
-   * @throws InputException if the file is no such archive, or too large
+   * @return the texts by path, without the directory that contains them
+   * @throws InputException if the file is not such an archive, or too large
    */
   static Map<String, String> read(Path file) throws IOException, InputException {
     Map<String, String> texts = new LinkedHashMap<>();
@@ -95,7 +95,7 @@ final class TextArchive {
           continue;
         }
         if (texts.size() == MAX_ENTRIES || entry.getSize() > remaining) {
-          throw problem(file, "a larger one", "at most 2000 files and 64 MB in an archive");
+          throw problem(file, "a larger archive", "at most 2000 files and 64 MB in an archive");
         }
         byte[] bytes = tar.readNBytes((int) entry.getSize());
         remaining -= bytes.length;
@@ -108,7 +108,7 @@ final class TextArchive {
     } catch (NoSuchFileException missing) {
       throw missing;
     } catch (EOFException truncated) {
-      throw problem(file, "a file that ends too early", "an undamaged `.tar.gz` archive");
+      throw problem(file, "a truncated file", "an undamaged `.tar.gz` archive");
     } catch (IOException damaged) {
       throw problem(
           file,

@@ -79,7 +79,7 @@ public final class CommandSender {
   public static CommittedChange requireCommitted(CommandResponse response) throws IOException {
     CommittedChange change = FailedCommandException.requireSuccess(response).result().change();
     if (change == null) {
-      throw new IOException("the leader did not confirm the change: see `drover status`");
+      throw new IOException("the leader did not confirm the change\nhint: check the result with `drover status`");
     }
     return change;
   }
@@ -93,25 +93,23 @@ public final class CommandSender {
     if (response.exitCode() == ExitCode.OK.number()) {
       return print(response.text());
     }
-    print(FailedCommandException.describe(response), err);
+    Diagnostics.error(err, FailedCommandException.describe(response));
     return response.exitCode();
   }
 
   /** Prints the result of a command that succeeded. */
   public int print(String result) {
-    print(result, out);
+    if (!result.isEmpty()) {
+      out.println(Highlighter.DIAGNOSTICS.apply(result.stripTrailing(), out));
+      out.flush();
+    }
     return ExitCode.OK.number();
   }
 
   /** Prints a warning. */
   public void warn(String text) {
-    print("Warning: " + text, err);
+    Diagnostics.warning(err, text);
   }
 
-  private static void print(String text, PrintWriter writer) {
-    if (!text.isEmpty()) {
-      writer.println(text.stripTrailing());
-      writer.flush();
-    }
-  }
+
 }

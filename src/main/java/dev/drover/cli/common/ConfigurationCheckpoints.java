@@ -36,7 +36,7 @@ public final class ConfigurationCheckpoints {
     this.folder = folder;
   }
 
-  /** Returns the checkpoints of a cluster, in the user's folder for such files. */
+  /** Returns the checkpoints of a cluster, in the user's directory for such files. */
   public static ConfigurationCheckpoints of(String cluster, Map<String, String> environment) {
     String state = environment.getOrDefault("XDG_STATE_HOME", "");
     Path base =

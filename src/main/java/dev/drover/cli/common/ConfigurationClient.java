@@ -66,7 +66,7 @@ public record ConfigurationClient(
     try {
       checkpoints.save(configuration);
     } catch (IOException e) {
-      warn.accept("no checkpoint of the configuration was kept: " + e);
+      warn.accept("could not save a checkpoint of the configuration: " + e);
     }
   }
 }

@@ -13,16 +13,16 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Creates schedulers with the rules and option defaults that Drover comes with. */
+/** Creates schedulers with the built-in rules and option defaults. */
 public final class DefaultScheduler {
   private DefaultScheduler() {}
 
-  /** Returns the folder in which Drover is installed. The launcher script sets it. */
+  /** Returns the directory in which Drover is installed. The launcher script sets it. */
   public static Path installationFolder() {
     return Path.of(System.getProperty("drover.home", "."));
   }
 
-  /** Creates a scheduler with the rules that Drover comes with. */
+  /** Creates a scheduler with the built-in rules. */
   public static Scheduler create() {
     return new Scheduler(RuleEngine.load(installationFolder().resolve("rules")), optionDefaults());
   }

@@ -9,9 +9,9 @@ import java.nio.file.NoSuchFileException;
 
 /** The exit codes of {@code drover}. All but 0 and 1 are those of {@code sysexits.h}. */
 public enum ExitCode {
-  /** The command succeeded, and all expectations hold. */
+  /** The command succeeded. */
   OK(0),
-  /** The command ran, but an expectation does not hold or the tested service does not run. */
+  /** The command ran, but a test or check failed, or the cluster rejected it. */
   EXPECTATION_FAILED(1),
   /** The command line is invalid. */
   USAGE(64),
@@ -41,7 +41,7 @@ public enum ExitCode {
   }
 
   /**
-   * Returns the exit code for an error that ended a command. Errors that no user can cause give
+   * Returns the exit code for an error that aborted a command. Errors that no user can cause give
    * {@link #INTERNAL_ERROR}.
    */
   public static ExitCode forFailure(Throwable failure) {

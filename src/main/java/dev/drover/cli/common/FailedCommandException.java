@@ -37,7 +37,7 @@ public final class FailedCommandException extends IOException {
   static String describe(CommandResponse response) {
     return response.text()
         + (response.result().isUnknownCommand()
-            ? "\nMaybe the leader runs an older release: update it first"
+            ? "\nhint: if the leader runs an older release, upgrade it first"
             : "");
   }
 

@@ -9,23 +9,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds the files that a user means by naming files and folders. */
+/** Expands the files and directories that a user specifies. */
 public final class FolderSearch {
   private FolderSearch() {}
 
-  /** Decides whether a file in a folder is meant. */
+  /** Selects files in a directory. */
   @FunctionalInterface
   public interface FileFilter {
-    /** Returns whether the file is meant. */
+    /** Returns whether to include the file. */
     boolean accepts(Path file) throws IOException;
   }
 
   /**
-   * Replaces each folder by the accepted files below it, sorted by path. Other paths are kept.
+   * Replaces each directory by the accepted files below it, sorted by path. Other paths are kept.
    *
-   * @param missing what a folder without accepted files lacks, such as {@code no test}
-   * @param expected the folder that was expected instead
-   * @throws InputException if a folder contains no accepted file
+   * @param missing what a directory without accepted files lacks, such as {@code no test}
+   * @param expected the directory that was expected instead
+   * @throws InputException if a directory contains no accepted file
    */
   public static List<Path> find(
       List<Path> paths, FileFilter filter, String missing, String expected)
@@ -43,7 +43,7 @@ public final class FolderSearch {
 
   private static List<Path> findBelow(Path folder, FileFilter filter) throws IOException {
     List<Path> found = new ArrayList<>();
-    // The dot makes a link to a folder count as that folder.
+    // The dot makes a link to a directory count as that directory.
     try (Stream<Path> files = Files.walk(folder.resolve("."))) {
       for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
         if (filter.accepts(file)) {

@@ -10,15 +10,15 @@ enum ForeignFormat {
   CRM_SHELL(
       "the output of `crm configure show`",
       "^(node \\S+|primitive \\S+ \\S+|property \\S+)( \\\\)?$"),
-  COROSYNC("a configuration of Corosync (`corosync.conf`)", "^(totem|nodelist|quorum)\\s*\\{"),
-  FEATURE("a feature", "^Feature:", "`drover test` is meant, which runs it");
+  COROSYNC("a Corosync configuration (`corosync.conf`)", "^(totem|nodelist|quorum)\\s*\\{"),
+  FEATURE("a feature", "^Feature:", "use `drover test` to run it");
 
   private final String description;
   private final Pattern mark;
   private final String suggestion;
 
   ForeignFormat(String description, String mark) {
-    this(description, mark, "`cibadmin --query >cib.xml` on a node of that cluster writes its CIB");
+    this(description, mark, "run `cibadmin --query >cib.xml` on a node of that cluster to get its CIB");
   }
 
   ForeignFormat(String description, String mark, String suggestion) {

@@ -25,13 +25,13 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Finds the agents on this machine and their metadata.
  *
- * @param ocfRoot the folder that contains {@code resource.d}
- * @param fenceAgentFolders the folders of fence agents
+ * @param ocfRoot the directory that contains {@code resource.d}
+ * @param fenceAgentFolders the directories of fence agents
  */
 public record LocalAgents(Path ocfRoot, List<Path> fenceAgentFolders) {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  /** Returns the agents in the usual folders. */
+  /** Returns the agents in the usual directories. */
   public static LocalAgents inUsualFolders() {
     return new LocalAgents(
         Optional.ofNullable(System.getenv("OCF_ROOT"))
@@ -75,7 +75,7 @@ public record LocalAgents(Path ocfRoot, List<Path> fenceAgentFolders) {
       if (result.output().isBlank()) {
         throw new InvalidMetadataException(
             result.operationResult().reason().isEmpty()
-                ? "only agents of `ocf` and `stonith` describe themselves"
+                ? "only `ocf` and `stonith` agents provide metadata"
                 : result.operationResult().reason());
       }
       return result.output();

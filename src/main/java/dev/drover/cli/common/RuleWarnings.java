@@ -7,18 +7,17 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Warns of rules that compile, but probably mean something else. */
+/** Warns of rules that compile, but are probably wrong. */
 public final class RuleWarnings {
   private RuleWarnings() {}
 
-  /** Prints a warning for each such rule in a folder, and returns their number. */
+  /** Prints a warning for each such rule in a directory, and returns their number. */
   public static int print(Path folder, PrintWriter err) {
     RuleFolder shippedRules =
         RuleFolder.read(DefaultScheduler.installationFolder().resolve("rules"));
     List<RuleProblem> problems =
         new SuspiciousRuleFinder(shippedRules).find(RuleFolder.read(folder));
-    problems.forEach(problem -> err.println("Warning: " + problem));
-    err.flush();
+    problems.forEach(problem -> Diagnostics.warning(err, problem.toString()));
     return problems.size();
   }
 }

@@ -1,5 +1,6 @@
 package dev.drover.cli.common;
 
+import java.io.PrintWriter;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.rules.PlannerLoader.RuleLoader;
 import dev.drover.format.DaemonThreads;
@@ -53,25 +54,25 @@ public final class SchedulerLoader {
 
   private SchedulerLoader() {}
 
-  /** Creates a scheduler with the rules in a folder. */
+  /** Creates a scheduler with the rules in a directory. */
   public static Scheduler create(Path rules) {
     return new Scheduler(RuleEngine.load(rules), DefaultScheduler.optionDefaults());
   }
 
   /**
-   * Creates a scheduler with the rules in a folder, which records what they do.
+   * Creates a scheduler with the rules in a directory, which records what they do.
    *
-   * @param warnings is called if the rules use names of an earlier release
+   * @param err receives a warning if the rules use names of an earlier release
    */
   public static Scheduler createWithCoverage(
-      Path rules, RuleCoverage coverage, Consumer<String> warnings) {
+      Path rules, RuleCoverage coverage, PrintWriter err) {
     RuleEngine engine = RuleEngine.loadWithCoverage(rules, coverage);
-    renamedWords(engine, rules).ifPresent(warnings);
-    return new Scheduler(engine, DefaultScheduler.optionDefaults());
+    renamedWords(engine, rules).ifPresent(notice -> Diagnostics.warning(err, notice));
+ return new Scheduler(engine, DefaultScheduler.optionDefaults());
   }
 
   /**
-   * Creates a scheduler for a daemon, with the rules in a folder.
+   * Creates a scheduler for a daemon, with the rules in a directory.
    *
    * @param restartTimeout how long the daemon of another node may take to restart
    */
@@ -104,7 +105,7 @@ public final class SchedulerLoader {
         Stream.of(args)
             .anyMatch(
                 arg ->
-                    arg.startsWith("--rules") || Set.of("--coverage", "--sentences").contains(arg));
+                    arg.startsWith("--rules") || Set.of("--coverage", "--steps", "--sentences").contains(arg));
     if (simulates && !usesOtherRules) {
       RuleClassPreloader.start();
       preloadedRules = startLoading(DefaultScheduler.installationFolder().resolve("rules"));
@@ -114,12 +115,12 @@ public final class SchedulerLoader {
   /**
    * Starts loading rules in the background.
    *
-   * @param folder the folder of the rules; null for the default rules
-   * @param warnings is called if the rules use names of an earlier release
+   * @param folder the directory of the rules; null for the default rules
+   * @param err receives a warning if the rules use names of an earlier release
    * @return a supplier that waits for the scheduler, and throws if the rules are invalid
    */
   public static Supplier<Scheduler> loadInBackground(
-      @Nullable Path folder, Consumer<String> warnings) {
+      @Nullable Path folder, PrintWriter err) {
     FutureTask<RuleEngine> preloaded = folder == null ? preloadedRules : null;
     FutureTask<RuleEngine> loading =
         preloaded != null
@@ -129,7 +130,7 @@ public final class SchedulerLoader {
     return () -> {
       RuleEngine engine = waitForRules(loading);
       if (folder != null) {
-        renamedWords(engine, folder).ifPresent(warnings);
+        renamedWords(engine, folder).ifPresent(notice -> Diagnostics.warning(err, notice));
       }
       return new Scheduler(engine, DefaultScheduler.optionDefaults());
     };
@@ -140,7 +141,7 @@ public final class SchedulerLoader {
     return words.size() < 2
         ? words.stream().findFirst()
         : Optional.of(
-            "%s%n%d more names like that; `drover rules check %s` lists them"
+            "%s (and %d more)%nhint: run `drover rules check %s` to list them"
                 .formatted(words.get(0), words.size() - 1, ShellCommand.quote(folder.toString())));
   }
 

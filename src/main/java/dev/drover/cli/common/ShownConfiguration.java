@@ -76,7 +76,7 @@ public record ShownConfiguration(long index, String text, List<ConfigurationOver
     }
   }
 
-  /** Returns whether a mark belongs to the same text, whatever commands changed beside the file. */
+  /** Returns whether a mark belongs to the same text, regardless of overrides. */
   public boolean hasSameText(String mark) {
     return mark.substring(mark.indexOf('-')).equals(mark().substring(mark().indexOf('-')));
   }

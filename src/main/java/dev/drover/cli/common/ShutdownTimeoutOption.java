@@ -19,7 +19,7 @@ public final class ShutdownTimeoutOption {
       paramLabel = "SECONDS",
       defaultValue = "1200",
       description =
-          "How many seconds resources may take to move to other nodes when this node shuts down (default: ${DEFAULT-VALUE}). 0 leaves them running here. Before a restart by systemd, operations in progress have as much time to end.")
+          "How many seconds resources may take to move to other nodes when this node shuts down (default: ${DEFAULT-VALUE}). 0 leaves them running here. Before a restart by systemd, operations in progress get the same time to complete.")
   private int timeoutSeconds;
 
   /**

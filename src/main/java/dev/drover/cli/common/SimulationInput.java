@@ -64,16 +64,16 @@ public sealed interface SimulationInput {
   }
 
   /**
-   * Replaces each folder by the files below it that can be simulated, sorted by path.
+   * Replaces each directory by the files below it that can be simulated, sorted by path.
    *
-   * @throws InputException if a folder contains no such file
+   * @throws InputException if a directory contains no such file
    */
   static List<Path> findFiles(List<Path> paths) throws IOException, InputException {
     return FolderSearch.find(
         paths,
         SimulationInput::isSupported,
         "no file to simulate",
-        "a folder with cluster files, scenarios or CIBs");
+        "a directory with cluster files, scenarios or CIBs");
   }
 
   /** Returns whether a name is that of a YAML or XML file, or else the content that of a CIB. */
@@ -85,7 +85,7 @@ public sealed interface SimulationInput {
     return !name.equals(baseName(file)) || Files.isReadable(file) && InputFile.isCib(file);
   }
 
-  /** Returns the name of a file without folder and extension. */
+  /** Returns the name of a file without directory and extension. */
   static String baseName(Path file) {
     return file.getFileName()
         .toString()

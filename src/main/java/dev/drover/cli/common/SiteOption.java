@@ -23,7 +23,7 @@ public final class SiteOption {
       names = "--site",
       paramLabel = "FILE",
       description =
-          "The site file (default: $DROVER_SITE, or /etc/drover/site.yaml). Commands for a running cluster need an operator's site file. If FILE belongs to a node, they use `operator/site.yaml` in the same folder.")
+          "The site file (default: $DROVER_SITE, or /etc/drover/site.yaml). Commands for a running cluster need an operator's site file. If FILE belongs to a node, they use `operator/site.yaml` in the same directory.")
   private @Nullable Path file;
 
   @Spec(Spec.Target.MIXEE)
@@ -74,7 +74,7 @@ public final class SiteOption {
   }
 
   /**
-   * Reads the site file of an operator: the selected one, or the one in the folder {@code operator}
+   * Reads the site file of an operator: the selected one, or the one in the directory {@code operator}
    * beside it. A node's certificate is never used, because members would take the sender for that
    * node's daemon.
    */
@@ -105,7 +105,7 @@ public final class SiteOption {
             0,
             role.text(),
             "the role `operator`: only the node's daemon may use the certificate of a node",
-            "copy the folder `operator` that `drover cluster init` created to "
+            "copy the directory `operator` that `drover cluster init` created to "
                 + operatorFile.resolveSibling("")));
   }
 }

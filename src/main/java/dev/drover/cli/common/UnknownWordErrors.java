@@ -17,9 +17,7 @@ public final class UnknownWordErrors {
   public static ParameterException create(
       CommandSpec spec, String word, String expected, Collection<String> known) {
     String suggestion =
-        SpellingSuggestion.closest(word, known)
-            .map(closest -> System.lineSeparator() + "Maybe `" + closest + "` is meant")
-            .orElse("");
+        SpellingSuggestion.hintLine(word, known);
     return new ParameterException(
         spec.commandLine(), "found `" + word + "`, expected " + expected + suggestion);
   }

@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
 /** Implements {@code drover alert}, which changes and lists the programs called for events. */
 @Command(
     name = "alert",
-    description = "Change or list the programs that the cluster calls for its events.",
+    description = "Manage the programs that are notified of events.",
     subcommands = AlertCommand.RecipientCommand.class)
 public final class AlertCommand implements Runnable {
   private static final String SECTION = "alerts";
@@ -87,7 +87,7 @@ public final class AlertCommand implements Runnable {
               index = "2..*",
               paramLabel = "WORD",
               description =
-                  "Environment variables as NAME=VALUE, perhaps after `options`, then `meta` with options, `select` with kinds of events (nodes, fencing, resources, attributes), `attributes` with names of node attributes, and `recipients`.")
+                  "Environment variables as NAME=VALUE, optionally after `options`, then `meta` with options, `select` with kinds of events (nodes, fencing, resources, attributes), `attributes` with names of node attributes, and `recipients`.")
           @Nullable List<String> words)
       throws IOException, InputException {
     return change.apply(
@@ -131,7 +131,7 @@ public final class AlertCommand implements Runnable {
               arity = "1..*",
               paramLabel = "WORD",
               description =
-                  "`path=PROGRAM`, and the words of `drover alert create`. `select`, `attributes` and `recipients` replace the whole list.")
+                  "`path=PROGRAM`, and the arguments of `drover alert create`. `select`, `attributes` and `recipients` replace the whole list.")
           List<String> words)
       throws IOException, InputException {
     return change.apply(document -> new AlertChanges(document).update(name, sections(words)));
@@ -152,7 +152,7 @@ public final class AlertCommand implements Runnable {
   }
 
   /** Implements {@code drover alert recipient}. */
-  @Command(name = "recipient", description = "Change whom an alert informs.")
+  @Command(name = "recipient", description = "Manage the recipients of an alert.")
   static final class RecipientCommand implements Runnable {
     @Spec private CommandSpec spec;
 
@@ -194,13 +194,13 @@ public final class AlertCommand implements Runnable {
                 index = "0",
                 paramLabel = "RECIPIENT",
                 description =
-                    "The recipient, or its number after the name of its alert, such as `chat-recipient-1`.")
+                    "The recipient, or its ID, such as `chat-recipient-1`.")
             String recipient,
         @Parameters(
                 index = "1..*",
                 arity = "1..*",
                 paramLabel = "WORD",
-                description = "The words of `drover alert recipient add`.")
+                description = "The same arguments as for `drover alert recipient add`.")
             List<String> words)
         throws IOException, InputException {
       return change.apply(
@@ -219,7 +219,7 @@ public final class AlertCommand implements Runnable {
                 arity = "1..*",
                 paramLabel = "RECIPIENT",
                 description =
-                    "The recipients, or their numbers after the names of their alerts, such as `chat-recipient-1`.")
+                    "The recipients, or their IDs, such as `chat-recipient-1`.")
             List<String> recipients)
         throws IOException, InputException {
       return change.apply(document -> new AlertChanges(document).deleteRecipients(recipients));

@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
 /** Implements {@code drover attribute}, which shows and changes node attributes. */
 @Command(
     name = "attribute",
-    description = "Show or change the attributes of nodes in a running cluster.")
+    description = "Show or set node attributes in a running cluster.")
 public final class AttributeCommand implements Runnable {
   @Spec private CommandSpec spec;
 
@@ -108,10 +108,10 @@ public final class AttributeCommand implements Runnable {
                 () ->
                     new ParameterException(
                         spec.commandLine(),
-                        "found the dampening `" + dampening + "`, expected a time such as `5s`"));
+                        "found `" + dampening + "`, expected a time such as `5s`"));
     if (!isTransient && dampeningMs > 0) {
       throw new ParameterException(
-          spec.commandLine(), "`--dampening` is for attributes with `--transient`");
+          spec.commandLine(), "`--dampening` requires `--transient`");
     }
     if (isTransient) {
       return site.createSender()

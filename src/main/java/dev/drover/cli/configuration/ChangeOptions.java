@@ -33,14 +33,14 @@ public final class ChangeOptions {
 
   @Option(
       names = "--safe",
-      description = "Change nothing if any other resource would stop or move.")
+      description = "Reject the change if any other resource would stop or move.")
   private boolean isSafe;
 
   @Mixin private WaitOption wait = new WaitOption();
 
   @Option(
       names = "--force",
-      description = "Accept agents that no node has installed, and parameters that no agent knows.")
+      description = "Accept agents that are not installed, and unknown parameters.")
   private boolean isForced;
 
   @Spec(Spec.Target.MIXEE)
@@ -57,7 +57,7 @@ public final class ChangeOptions {
     try {
       if (file != null) {
         if (timeout != null) {
-          throw usageError("`--wait` needs a running cluster: nothing carries out a file");
+          throw usageError("`--wait` needs a running cluster, and cannot be used with `--file`");
         }
         FileStore store =
             new FileStore(
@@ -122,13 +122,13 @@ public final class ChangeOptions {
   }
 
   /**
-   * Changes a ticket of the running cluster, which is no part of the configuration.
+   * Changes a ticket of the running cluster, which is not part of the configuration.
    *
    * @return the exit code
    */
   int setTicket(String ticket, String state) throws IOException, InputException {
     if (isSimulation || isSafe) {
-      throw usageError("`--simulate` and `--safe` work only with a file here");
+      throw usageError("this command supports `--simulate` and `--safe` only with `--file`");
     }
     try (ClusterStore store = source.openCluster(false)) {
       String response = store.send(new SetTicket(ticket, state));
@@ -156,7 +156,7 @@ public final class ChangeOptions {
    */
   int restart(String resource) throws IOException, InputException {
     if (source.file() != null) {
-      throw usageError("`restart` needs a running cluster: nothing runs in a file");
+      throw usageError("`restart` needs a running cluster, and cannot be used with `--file`");
     }
     Duration timeout = wait.timeout(spec);
     try (ClusterStore store = source.openCluster(isForced)) {

@@ -1,5 +1,7 @@
 package dev.drover.cli.configuration;
 
+import java.util.stream.Collectors;
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.executor.process.LocalProgramRunner;
@@ -96,11 +98,8 @@ public final class ClusterStartCommand implements Callable<Integer> {
     if (others.isEmpty()) {
       return ExitCode.OK.number();
     }
-    PrintWriter err = spec.commandLine().getErr();
-    err.println("This command does not log in to other machines. This starts it there:");
-    others.forEach(
-        node -> err.println("  ssh root@%s systemctl start drover".formatted(host(own, node))));
-    err.flush();
+    Diagnostics.error(spec.commandLine().getErr(), "cannot start Drover on other machines\nhint: start it there:"
+ + others.stream().map(node -> "\n  ssh root@" + host(own, node) + " systemctl start drover").collect(Collectors.joining()));
     return ExitCode.EXPECTATION_FAILED.number();
   }
 
@@ -121,11 +120,7 @@ public final class ClusterStartCommand implements Callable<Integer> {
       spec.commandLine().getOut().flush();
       return true;
     }
-    PrintWriter err = spec.commandLine().getErr();
-    err.println(
-        "systemd does not start `drover.service`: %s%nMaybe `journalctl -u drover` shows why; without systemd, run `drover daemon`"
-            .formatted(result.errorOutput().strip()));
-    err.flush();
+    Diagnostics.error(spec.commandLine().getErr(), "systemd failed to start `drover.service`: %s%nhint: see `journalctl -u drover` for the reason; without systemd, run `drover daemon`".formatted(result.errorOutput().strip()));
     return false;
   }
 }

@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.FailedCommandException;
 import dev.drover.cli.common.SiteOption;
@@ -29,7 +30,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "stop",
     description =
-        "Stop Drover on this machine, on the named nodes, or on all. Their resources move to other nodes first, if there are any. This is rejected if the others would lose their quorum.",
+        "Stop Drover on this machine, on the named nodes, or on all nodes. Their resources move to other nodes first, if there are any. This is rejected if the others would lose their quorum.",
     footerHeading = "%nExamples:%n",
     footer = {"  drover cluster stop node2 --wait", "  drover cluster stop --all"})
 public final class ClusterStopCommand implements Callable<Integer> {
@@ -42,7 +43,7 @@ public final class ClusterStopCommand implements Callable<Integer> {
 
   @Option(
       names = "--all",
-      description = "Stop all members and worker nodes, and so all resources. A witness continues.")
+      description = "Stop all members and worker nodes, and so all resources. A witness keeps running.")
   private boolean isAll;
 
   @Option(names = "--force", description = "Stop the nodes even if the others lose their quorum.")
@@ -60,7 +61,7 @@ public final class ClusterStopCommand implements Callable<Integer> {
   public Integer call() throws IOException, InputException {
     if (isAll && !nodes.isEmpty()) {
       throw new ParameterException(
-          spec.commandLine(), "found `--all` and nodes, expected only one of both");
+          spec.commandLine(), "`--all` cannot be used with node names");
     }
     Duration timeout = wait.timeout(spec);
     SiteConfiguration operatorSite = site.readOperatorSite();
@@ -107,11 +108,7 @@ public final class ClusterStopCommand implements Callable<Integer> {
     long end = System.nanoTime() + timeout.toNanos();
     while (!haveStopped(stopping, operatorSite, stopsAllMembers)) {
       if (System.nanoTime() - end > 0) {
-        PrintWriter err = spec.commandLine().getErr();
-        err.println(
-            "%s: not stopped in time%nMaybe `drover status` shows why"
-                .formatted(describe(stopping)));
-        err.flush();
+        Diagnostics.error(spec.commandLine().getErr(), "timed out waiting for %s to stop%nhint: see `drover status` for the reason".formatted(describe(stopping)));
         return ExitCode.TIMED_OUT.number();
       }
       try {

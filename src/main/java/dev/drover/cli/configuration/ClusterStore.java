@@ -117,7 +117,7 @@ final class ClusterStore implements ConfigurationStore {
         client.apply(shown, configuration.name(), configuration.text(), shown.index());
     return warnings.isEmpty()
         ? response
-        : response.withText(response.text() + "\nWarning: " + warnings.get(0));
+        : response.withText(response.text() + "\nwarning: " + warnings.get(0));
   }
 
   @Override

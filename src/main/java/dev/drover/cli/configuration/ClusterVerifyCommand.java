@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.FailedCommandException;
 import dev.drover.cli.common.SiteOption;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "verify",
     description =
-        "Check the configuration of a running cluster, or a file. Print mistakes and warnings. The exit code is 65 if there is a mistake, and 0 if there are only warnings.",
+        "Check the configuration of a running cluster, or a file. Print errors and warnings. The exit code is 65 if there is an error, and 0 if there are only warnings.",
     footerHeading = "%nExample:%n",
     footer = "  drover cluster verify cluster.yaml")
 public final class ClusterVerifyCommand implements Callable<Integer> {
@@ -46,7 +47,7 @@ public final class ClusterVerifyCommand implements Callable<Integer> {
       ConfigurationText configuration = store.read();
       List<String> warnings = new ArrayList<>();
       if (selected == null || configuration.isCib()) {
-        FileStore.readState(configuration, mistake -> warnings.add("Warning: " + mistake));
+        FileStore.readState(configuration, mistake -> warnings.add("warning: " + mistake));
       } else {
         ClusterFileReader.read(configuration.text(), configuration.name());
       }
@@ -58,7 +59,7 @@ public final class ClusterVerifyCommand implements Callable<Integer> {
       PrintWriter out = spec.commandLine().getOut();
       warnings.addAll(
           PromotedMonitorCheck.findWarnings(FileStore.readState(configuration).configuration()));
-      warnings.forEach(out::println);
+      warnings.forEach(warning -> out.println(Highlighter.DIAGNOSTICS.apply(warning, out)));
       out.println(
           warnings.isEmpty()
               ? "The configuration is valid."

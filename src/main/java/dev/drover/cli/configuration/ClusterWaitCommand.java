@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.format.InputException;
@@ -18,7 +19,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "wait",
     description =
-        "Wait until the running cluster has carried out all changes. The exit code is 75 if that takes longer than the given time.",
+        "Wait until the running cluster has completed all changes. The exit code is 75 if that takes longer than the given time.",
     footerHeading = "%nExample:%n",
     footer = "  drover cluster wait 2min")
 public final class ClusterWaitCommand implements Callable<Integer> {
@@ -41,15 +42,12 @@ public final class ClusterWaitCommand implements Callable<Integer> {
                 () ->
                     new ParameterException(
                         spec.commandLine(),
-                        "found the time `" + time + "`, expected one such as `30s`"));
+                        "found `" + time + "`, expected a duration such as `30s`"));
     try (ClusterStore store = new ClusterStore(site.createClient(), false)) {
       if (new ClusterWait(store).awaitCompletion(store.read(), timeout)) {
         return ExitCode.OK.number();
       }
-      spec.commandLine()
-          .getErr()
-          .println("the cluster is still busy%nMaybe `drover status` shows why".formatted());
-      spec.commandLine().getErr().flush();
+      Diagnostics.error(spec.commandLine().getErr(), "timed out: the cluster is still busy\nhint: see `drover status` for the reason");
       return ExitCode.TIMED_OUT.number();
     }
   }

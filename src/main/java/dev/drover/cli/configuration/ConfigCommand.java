@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.ConfigurationCheckpoints;
 import dev.drover.cli.common.ConfigurationCheckpoints.Checkpoint;
@@ -35,7 +36,7 @@ import picocli.CommandLine.Spec;
 /** Implements {@code drover config}, which shows and applies the cluster configuration. */
 @Command(
     name = "config",
-    description = "Show, change or convert the configuration of a cluster.",
+    description = "Show, apply, compare or convert the configuration.",
     subcommands = {ConfigConvertCommand.class})
 public final class ConfigCommand implements Runnable {
   private static final DateTimeFormatter TIME =
@@ -60,7 +61,7 @@ public final class ConfigCommand implements Runnable {
       @Option(
               names = "--mark",
               description =
-                  "Add a comment with the state of the configuration, by which `config apply` notices later changes of others.")
+                  "Add a comment that identifies this version, so that `config apply` can detect concurrent changes.")
           boolean isMarked)
       throws IOException, InputException {
     CommandSender sender = site.createSender();
@@ -82,7 +83,7 @@ public final class ConfigCommand implements Runnable {
       name = "apply",
       description = {
         "Apply a cluster file or a CIB to a running cluster.",
-        "The changes are printed first. The command fails if the configuration was changed meanwhile."
+        "The changes are printed first. The command fails if the configuration changes concurrently."
       },
       footerHeading = "%nExamples:%n",
       footer = {
@@ -106,7 +107,7 @@ public final class ConfigCommand implements Runnable {
       @Option(
               names = "--force",
               description =
-                  "Accept resource agents that no node has installed, parameters that an agent does not know, and an outdated file.")
+                  "Accept agents that are not installed, unknown parameters, and an outdated file.")
           boolean force,
       @Parameters(paramLabel = "FILE", description = "A cluster file or a CIB.") Path file)
       throws IOException, InputException {
@@ -144,14 +145,13 @@ public final class ConfigCommand implements Runnable {
           "found a scenario in `" + file + "`, expected a cluster file or a CIB");
     }
     PrintWriter err = spec.commandLine().getErr();
-    input.warnings().forEach(warning -> err.println("Warning: " + warning));
-    err.flush();
+    input.warnings().forEach(warning -> Diagnostics.warning(err, warning.toString()));
     if (file.toString().matches(".*\\.(bz2|gz)")) {
       throw new ParameterException(
           spec.subcommands().get(command),
           "found a compressed file `"
               + file
-              + "`, expected an uncompressed one\nMaybe use `bunzip2` or `gunzip` first");
+              + "`, expected an uncompressed one\nhint: decompress it with `bunzip2` or `gunzip` first");
     }
   }
 
@@ -198,7 +198,7 @@ public final class ConfigCommand implements Runnable {
   @Command(
       name = "checkpoint",
       description =
-          "List or print earlier configurations. The last ten that commands have seen are kept on this machine.",
+          "List or print earlier configurations. The last ten are kept on this machine.",
       footerHeading = "%nExample:%n",
       footer = "  drover config checkpoint")
   int checkpoint(
@@ -245,7 +245,7 @@ public final class ConfigCommand implements Runnable {
       @Option(
               names = "--force",
               description =
-                  "Accept resource agents that no node has installed, and parameters that an agent does not know.")
+                  "Accept agents that are not installed, and unknown parameters.")
           boolean force,
       @Parameters(
               paramLabel = "NAME",

@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.format.InputException;
@@ -38,8 +39,7 @@ final class ConfigConvertCommand implements Callable<Integer> {
           "found a scenario in `" + file + "`, expected a cluster file or a CIB");
     }
     PrintWriter err = spec.commandLine().getErr();
-    input.warnings().forEach(warning -> err.println("Warning: " + warning));
-    err.flush();
+    input.warnings().forEach(warning -> Diagnostics.warning(err, warning.toString()));
     PrintWriter out = spec.commandLine().getOut();
     if (!cluster.isCib()) {
       CibWriter.write(input.cluster(), out);

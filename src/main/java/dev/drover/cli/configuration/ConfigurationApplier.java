@@ -75,7 +75,7 @@ final class ConfigurationApplier {
       return exitCode;
     }
     if (!applied.text().equals(ShownConfiguration.withoutMark(markedText))) {
-      sender.print(name + " lacks the changes of others: print it again before you change it");
+      sender.warn(name + " does not contain the merged changes of others\nhint: run `drover config show --mark` again before you edit it");
     } else if (YamlTreeReader.load(path, new ProblemCollector(name)).equals(markedText)) {
       String text = markedText.replace(" state " + mark, " state " + applied.mark());
       DurableFiles.replaceContent(path, text.getBytes(StandardCharsets.UTF_8));
@@ -95,7 +95,7 @@ final class ConfigurationApplier {
     String mark = ShownConfiguration.markIn(markedText).orElse(null);
     if (mode.isMerged() && mark == null) {
       return reject(
-          name + " has no mark: only a file from `drover config show --mark` can be merged");
+          name + " has no mark, so it cannot be merged\nhint: start from the output of `drover config show --mark`");
     }
     if (mark != null && !present.hasSameText(mark) && (mode.isMerged() || !mode.isForced())) {
       Optional<Checkpoint> base = client.checkpoints().find(mark);
@@ -106,7 +106,7 @@ final class ConfigurationApplier {
         return reject(
             "the state "
                 + mark
-                + " is not among the checkpoints on this machine, so that "
+                + " is not among the checkpoints on this machine, so "
                 + name
                 + " cannot be merged");
       }

@@ -35,7 +35,7 @@ final class ConfigurationChange {
    * @param isApplied whether the configuration was replaced
    * @param message the result in one line, or why the change was rejected
    * @param effect what the cluster does because of the change; empty if unknown
-   * @param notes what the user should know beside that
+   * @param notes what the user should know in addition
    * @param subjects the resources that the command names, with their members
    * @param configuration the configuration after the change
    */
@@ -63,7 +63,7 @@ final class ConfigurationChange {
     this.mode = mode;
   }
 
-  /** Applies an edit. Starts again if the configuration changes meanwhile. */
+  /** Applies an edit. Starts again if the configuration changes concurrently. */
   Result run(ConfigurationEdit edit) throws IOException, InputException {
     for (int attempt = 1; ; attempt++) {
       ConfigurationText before = store.read();
@@ -106,7 +106,7 @@ final class ConfigurationChange {
       return result(CommandResponse.ok(SIMULATED), false, effect, edited);
     }
     CommandResponse response =
-        isTextChanged ? store.replace(after) : CommandResponse.ok("removed what hid this value");
+        isTextChanged ? store.replace(after) : CommandResponse.ok("removed the override of this value");
     if (response.exitCode() == 0) {
       store.removeOverrides(overrides);
     }

@@ -41,7 +41,7 @@ interface ConfigurationStore extends AutoCloseable {
   /**
    * Returns what a configuration would change, as {@code config apply --dry-run} prints it.
    *
-   * @param removedOverrides what would no longer count beside the configuration
+   * @param removedOverrides the overrides that would be removed
    * @param isForAdministrators whether a change follows that needs the role {@code administer}
    */
   CommandResponse preview(
@@ -71,10 +71,10 @@ interface ConfigurationStore extends AutoCloseable {
   /** Replaces the configuration, unless it has changed since it was read. */
   CommandResponse replace(ConfigurationText configuration) throws IOException, InputException;
 
-  /** Returns those of some overrides that count beside the configuration that was read. */
+  /** Returns those of the given overrides that are in effect. */
   List<ConfigurationOverride> findOverrides(List<ConfigurationOverride> overrides);
 
-  /** Removes overrides that commands made beside the configuration. */
+  /** Removes overrides of the configuration. */
   void removeOverrides(List<ConfigurationOverride> overrides) throws IOException;
 
   /** Returns whether the configuration has changed since it was read. */

@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 /** Implements {@code drover constraint}, which adds, deletes and lists constraints. */
 @Command(
     name = "constraint",
-    description = "Change or list where resources run, in which order, and together with what.",
+    description = "Manage location, order and colocation constraints.",
     subcommands = ConstraintCommand.RuleCommand.class)
 public final class ConstraintCommand implements Runnable {
   @Spec private CommandSpec spec;
@@ -43,7 +43,7 @@ public final class ConstraintCommand implements Runnable {
   @Command(
       name = "location",
       description =
-          "Let a resource prefer or avoid nodes: by their names, or by a rule about their attributes and the date. In a rule, put `#uname` and parentheses in quotes.",
+          "Make a resource prefer or avoid nodes, by name or by a rule about their attributes and the date. In a rule, put `#uname` and parentheses in quotes.",
       footerHeading = "%nExamples:%n",
       footer = {
         "  drover constraint location web prefers node1=50",
@@ -62,14 +62,14 @@ public final class ConstraintCommand implements Runnable {
       @Parameters(
               index = "1",
               paramLabel = "prefers|avoids|rule",
-              description = "What says where it runs.")
+              description = "The kind of constraint.")
           String verb,
       @Parameters(
               index = "2..*",
               arity = "1..*",
               paramLabel = "NODE[=SCORE]",
               description =
-                  "The nodes (default score: INFINITY). Of a rule: [id=NAME] [role=ROLE] [resource-discovery=WORD] [score=SCORE|score-attribute=ATTRIBUTE], and an expression with defined, not_defined, lt, gt, lte, gte, eq, ne, date, date-spec, and, or and parentheses.")
+                  "The nodes (default score: INFINITY). For a rule: [id=NAME] [role=ROLE] [resource-discovery=WORD] [score=SCORE|score-attribute=ATTRIBUTE], and an expression with defined, not_defined, lt, gt, lte, gte, eq, ne, date, date-spec, and, or and parentheses.")
           List<String> words)
       throws IOException, InputException {
     return change.apply(
@@ -86,7 +86,7 @@ public final class ConstraintCommand implements Runnable {
 
   @Command(
       name = "order",
-      description = "Let an action wait for another one, or remove orders.",
+      description = "Add or remove order constraints, which make an action wait for another.",
       footerHeading = "%nExamples:%n",
       footer = {
         "  drover constraint order db then web",
@@ -129,7 +129,7 @@ public final class ConstraintCommand implements Runnable {
 
   @Command(
       name = "colocation",
-      description = "Let a resource run where another one runs, or keep it away from there.",
+      description = "Add or remove colocation constraints, which keep resources together or apart.",
       footerHeading = "%nExamples:%n",
       footer = {
         "  drover constraint colocation add web with db",
@@ -165,7 +165,7 @@ public final class ConstraintCommand implements Runnable {
 
   @Command(
       name = "ticket",
-      description = "Let a resource run only with a ticket.",
+      description = "Add or remove ticket constraints, which make a resource depend on a ticket.",
       footerHeading = "%nExamples:%n",
       footer = {
         "  drover constraint ticket add siteA db loss-policy=stop",

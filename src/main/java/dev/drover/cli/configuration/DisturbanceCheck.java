@@ -65,7 +65,7 @@ record DisturbanceCheck(Set<String> subjects) {
     Settled next = former == null ? null : settle(scheduler, afterEdit(former.state(), after), now);
     if (former == null || next == null) {
       return cannotTell(
-          "the simulated cluster does not settle, so `--safe` cannot tell what would stop or move\nhint: `drover simulate` shows what it does");
+          "the simulated cluster does not settle, so `--safe` cannot tell what would stop or move\nhint: run `drover simulate` to see what it does");
     }
     // Such a resource may run in the real cluster, by scores or attributes that agents set there.
     boolean hasHistory =
@@ -81,7 +81,7 @@ record DisturbanceCheck(Set<String> subjects) {
                 hasHistory || unknown.isEmpty()
                     ? Optional.empty()
                     : cannotTell(
-                        "`--safe` cannot tell whether `%s` would stop or move, because simulating the file leaves these resources stopped or unpromoted%nhint: `drover simulate` shows why; use `--safe` on the running cluster"
+                        "`--safe` cannot tell whether `%s` would stop or move, because simulating the file leaves these resources stopped or unpromoted%nhint: run `drover simulate` to see why, or use `--safe` on the running cluster"
                             .formatted(String.join("`, `", unknown))));
   }
 

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Implements {@code failcount} of {@code drover resource} and {@code drover stonith}. */
-@Command(name = "failcount", description = "Show how often resources have failed, or reset that.")
+@Command(name = "failcount", description = "Show or reset the fail counts of resources.")
 public final class FailCountCommand implements Runnable {
   @Spec private CommandSpec spec;
 
@@ -52,7 +52,7 @@ public final class FailCountCommand implements Runnable {
   @Command(
       name = "reset",
       description =
-          "Forget the failures of a resource, and probe it again, as `drover resource cleanup` does. Without a resource, do so for all that have failed.",
+          "Reset the fail count of a resource, and probe it again, as `drover resource cleanup` does. Without a resource, do so for all that have failed.",
       footerHeading = "%nExample:%n",
       footer = "  drover resource failcount reset web node=node1")
   int reset(@Mixin CleanupOptions options) throws IOException, InputException {

@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "level",
     description =
-        "Change or list fencing levels. The devices of a level fence a node together. If one of them fails, the next level is tried.")
+        "Manage fencing levels. The devices of a level fence a node together. If one of them fails, the next level is tried.")
 public final class FencingLevelCommand implements Runnable {
   private static final String SECTION = "fencing";
   private static final String TARGET = "target";

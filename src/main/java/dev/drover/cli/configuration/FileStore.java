@@ -140,7 +140,7 @@ final class FileStore implements ConfigurationStore {
   public CommandResponse replace(ConfigurationText configuration)
       throws IOException, InputException {
     if (isOutdated()) {
-      return CommandResponse.rejected(file + " was changed meanwhile: run the command again");
+      return CommandResponse.rejected(file + " was changed concurrently\nhint: run the command again");
     }
     LocalParameterCheck.Outcome check = checkParameters(configuration);
     if (!check.error().isEmpty()) {
@@ -148,7 +148,7 @@ final class FileStore implements ConfigurationStore {
     }
     DurableFiles.replaceContent(file, configuration.text().getBytes(StandardCharsets.UTF_8));
     List<String> lines = new ArrayList<>(List.of("changed " + file));
-    check.warnings().forEach(warning -> lines.add("Warning: " + warning));
+    check.warnings().forEach(warning -> lines.add("warning: " + warning));
     return CommandResponse.ok(String.join("\n", lines));
   }
 

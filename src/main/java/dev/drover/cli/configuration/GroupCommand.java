@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
 /** Implements {@code drover group} and {@code drover resource group}. */
 @Command(
     name = "group",
-    description = "Change or list groups, whose members run on one node and start in their order.")
+    description = "Manage groups: resources that run together, in order.")
 public final class GroupCommand implements Runnable {
   @Spec private CommandSpec spec;
 
@@ -47,7 +47,7 @@ public final class GroupCommand implements Runnable {
 
   @Command(
       name = "add",
-      description = "Add resources to a group in this order. Creates the group if there is none.",
+      description = "Add resources to a group in this order. The group is created if it does not exist.",
       footerHeading = "%nExample:%n",
       footer = "  drover group add site web cache")
   int add(
@@ -72,7 +72,7 @@ public final class GroupCommand implements Runnable {
   @Command(
       name = "remove",
       aliases = "delete",
-      description = "Take resources out of a group. They stay resources of their own.",
+      description = "Remove resources from a group, without deleting them.",
       footerHeading = "%nExample:%n",
       footer = "  drover group remove site nginx")
   int remove(@Mixin ChangeOptions change, @Mixin GroupMembers members)

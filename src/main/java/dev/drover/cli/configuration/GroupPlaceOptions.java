@@ -9,17 +9,17 @@ public final class GroupPlaceOptions {
   @Option(
       names = "--before",
       paramLabel = "RESOURCE",
-      description = "The place in the group is before this member.")
+      description = "Insert before this member of the group.")
   private @Nullable String before;
 
   @Option(
       names = "--after",
       paramLabel = "RESOURCE",
-      description = "The place in the group is after this member.")
+      description = "Insert after this member of the group.")
   private @Nullable String after;
 
   /**
-   * Returns the member beside the place; null if no option is given, which means the end.
+   * Returns the member next to the place; null if no option is given, which means the end.
    *
    * @throws InvalidWordsException if both options are given
    */

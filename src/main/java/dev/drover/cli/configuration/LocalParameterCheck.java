@@ -49,7 +49,7 @@ final class LocalParameterCheck {
         metadata.put(name, Set.of(agents.readMetadata(agent)));
       } catch (InvalidMetadataException invalid) {
         warnings.add(
-            "`%s` does not say which parameters it has: %s".formatted(name, invalid.getMessage()));
+            "`%s` has no usable metadata: %s".formatted(name, invalid.getMessage()));
       }
     }
     List<ParameterProblem> problems = changed.findProblems(metadata);
@@ -57,7 +57,7 @@ final class LocalParameterCheck {
         problems.isEmpty()
             ? ""
             : ChangedResources.describe(file, "", problems)
-                + "\nWith `--force`, the file may contain parameters that no agent knows",
+                + "\nhint: use `--force` to accept unknown parameters",
         warnings);
   }
 }

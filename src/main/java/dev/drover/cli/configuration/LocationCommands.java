@@ -71,7 +71,7 @@ public final class LocationCommands {
                   () ->
                       new ParameterException(
                           spec.commandLine(),
-                          "found the time `%s`, expected one from a second to a year, such as `2h`"
+                          "found `%s`, expected a duration from one second to one year, such as `2h`"
                               .formatted(text)));
     }
   }
@@ -81,7 +81,7 @@ public final class LocationCommands {
       name = "move",
       description = {
         "Move a resource, or its promoted role, to a node.",
-        "It stays there until `drover resource clear`, another move, or the time of `--for`. Without NODE, it is banned from its current node. With `--promoted --wait`, this is the switchover of a database."
+        "It stays there until you run `drover resource clear` or move it again, or until `--for` expires. Without NODE, it is banned from its current node. With `--promoted --wait`, this is the switchover of a database."
       },
       footerHeading = "%nExample:%n",
       footer = "  drover resource move web node2 --for 2h")
@@ -100,7 +100,7 @@ public final class LocationCommands {
       name = "ban",
       description = {
         "Keep a resource, or its promoted role, away from a node.",
-        "The ban lasts until `drover resource clear`, or the time of `--for`. Without NODE, it applies to the current node."
+        "The ban lasts until you run `drover resource clear`, or until `--for` expires. Without NODE, it applies to the current node."
       },
       footerHeading = "%nExample:%n",
       footer = "  drover resource ban web node1")

@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
 /** Implements {@code drover node}, which sets standby and maintenance mode. */
 @Command(
     name = "node",
-    description = "Control standby and maintenance mode of nodes, and change their attributes.")
+    description = "Manage standby, maintenance and attributes of nodes.")
 public final class NodeCommand extends NodeConfigurationCommands implements Runnable {
   @Spec private CommandSpec spec;
 
@@ -39,7 +39,7 @@ public final class NodeCommand extends NodeConfigurationCommands implements Runn
 
   @Command(
       name = "unstandby",
-      description = "End the standby of a node, so that it can run resources again.",
+      description = "Take a node out of standby, so that it can run resources again.",
       footerHeading = "%nExample:%n",
       footer = "  drover node unstandby node1")
   int unstandby(@Mixin SiteOption site, @Mixin NodeName node) throws IOException, InputException {
@@ -54,7 +54,7 @@ public final class NodeCommand extends NodeConfigurationCommands implements Runn
       footer = {"  drover node maintenance node1", "  drover node maintenance --off node1"})
   int maintenance(
       @Mixin SiteOption site,
-      @Option(names = "--off", description = "End the maintenance mode of the node.") boolean off,
+      @Option(names = "--off", description = "Take the node out of maintenance mode.") boolean off,
       @Mixin NodeName node)
       throws IOException, InputException {
     return setAttribute(site, node.get(), "maintenance", off ? null : "true");

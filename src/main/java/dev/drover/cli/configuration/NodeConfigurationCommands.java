@@ -53,7 +53,7 @@ public abstract class NodeConfigurationCommands {
   @Command(
       name = "utilization",
       description =
-          "Change the capacity of a node, or list it. `NAME=` removes a value. It counts with the cluster option `placement-strategy`.",
+          "Change the capacity of a node, or list it. `NAME=` removes a value. It takes effect only if the cluster option `placement-strategy` is set.",
       footerHeading = "%nExample:%n",
       footer = "  drover node utilization node1 cpu=8 memory=32000")
   public int changeUtilization(

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Implements {@code drover op} and {@code drover resource op}, which change operations. */
-@Command(name = "op", description = "Change the operations of resources, or their defaults.")
+@Command(name = "op", description = "Manage operations of resources, and their defaults.")
 public final class OperationCommand implements Runnable {
   @Spec private CommandSpec spec;
 
@@ -27,7 +27,7 @@ public final class OperationCommand implements Runnable {
   @Command(
       name = "defaults",
       description =
-          "Change the options of all operations that do not set them, or list them. `NAME=` removes an option.",
+          "Set or list the default options of operations. `NAME=` removes an option.",
       footerHeading = "%nExamples:%n",
       footer = {
         "  drover op defaults timeout=30s",
@@ -38,7 +38,7 @@ public final class OperationCommand implements Runnable {
       @Parameters(
               paramLabel = "NAME=VALUE",
               description =
-                  "The options (default: list them). Or `set` with the same words as in `drover resource defaults`.")
+                  "The options (default: list them). Or `set` with the same arguments as in `drover resource defaults`.")
           @Nullable List<String> words)
       throws IOException, InputException {
     return DefaultsChange.OPERATION.run(change, words);

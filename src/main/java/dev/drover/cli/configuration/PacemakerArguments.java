@@ -42,7 +42,7 @@ public final class PacemakerArguments {
           Map.entry("cluster disable", "`systemctl disable drover` on each node"),
           Map.entry("cluster cib", "`drover config show`"),
           Map.entry("cluster cib-push", "`drover config apply`"),
-          Map.entry("cluster edit", "`drover config show`, an editor, and `drover config apply`"),
+          Map.entry("cluster edit", "`drover config show`, edit the file, and run `drover config apply`"),
           Map.entry("resource debug-start", "`drover resource debug start`"),
           Map.entry("resource debug-stop", "`drover resource debug stop`"),
           Map.entry("resource debug-monitor", "`drover resource debug monitor`"),
@@ -58,10 +58,14 @@ public final class PacemakerArguments {
   /**
    * Returns the arguments in the order that Drover expects: a file in front of the verb goes to the
    * end, so that the verb either uses it or rejects it, and a command without a verb gets one.
-   * {@code cluster status} is {@code status}.
+   * {@code cluster status} is {@code status}, and {@code help A B} is {@code A B --help}.
    */
   public static String[] normalize(String... arguments) {
     List<String> words = new ArrayList<>(List.of(arguments));
+    if (words.size() > 2 && words.get(0).equals("help")) {
+      words.remove(0);
+      words.add("--help");
+    }
     int verb = 0;
     while (verb < words.size() && !words.get(verb).startsWith("-")) {
       verb++;
@@ -105,7 +109,7 @@ public final class PacemakerArguments {
       String words = String.join(" ", List.of(arguments).subList(0, length));
       String equivalent = EQUIVALENTS.get(words);
       if (equivalent != null) {
-        return Optional.of("`pcs %s` is %s".formatted(words, equivalent));
+        return Optional.of("`%s` is a command of `pcs`, not of Drover%nhint: use %s".formatted(words, equivalent));
       }
     }
     return Optional.empty();

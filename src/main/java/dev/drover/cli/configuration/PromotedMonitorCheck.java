@@ -70,7 +70,7 @@ final class PromotedMonitorCheck {
     while (used.contains(seconds * 1000)) {
       seconds++;
     }
-    return "Warning: %1$s: no monitor covers the promoted role, so a failure of the promoted instance goes unnoticed%nhint: drover resource op add %3$s monitor interval=%2$ds role=Promoted"
+    return "warning: %1$s: no monitor covers the promoted role, so a failure of the promoted instance goes unnoticed%nhint: run `drover resource op add %3$s monitor interval=%2$ds role=Promoted`"
         .formatted(primitive.id(), seconds, ShellCommand.quote(primitive.id()));
   }
 }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Implements {@code drover property}, which changes and lists cluster options. */
-@Command(name = "property", description = "Change or list the options of the cluster.")
+@Command(name = "property", description = "Set or list cluster options.")
 public final class PropertyCommand implements Runnable {
   private static final String SECTION = "options";
 

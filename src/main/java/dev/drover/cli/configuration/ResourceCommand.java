@@ -10,7 +10,7 @@ import picocli.CommandLine.Spec;
 /** Implements {@code drover resource}, which changes, lists, moves and bans resources. */
 @Command(
     name = "resource",
-    description = "Change, list, move, clean up or debug resources.",
+    description = "Create, change, move, clean up or debug resources.",
     subcommands = {
       ResourceDebugCommand.class,
       LocationCommands.MoveCommand.class,

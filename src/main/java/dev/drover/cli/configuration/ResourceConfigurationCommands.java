@@ -27,7 +27,7 @@ public abstract class ResourceConfigurationCommands {
       name = "list",
       aliases = {"status", "config", "show"},
       description =
-          "List the resources: of a running cluster with their state, of a file as configured. `drover resource` does the same.",
+          "List the resources, with their state if the cluster is running. `drover resource` does the same.",
       footerHeading = "%nExample:%n",
       footer = "  drover resource list")
   public int list(@Mixin ListOptions options) throws IOException, InputException {
@@ -40,7 +40,7 @@ public abstract class ResourceConfigurationCommands {
       name = "create",
       description = {
         "Add a resource, alone or in a group, clone or bundle.",
-        "It gets the timeouts and monitors that the agent advises. An operation after `op` replaces the advice for that name."
+        "It gets the timeouts and monitors that the agent recommends. An operation after `op` replaces the recommended one of that name."
       },
       footerHeading = "%nExamples:%n",
       footer = {
@@ -56,7 +56,7 @@ public abstract class ResourceConfigurationCommands {
           boolean isDisabled,
       @Option(
               names = "--no-default-ops",
-              description = "Of the operations that the agent advises, add only the monitors.")
+              description = "Add only the monitors among the agent's recommended operations.")
           boolean hasNoDefaultOperations,
       @Mixin ResourceName name,
       @Parameters(
@@ -141,7 +141,7 @@ public abstract class ResourceConfigurationCommands {
   /** Enables resources. */
   @Command(
       name = "enable",
-      description = "Let resources run again that were disabled.",
+      description = "Allow disabled resources to run again.",
       footerHeading = "%nExample:%n",
       footer = "  drover resource enable backup --wait=1min")
   public int enable(@Mixin ChangeOptions change, @Mixin ResourceNames names)
@@ -198,7 +198,7 @@ public abstract class ResourceConfigurationCommands {
   @Command(
       name = "defaults",
       description =
-          "Change the options of all resources that do not set them, or list them. `NAME=` removes an option. A set with a rule counts only while its condition holds; of several sets, the one with the highest score counts.",
+          "Set or list the default options of resources. `NAME=` removes an option. A set with a rule applies only while its condition is true. If several sets apply, the one with the highest score wins.",
       footerHeading = "%nExamples:%n",
       footer = {
         "  drover resource defaults resource-stickiness=100",
@@ -261,7 +261,7 @@ public abstract class ResourceConfigurationCommands {
   /** Removes a clone. */
   @Command(
       name = "unclone",
-      description = "Run a cloned resource only once. Constraints on the clone stay in effect.",
+      description = "Turn a clone back into a single resource. Constraints on the clone stay in effect.",
       footerHeading = "%nExample:%n",
       footer = "  drover resource unclone storage-clone")
   public int removeClone(
@@ -277,7 +277,7 @@ public abstract class ResourceConfigurationCommands {
   /** Takes resources out of a group. */
   @Command(
       name = "ungroup",
-      description = "Take resources out of a group. They stay resources of their own.",
+      description = "Remove resources from a group, without deleting them.",
       footerHeading = "%nExample:%n",
       footer = "  drover resource ungroup site")
   public int ungroup(@Mixin ChangeOptions change, @Mixin GroupMembers members)
@@ -288,7 +288,7 @@ public abstract class ResourceConfigurationCommands {
   /**
    * The place of a new resource in a group.
    *
-   * @param neighbour the member beside it; null for the end of the group
+   * @param neighbour the member next to it; null for the end of the group
    */
   record GroupPlace(String group, @Nullable String neighbour, boolean isAfter) {
     /** Returns the place that options or the words after {@code group} describe. */

@@ -87,7 +87,7 @@ final class ResourceRestart {
       throw document.problem(
           resource,
           "a resource that is not disabled",
-          "`drover resource enable " + resource + "` starts it");
+          "use `drover resource enable " + resource + "` to start it");
     }
     targetRole = role == null ? "" : role;
     new ResourceChanges(document).changeOptions(resource, Map.of(TARGET_ROLE, "Stopped"));
@@ -119,7 +119,7 @@ final class ResourceRestart {
       }
       if (System.nanoTime() - end > 0) {
         throw new IOException(
-            "%1$s is still disabled: %2$s%nMaybe `drover resource enable %1$s` works later"
+            "%1$s is still disabled: %2$s%nhint: run `drover resource enable %1$s` later"
                 .formatted(resource, problem));
       }
       try {

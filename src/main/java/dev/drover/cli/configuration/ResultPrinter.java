@@ -1,5 +1,7 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.cli.common.Highlighter;
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.configuration.ConfigurationChange.Result;
 import dev.drover.format.DurationFormat;
@@ -63,7 +65,7 @@ final class ResultPrinter {
     print(result, outcome.lines());
     if (!isCompleted) {
       return printTimeout(
-          "the cluster has not carried out the change within %s%nMaybe `drover status` shows why"
+          "the cluster did not complete the change within %s%nhint: see `drover status` for the reason"
               .formatted(DurationFormat.format(timeout)));
     }
     return (isExpected.test(outcome) ? ExitCode.OK : ExitCode.EXPECTATION_FAILED).number();
@@ -75,18 +77,15 @@ final class ResultPrinter {
    * @return the exit code
    */
   int printTimeout(String message) {
-    printError(message);
+    Diagnostics.error(err, message);
     return ExitCode.TIMED_OUT.number();
   }
 
-  private void printError(String message) {
-    err.println(message.stripTrailing());
-    err.flush();
-  }
+
 
   private int print(Result result, List<String> outcome) {
     if (result.exitCode() != ExitCode.OK.number()) {
-      printError(result.message());
+      Diagnostics.error(err, result.message());
       return result.exitCode();
     }
     if (isJson) {
@@ -98,7 +97,7 @@ final class ResultPrinter {
       }
       lines.add(result.message());
       lines.addAll(outcome);
-      lines.forEach(out::println);
+      lines.forEach(line -> out.println(Highlighter.DIAGNOSTICS.apply(line, out)));
     }
     out.flush();
     return ExitCode.OK.number();

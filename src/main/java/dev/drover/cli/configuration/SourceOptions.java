@@ -17,7 +17,7 @@ final class SourceOptions {
   @Option(
       names = {"-f", "--file"},
       paramLabel = "FILE",
-      description = "Use this cluster file or CIB in place of a running cluster.")
+      description = "Use this cluster file or CIB instead of a running cluster.")
   private @Nullable Path file;
 
   @Mixin private OutputOption output = new OutputOption();

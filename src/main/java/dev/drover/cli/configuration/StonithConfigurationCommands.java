@@ -116,7 +116,7 @@ public abstract class StonithConfigurationCommands {
   @Command(
       name = "delete",
       aliases = "remove",
-      description = "Delete fencing devices, also from fencing levels.",
+      description = "Delete fencing devices, and remove them from fencing levels.",
       footerHeading = "%nExample:%n",
       footer = "  drover stonith delete fence-node1")
   public int delete(
@@ -136,7 +136,7 @@ public abstract class StonithConfigurationCommands {
   private static void requireDevice(ClusterDocument document, String name) throws InputException {
     if (!isFencingDevice(document.resource(name))) {
       throw document.problem(
-          name, "the name of a fencing device", "`drover resource` is for other resources");
+          name, "the name of a fencing device", "use `drover resource` for other resources");
     }
   }
 }

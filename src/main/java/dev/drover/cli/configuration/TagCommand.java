@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Implements {@code drover tag}, which changes and lists names for several resources. */
-@Command(name = "tag", description = "Change or list names for several resources.")
+@Command(name = "tag", description = "Manage tags, which name several resources at once.")
 public final class TagCommand implements Runnable {
   private static final String SECTION = "tags";
 
@@ -60,7 +60,7 @@ public final class TagCommand implements Runnable {
         document -> {
           if (YamlNodes.get(tags(document), tag) != null) {
             throw document.problem(
-                tag, "a new name", "`drover tag update " + tag + " add …` is meant");
+                tag, "a new name", "use `drover tag update " + tag + " add …` to extend the tag");
           }
           setTag(document, tag, resources.stream().distinct().toList());
         });
@@ -98,7 +98,7 @@ public final class TagCommand implements Runnable {
               .forEach(resources::add);
           if (resources.isEmpty()) {
             throw document.problem(
-                tag, "a resource that remains", "`drover tag delete " + tag + "` is meant");
+                tag, "a tag that keeps at least one resource", "use `drover tag delete " + tag + "` to delete the tag");
           }
           setTag(document, tag, resources);
         });

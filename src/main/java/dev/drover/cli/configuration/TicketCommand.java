@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
 /** Implements {@code drover ticket}, which gives tickets to a cluster and takes them away. */
 @Command(
     name = "ticket",
-    description = "Give the cluster a ticket that resources need, or take it away.")
+    description = "Grant or revoke tickets that resources depend on.")
 public final class TicketCommand implements Runnable {
   private static final String SECTION = "tickets";
 
@@ -28,7 +28,7 @@ public final class TicketCommand implements Runnable {
 
   @Command(
       name = "grant",
-      description = "Give the cluster a ticket. Take it away from every other cluster first.",
+      description = "Grant a ticket to the cluster. Revoke it from every other cluster first.",
       footerHeading = "%nExample:%n",
       footer = "  drover ticket grant siteA")
   int grant(
@@ -40,7 +40,7 @@ public final class TicketCommand implements Runnable {
 
   @Command(
       name = "revoke",
-      description = "Take a ticket away. Its resources stop, or what `loss-policy` says happens.",
+      description = "Revoke a ticket. Its resources stop, unless `loss-policy` says otherwise.",
       footerHeading = "%nExample:%n",
       footer = "  drover ticket revoke siteA")
   int revoke(
@@ -52,7 +52,7 @@ public final class TicketCommand implements Runnable {
 
   @Command(
       name = "standby",
-      description = "Stop the resources of a ticket, but keep the ticket. `grant` ends that.",
+      description = "Stop the resources of a ticket, but keep the ticket. `grant` activates it again.",
       footerHeading = "%nExample:%n",
       footer = "  drover ticket standby siteA")
   int standby(

@@ -21,7 +21,7 @@ final class WaitOption {
       arity = "0..1",
       preprocessor = DefaultTime.class,
       description =
-          "Wait until the cluster has carried out the change, for at most this time (default: 60min). The exit code is 75 if it takes longer.")
+          "Wait until the cluster has completed the change, for at most this time (default: 60min). The exit code is 75 if it takes longer.")
   private @Nullable String time;
 
   /** Adds the default time if none follows {@code --wait} and an equals sign. */
@@ -50,6 +50,6 @@ final class WaitOption {
                 () ->
                     new ParameterException(
                         command.commandLine(),
-                        "found the time `" + text + "`, expected one such as `30s`"));
+                        "found `" + text + "`, expected a duration such as `30s`"));
   }
 }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
     name = "agent",
     description = {
       "Run a worker node, which runs resources and has no vote.",
-      "The site files of the members list it under `agents`. The node connects to all members and carries out what the leader assigns. While it reaches no member, its resources continue to run. On SIGTERM it moves its resources to other nodes, and then exits. If systemd restarts it, its resources keep running."
+      "The site files of the members list it under `agents`. The node connects to all members and runs the operations that the leader assigns. While no member is reachable, its resources continue to run. On SIGTERM it moves its resources to other nodes, and then exits. If systemd restarts it, its resources keep running."
     },
     footerHeading = "%nExample:%n",
     footer = "  drover agent --reboot-after 60")
@@ -37,7 +37,7 @@ public final class WorkerDaemonCommand implements Callable<Integer> {
       paramLabel = "SECONDS",
       defaultValue = "0",
       description =
-          "Reboot this machine if no member is reachable for this many seconds (default: 0, never). Meant for nodes that no fencing device can fence.")
+          "Reboot this machine if no member is reachable for this many seconds (default: 0, never). Intended for nodes that have no fencing device.")
   private int rebootAfterSeconds;
 
   @Spec private CommandSpec spec;

@@ -63,7 +63,7 @@ public final class DemoCluster implements AutoCloseable {
 
   private static final Pattern ALL_NODES_JOINED =
       Pattern.compile(
-          "(?s)pcmk1: (coordinates|follows).*pcmk2: (coordinates|follows).*witness: (coordinates|votes)");
+          "(?s)pcmk1: (leads|follows).*pcmk2: (leads|follows).*witness: (leads|votes)");
 
   private static final Pattern CONFIGURATION_APPLIED = Pattern.compile("applied, ");
 
@@ -86,7 +86,7 @@ public final class DemoCluster implements AutoCloseable {
    * Creates a demo that is not started yet.
    *
    * @param folder contains the certificates and site files of all nodes
-   * @param keepFolder whether to keep the folder at the end
+   * @param keepFolder whether to keep the directory at the end
    * @param daemonCommand the command that runs a node, without its site file
    * @param interactive whether a user types the commands
    */
@@ -141,12 +141,12 @@ public final class DemoCluster implements AutoCloseable {
       }
       for (String node : ALL_NODES) {
         if (!machines.isOn(node)) {
-          throw new IOException("`" + node + "` ended: " + endOfLog(node));
+          throw new IOException("`" + node + "` exited: " + endOfLog(node));
         }
       }
       if (System.nanoTime() > end) {
         throw new IOException(
-            "the cluster did not start within %d s; last output: %s%nMaybe this machine is busy: try again"
+            "the cluster did not start within %d s; last output: %s%nhint: try again when this machine is less busy"
                 .formatted(STARTUP_TIMEOUT.toSeconds(), output));
       }
       try {
@@ -165,7 +165,7 @@ public final class DemoCluster implements AutoCloseable {
 
   private void reportNodeEnd(String node) {
     if (!closing) {
-      terminal.print("  " + node + " is off: its daemon ended");
+      terminal.print("  " + node + " is off: its daemon exited");
     }
   }
 
@@ -182,7 +182,8 @@ public final class DemoCluster implements AutoCloseable {
     prompt.addCommand(
         "unstandby", MEMBERS, node -> prompt.forwardToCluster(List.of("node", "unstandby", node)));
     prompt.addCommand("break-fencing", unused -> setFencingWorks(false));
-    prompt.addCommand("mend-fencing", unused -> setFencingWorks(true));
+    prompt.addCommand("fix-fencing", unused -> setFencingWorks(true));
+prompt.addCommand("mend-fencing", unused -> setFencingWorks(true)); // the former name
     prompt.addCommand("help", unused -> terminal.print(DemoPrompt.help()));
     prompt.run();
   }
@@ -194,7 +195,7 @@ public final class DemoCluster implements AutoCloseable {
 
   private void startNode(String node) throws IOException {
     machines.start(node);
-    terminal.print("  " + node + " is on: its daemon starts");
+    terminal.print("  " + node + " is on: its daemon is starting");
   }
 
   private void setFencingWorks(boolean works) throws IOException {
@@ -206,7 +207,7 @@ public final class DemoCluster implements AutoCloseable {
     terminal.print("the fencing device " + (works ? "works" : "fails from now on"));
   }
 
-  /** Stops all nodes, and deletes the folder unless it is kept. Further calls have no effect. */
+  /** Stops all nodes, and deletes the directory unless it is kept. Further calls have no effect. */
   @Override
   public synchronized void close() {
     if (closed) {
@@ -219,7 +220,7 @@ public final class DemoCluster implements AutoCloseable {
       try {
         machines.powerOff(node);
       } catch (IOException failed) {
-        terminal.print(String.valueOf(failed.getMessage()));
+        terminal.printError(failed);
       }
     }
     processes.close();
@@ -227,7 +228,7 @@ public final class DemoCluster implements AutoCloseable {
       try {
         folder.remove();
       } catch (IOException failed) {
-        terminal.print("the demo folder was not deleted: " + failed.getMessage());
+        terminal.print("could not delete the demo directory: " + failed.getMessage());
       }
     }
   }

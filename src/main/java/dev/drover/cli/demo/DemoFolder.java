@@ -13,7 +13,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
 /**
- * The folder with all files of a demo cluster: {@code nodes/NAME} for each node and the operator,
+ * The directory with all files of a demo cluster: {@code nodes/NAME} for each node and the operator,
  * {@code bin} for programs, and the cluster file.
  *
  * @param root an absolute path without symbolic links
@@ -29,7 +29,7 @@ public record DemoFolder(Path root) {
 
   private static final int MAX_CONCURRENT_OPERATIONS = 8;
 
-  /** Returns the folder that contains the folder of each node. */
+  /** Returns the directory that contains the directory of each node. */
   public Path nodesFolder() {
     return root.resolve("nodes");
   }
@@ -100,7 +100,7 @@ public record DemoFolder(Path root) {
     Files.writeString(siteFile(name), SiteFileWriter.write(withAgents));
   }
 
-  /** Deletes the folder. */
+  /** Deletes the directory. */
   void remove() throws IOException {
     DurableFiles.deleteWithoutSync(root);
   }
@@ -108,7 +108,7 @@ public record DemoFolder(Path root) {
   private static void copyResource(String resource, Path to) throws IOException {
     try (InputStream text = DemoFolder.class.getResourceAsStream(resource)) {
       if (text == null) {
-        throw new IllegalStateException("`" + resource + "` is missing in this program");
+        throw new IllegalStateException("`" + resource + "` is missing from the jar");
       }
       Files.copy(text, to);
     }

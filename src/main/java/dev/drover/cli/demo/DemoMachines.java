@@ -38,7 +38,7 @@ final class DemoMachines {
    * Creates machines that are off.
    *
    * @param daemonCommand the command that runs a node, without its site file
-   * @param nodeEndListener receives the name of each node whose daemon ended, on any thread
+   * @param nodeEndListener receives the name of each node whose daemon exited, on any thread
    */
   DemoMachines(
       DemoFolder folder,
@@ -60,7 +60,7 @@ final class DemoMachines {
     CompletableFuture<Void> nodeEnded = new CompletableFuture<>();
     synchronized (runningNodes) {
       if (runningNodes.putIfAbsent(node, nodeEnded) != null) {
-        throw new IOException("`" + node + "` runs already");
+        throw new IOException("`" + node + "` is already running");
       }
     }
     List<String> command =
@@ -88,9 +88,9 @@ final class DemoMachines {
   }
 
   /**
-   * Kills all processes of a node, and waits until they have ended.
+   * Kills all processes of a node, and waits until they have exited.
    *
-   * @throws IOException if a process does not end
+   * @throws IOException if a process does not exit
    */
   void powerOff(String node) throws IOException {
     CompletableFuture<Void> nodeEnded;
@@ -121,7 +121,7 @@ final class DemoMachines {
   }
 
   /**
-   * Stops all processes of a node with SIGSTOP. Only {@link #powerOff} ends them.
+   * Stops all processes of a node with SIGSTOP. Only {@link #powerOff} kills them.
    *
    * @throws IOException if the node has no processes
    */
@@ -184,7 +184,7 @@ final class DemoMachines {
         }
       }
       throw new IOException(
-          "found no process of `%s`, expected a running service%nMaybe `status` lists it"
+          "found no process of `%s`, expected a running service%nhint: run `status` to list the services"
               .formatted(service));
     }
 

@@ -1,5 +1,7 @@
 package dev.drover.cli.demo;
 
+import dev.drover.cli.common.Highlighter;
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.demo.DemoCluster.CommandRunner;
 import dev.drover.format.SpellingSuggestion;
 import java.io.BufferedReader;
@@ -58,7 +60,7 @@ final class DemoPrompt {
             throw new IOException(
                 "found `%s %s`, expected %s and one of `%s`"
                         .formatted(name, argument, name, String.join("`, `", allowedArguments))
-                    + suggestion(argument, allowedArguments));
+                    + SpellingSuggestion.hintLine(argument, allowedArguments));
           }
           action.run(argument);
         });
@@ -105,18 +107,14 @@ final class DemoPrompt {
         List<String> known = new ArrayList<>(commands.keySet());
         known.addAll(FORWARDED_COMMANDS);
         throw new IOException(
-            "found `" + name + "`, expected a command that `help` lists" + suggestion(name, known));
+            "found `" + name + "`, expected a command that `help` lists" + SpellingSuggestion.hintLine(name, known));
       }
     } catch (IOException failed) {
-      terminal.print(String.valueOf(failed.getMessage()));
+      terminal.printError(failed);
     }
   }
 
-  private static String suggestion(String found, List<String> known) {
-    return SpellingSuggestion.closest(found, known)
-        .map(closest -> "%nMaybe `%s`".formatted(closest))
-        .orElse("");
-  }
+
 
   /** Sends a {@code drover} command to the cluster, and prints the response. */
   void forwardToCluster(List<String> words) {
@@ -130,7 +128,7 @@ final class DemoPrompt {
     return """
 
         Two nodes run one validator: the group Peer on one node, the group Ctz on the other, never both on the same one.
-        Each node is a daemon of its own, and its services are dummy processes. The node `witness` only votes.
+        Each node is a separate daemon, and its services are dummy processes. The node `witness` only votes.
         Files and logs are in %1$s. To send commands from another terminal:
           drover status --site %2$s
 
@@ -139,7 +137,7 @@ final class DemoPrompt {
           kill pcmk1                kills all processes of a node: the cluster waits 5 s, as the daemon may restart, then
                                     fences the node, and starts Peer on the other one
           start pcmk1               starts the node again: Peer stays where it is, and Ctz starts on pcmk1
-          freeze pcmk2              stops all processes of a node without ending them: they could continue at any time,
+          freeze pcmk2              suspends all processes of a node: they could continue at any time,
                                     so the node is fenced before Peer starts elsewhere
         `help` lists all commands, `quit` stops and removes the cluster.
         """
@@ -152,14 +150,14 @@ final class DemoPrompt {
         status                 show the state of the cluster
         events                 list all events with their reasons; new events are printed as they happen
         kill NODE              power a node off: SIGKILL for all its processes
-        freeze NODE            freeze a node: SIGSTOP for all its processes, until fencing or `kill` ends them
+        freeze NODE            freeze a node: SIGSTOP for all its processes, until fencing or `kill` kills them
         start NODE             power a node on
         stop-service SERVICE   kill the process of a service without the cluster's knowledge
-        standby NODE           move all resources away from a node; `unstandby NODE` ends that
-        break-fencing          let the fencing device fail: resources of a lost node then start nowhere
-        mend-fencing           let the fencing device work again
+        standby NODE           move all resources away from a node; `unstandby NODE` reverses that
+        break-fencing          make the fencing device fail: resources of a lost node then start nowhere
+        fix-fencing            make the fencing device work again
         config, constraint, node, property, resource, stonith, fence, policy …
-                               run a command of `drover`, such as `resource move Peer pcmk2`
+                               run a `drover` command, such as `resource move Peer pcmk2`
         quit                   stop and remove the cluster
         """;
   }
@@ -190,12 +188,18 @@ final class DemoPrompt {
       if (isPromptShown && interactive) {
         out.print(CLEAR_LINE);
       }
-      out.println(text.stripTrailing());
+      out.println(Highlighter.DIAGNOSTICS.apply(text.stripTrailing(), out));
       if (isPromptShown && interactive) {
         out.print(PROMPT);
       }
       out.flush();
     }
+    void printError(IOException failure) {
+      StringWriter text = new StringWriter();
+      Diagnostics.error(new PrintWriter(text), failure);
+      print(text.toString());
+    }
+
 
     /** Prints the prompt. */
     synchronized void showPrompt() {

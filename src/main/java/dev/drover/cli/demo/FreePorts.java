@@ -31,7 +31,7 @@ public final class FreePorts {
         return first;
       }
     }
-    throw new IOException("found no %d free ports in a row on 127.0.0.1".formatted(count));
+    throw new IOException("could not find %d consecutive free ports on 127.0.0.1".formatted(count));
   }
 
   private static boolean areFree(int first, int count) {

@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 /** Implements {@code drover fence}, with which an operator confirms that a node is off. */
 @Command(
     name = "fence",
-    description = "Confirm the fencing of nodes in a running cluster.",
+    description = "Confirm manually that a node is powered off.",
     subcommands = FenceConfirmCommand.class)
 public final class FenceCommand implements Runnable {
   @Spec private CommandSpec spec;

@@ -25,13 +25,13 @@ final class FenceConfirmCommand implements Callable<Integer> {
   @Option(
       names = "--it-is-off",
       required = true,
-      description = "Required: you have checked yourself that the node is off.")
+      description = "Required: confirm that you have checked that the node is off.")
   private boolean isConfirmed;
 
   @Option(
-      names = "--lose-what-only-it-knows",
+      names = {"--accept-data-loss", "--lose-what-only-it-knows"},
       description =
-          "Only for a cluster of two members: let the other member continue, even if this node may have been the leader without it. Changes that only this node knows are lost, including on which node resources ran.")
+          "Only for a cluster of two members: let the other member continue, even if this node may have been the leader without it. Changes that only this node knows are lost, including where resources ran.")
   private boolean acceptsDataLoss;
 
   @Parameters(paramLabel = "NODE", description = "The name of the node.")

@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 /** Implements {@code drover stonith}, which changes and lists fencing devices. */
 @Command(
     name = "stonith",
-    description = "Change or list fencing devices, and show their agents.",
+    description = "Manage and test fencing devices, and show their history.",
     subcommands = {
       FenceConfirmCommand.class,
       StonithTestCommand.class,
@@ -45,6 +45,6 @@ public final class StonithCommand extends StonithConfigurationCommands implement
       footerHeading = "%nExample:%n",
       footer = "  drover stonith history")
   int history(@Mixin SiteOption site) throws IOException, InputException {
-    return StatusCommand.printPart(site, Part.FENCING, "The cluster has fenced no node.");
+    return StatusCommand.printPart(site, Part.FENCING, "No node has been fenced.");
   }
 }

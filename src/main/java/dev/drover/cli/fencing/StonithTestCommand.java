@@ -20,8 +20,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "test",
     description = {
-      "Ask a fencing device from each member whether it works.",
-      "This switches nothing off. The exit code is 1 if a member gets no good answer."
+      "Check from each member that a fencing device works.",
+      "No node is powered off. The exit code is 1 if the check fails on any member."
     },
     footerHeading = "%nExample:%n",
     footer = "  drover stonith test fence-node1")

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Implements {@code drover policy}, which replaces the rules of a running cluster. */
-@Command(name = "policy", description = "Change the rules by which a running cluster decides.")
+@Command(name = "policy", description = "Deploy rules to a running cluster.")
 public final class PolicyCommand implements Runnable {
   private static final int MAX_FILES = 1000;
 
@@ -42,14 +42,14 @@ public final class PolicyCommand implements Runnable {
       name = "apply",
       description = {
         "Replace the rules of a running cluster.",
-        "First the command prints which decisions change: now, and if a node fails.",
+        "The command first prints which decisions change, both now and after a node failure.",
         "Every member tests the new rules. If a member rejects them or is unreachable, nothing changes."
       },
       footerHeading = "%nExamples:%n",
-      footer = {"  drover policy apply my-rules", "  drover policy apply --shipped"})
+      footer = {"  drover policy apply my-rules", "  drover policy apply --built-in"})
   int apply(
       @Mixin SiteOption site,
-      @Option(names = "--shipped", description = "Return to the rules that Drover comes with.")
+      @Option(names = {"--built-in", "--shipped"}, description = "Restore the built-in rules.")
           boolean shipped,
       @Option(
               names = "--skip-missing",
@@ -60,17 +60,17 @@ public final class PolicyCommand implements Runnable {
           boolean isDryRun,
       @Option(
               names = "--force",
-              description = "Accept that services stop, or that fencing changes.")
+              description = "Apply the rules even if services stop or fencing changes.")
           boolean isForced,
       @Parameters(
               paramLabel = "DIR",
               arity = "0..1",
-              description = "A folder of rules, such as an edited copy of rules/.")
+              description = "A directory of rules, such as an edited copy of rules/.")
           Path folder)
       throws IOException, InputException {
     if (shipped == (folder != null)) {
       throw new ParameterException(
-          spec.subcommands().get("apply"), "expected either a folder of rules or `--shipped`");
+          spec.subcommands().get("apply"), "expected either a directory of rules or `--built-in`");
     }
     Map<String, String> files = shipped ? Map.of() : readRuleFiles(folder);
     CommandSender sender = site.createSender();
@@ -88,7 +88,7 @@ public final class PolicyCommand implements Runnable {
         CommandSender.requireCommitted(sender.send(new ApplyRules(files, -1, skipMissing))).index();
     PrintWriter out = spec.commandLine().getOut();
     String members = skipMissing ? "all reachable members" : "all members";
-    out.println(members + " decide by these rules from index " + index + " on");
+    out.println(members + " use these rules as of index " + index);
     out.flush();
     return ExitCode.OK.number();
   }
@@ -123,7 +123,7 @@ public final class PolicyCommand implements Runnable {
     }
     if (files.isEmpty()) {
       throw new ParameterException(
-          spec.subcommands().get("apply"), "found no file `*.drl` below `" + folder + "`");
+          spec.subcommands().get("apply"), "found no `*.drl` files in `" + folder + "`");
     }
     return files;
   }

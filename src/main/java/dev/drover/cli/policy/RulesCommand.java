@@ -1,5 +1,6 @@
 package dev.drover.cli.policy;
 
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.RuleWarnings;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Spec;
 /** Implements {@code drover rules}, which lists the rules by stage and file. */
 @Command(
     name = "rules",
-    description = "List the rules by stage and file, print single rules, or check them.",
+    description = "List, show, check or create rules.",
     subcommands = {
       RulesCommand.ShowCommand.class,
       RulesCommand.CheckCommand.class,
@@ -39,7 +40,7 @@ public final class RulesCommand implements Callable<Integer> {
       names = "--rules",
       paramLabel = "DIR",
       scope = ScopeType.INHERIT,
-      description = "A folder of rules (default: the rules that Drover comes with).")
+      description = "A directory of rules (default: the built-in rules).")
   private @Nullable Path folder;
 
   @Option(
@@ -64,12 +65,12 @@ public final class RulesCommand implements Callable<Integer> {
     return ExitCode.OK.number();
   }
 
-  /** Returns the folder that the user named; null if there is none. */
+  /** Returns the directory that the user named; null if there is none. */
   @Nullable Path selectedFolder() {
     return folder;
   }
 
-  /** Returns the selected folder of rules, or the one that Drover comes with. */
+  /** Returns the selected directory of rules, or the built-in one. */
   Path folder() {
     return folder != null ? folder : DefaultScheduler.installationFolder().resolve("rules");
   }
@@ -106,7 +107,7 @@ public final class RulesCommand implements Callable<Integer> {
   @Command(
       name = "show",
       description =
-          "Print a rule with its file and line. Part of a name prints all rules that contain it.",
+          "Print a rule with its file and line. A partial name prints all rules that match.",
       footerHeading = "%nExample:%n",
       footer = "  drover rules show quorum")
   static final class ShowCommand implements Callable<Integer> {
@@ -153,7 +154,7 @@ public final class RulesCommand implements Callable<Integer> {
       description = {
         "Check that rules compile, and that they do nothing but derive facts from other facts.",
         "All problems are printed with their position and what was expected there.",
-        "Warnings name rules that work, but probably mean something else."
+        "Warnings point out rules that compile, but are probably wrong."
       },
       footerHeading = "%nExample:%n",
       footer = "  drover rules check my-rules")
@@ -161,7 +162,7 @@ public final class RulesCommand implements Callable<Integer> {
     @Parameters(
         paramLabel = "DIR",
         arity = "0..1",
-        description = "A folder of rules (default: the rules that Drover comes with).")
+        description = "A directory of rules (default: the built-in rules).")
     private @Nullable Path folder;
 
     @SuppressWarnings("NullAway.Init") // picocli sets it before the call
@@ -176,7 +177,7 @@ public final class RulesCommand implements Callable<Integer> {
       RuleEngine engine = RuleEngine.load(checkedFolder);
       engine.openSession().close();
       PrintWriter err = spec.commandLine().getErr();
-      engine.renamingNotices().forEach(err::println);
+      engine.renamingNotices().forEach(notice -> Diagnostics.warning(err, notice));
       int warnings = RuleWarnings.print(checkedFolder, err);
       PrintWriter out = spec.commandLine().getOut();
       out.println(

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
     name = "facts",
     description = {
       "List the facts that rules can use, by the stage from which they are known.",
-      "With a name: what that fact means, its fields, and the rules that conclude or read it."
+      "With a name, show the meaning of that fact, its fields, and the rules that conclude or read it."
     },
     footerHeading = "%nExample:%n",
     footer = "  drover rules facts Active")
@@ -36,10 +36,10 @@ public final class RulesFactsCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "NAME",
       arity = "0..1",
-      description = "The fact's name; a name of an earlier release will do.")
+      description = "The name of the fact. Former names are accepted.")
   private @Nullable String name;
 
-  @Option(names = "--markdown", description = "Print all facts as a page for the manual.")
+  @Option(names = "--markdown", description = "Print all facts as a Markdown page.")
   private boolean markdown;
 
   @SuppressWarnings("NullAway.Init") // picocli sets it before the call
@@ -111,7 +111,7 @@ public final class RulesFactsCommand implements Callable<Integer> {
   }
 
   private static void print(String use, List<RuleDescription> rules, PrintWriter out) {
-    out.println(use + (rules.isEmpty() ? " no rule, but by Drover itself" : ":"));
+    out.println(use + (rules.isEmpty() ? " Drover itself, not by a rule" : ":"));
     rules.forEach(rule -> out.printf("  %s:%d  %s%n", rule.file(), rule.line(), rule.name()));
   }
 
@@ -121,10 +121,10 @@ public final class RulesFactsCommand implements Callable<Integer> {
         """
         # Facts
 
-        Rules are written with these facts: conditions match them, conclusions make new ones. `drover rules facts NAME`
-        shows the same of one fact, with the names of the rules. This page is what `drover rules facts --markdown` prints.
+        Rules are written with these facts: conditions match them, conclusions create new ones. `drover rules facts NAME`
+        describes one fact, with the names of its rules. This page is the output of `drover rules facts --markdown`.
 
-        **Known from** is the first stage whose rules can use the fact. Where no rule concludes it, Drover makes it from the
+        **Known from** is the first stage whose rules can use the fact. Where no rule concludes it, Drover derives it from the
         configuration, from what nodes report, or from what earlier stages decided. A name in brackets is that of an earlier
         release; rules that use it still work.
 

@@ -30,8 +30,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "new",
     description = {
-      "Create a rule file and a scenario that shows what the rule does. Both work at once.",
-      "The folder is that of --rules, or my-rules. If it does not exist, it becomes a copy of the rules that Drover comes with."
+      "Create a rule file and a scenario that shows what the rule does. Both run without changes.",
+      "They are created in the --rules directory (default: my-rules). If it does not exist, it is created as a copy of the built-in rules."
     },
     footerHeading = "%nExample:%n",
     footer = "  drover rules new --rules my-rules 3-score/fast-disk")
@@ -56,7 +56,7 @@ final class RulesNewCommand implements Callable<Integer> {
           spec.commandLine(),
           "found `"
               + target
-              + "`, expected a stage and a name of small letters, such as `3-score/fast-disk`");
+              + "`, expected a stage and a lowercase name, such as `3-score/fast-disk`");
     }
     String stage = parts[0];
     if (!StageNames.ALL.contains(stage)) {
@@ -68,13 +68,13 @@ final class RulesNewCommand implements Callable<Integer> {
     for (Path file : List.of(rule, scenario)) {
       if (Files.exists(file)) {
         throw new ParameterException(
-            spec.commandLine(), "`" + file + "` exists already, expected another name");
+            spec.commandLine(), "`" + file + "` already exists\nhint: choose another name");
       }
     }
     PrintWriter out = spec.commandLine().getOut();
     if (!Files.exists(folder) || isEmpty(folder)) {
       copyShippedRules(folder);
-      out.println("Copied the rules that Drover comes with to " + folder);
+      out.println("Copied the built-in rules to " + folder);
     }
     Files.createDirectories(folder.resolve(stage));
     write(rule, stage + ".drl", parts[1]);

@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
     name = "weights",
     description = {
       "List the scores that rules give to nodes, the highest first.",
-      "So you see which score of your own is high enough, and which rules it competes with."
+      "Use it to choose a score that is high enough, and to see which rules it competes with."
     },
     footerHeading = "%nExample:%n",
     footer = "  drover rules weights --rules my-rules")

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Renews certificates and keys in the folder of a cluster. The previous files are kept until the
+ * Renews certificates and keys in the directory of a cluster. The previous files are kept until the
  * next renewal.
  */
 final class CertificateRenewal {
@@ -27,7 +27,7 @@ final class CertificateRenewal {
   /**
    * A node or operator with a new certificate.
    *
-   * @param name the name of its folder
+   * @param name the name of its directory
    * @param hosts its host names and addresses; empty for operators
    */
   record RenewedFolder(String name, X509Certificate certificate, List<String> hosts) {}
@@ -43,7 +43,7 @@ final class CertificateRenewal {
     this.validFor = validFor;
   }
 
-  /** Returns the folders with certificates: first those of nodes, then those of operators. */
+  /** Returns the directories with certificates: first those of nodes, then those of operators. */
   static List<String> findFolders(ClusterFolder clusterFolder) throws IOException {
     if (!Files.isDirectory(clusterFolder.path())) {
       return List.of();
@@ -69,7 +69,7 @@ final class CertificateRenewal {
   }
 
   /**
-   * Renews the certificates in some folders, those of operators in the folders of nodes included.
+   * Renews the certificates in some directories, those of operators in the directories of nodes included.
    * All are issued before the first file changes.
    *
    * @param hosts the new host names and addresses of the nodes; empty to keep the previous ones

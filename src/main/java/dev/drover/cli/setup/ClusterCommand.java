@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "cluster",
     description =
-        "Create the files of a cluster, start or stop it, save or restore its state, or check it.",
+        "Create, start, stop, verify, back up or restore a cluster.",
     subcommands = {
       ClusterCommand.InitCommand.class,
       ClusterRenewCommand.class,
@@ -46,7 +46,7 @@ import picocli.CommandLine.Spec;
       ClusterWaitCommand.class
     })
 public final class ClusterCommand implements Runnable {
-  /** The folder of the site file on every node. */
+  /** The directory of the site file on every node. */
   static final String INSTALLATION_FOLDER = "/etc/drover";
 
   @Spec private CommandSpec spec;
@@ -61,7 +61,7 @@ public final class ClusterCommand implements Runnable {
   @Command(
       name = "init",
       description = {
-        "Create the certificate authority of a new cluster, and a folder for each node with its certificate, key and site.yaml.",
+        "Create the certificate authority of a new cluster, and a directory for each node with its certificate, key and site.yaml.",
         "Existing files are not overwritten. Without --install, no other machine is contacted. The authority is valid for 20 years."
       },
       footerHeading = "%nExample:%n",
@@ -114,7 +114,7 @@ public final class ClusterCommand implements Runnable {
         names = "--data",
         paramLabel = "FOLDER",
         description =
-            "The folder in which nodes store their persistent data (default: /var/lib/drover). A relative path starts at the folder of site.yaml.")
+            "The directory in which nodes store their persistent data (default: /var/lib/drover). A relative path is resolved against the directory of site.yaml.")
     private Path dataFolder = SiteConfiguration.DEFAULT_DATA_FOLDER;
 
     @Mixin private DaysOption days = new DaysOption();
@@ -123,13 +123,13 @@ public final class ClusterCommand implements Runnable {
         names = "--output",
         paramLabel = "DIR",
         description =
-            "The folder to create (default: the name of the cluster). It must not exist yet.")
+            "The directory to create (default: the name of the cluster). It must not exist yet.")
     private @Nullable Path outputFolder;
 
     @Option(
         names = "--install",
         description =
-            "Copy the folder of each member and witness to its machine, and start Drover there. Other machines are reached by SSH as root.")
+            "Copy the directory of each member and witness to its machine, and start Drover there. Other machines are reached by SSH as root.")
     private boolean isInstalled;
 
     @Spec private CommandSpec spec;
@@ -139,7 +139,7 @@ public final class ClusterCommand implements Runnable {
       if (isInstalled && !workers.isEmpty()) {
         throw new ParameterException(
             spec.commandLine(),
-            "found `--agent` with `--install`, expected only members and witnesses: the service of a worker node needs another command, see docs/worker-nodes.md");
+            "found `--agent` with `--install`, expected only members and witnesses\nhint: install worker nodes manually, as docs/worker-nodes.md describes");
       }
       NewClusterNodes clusterNodes;
       try {
@@ -171,7 +171,7 @@ public final class ClusterCommand implements Runnable {
       NodeInstaller.awaitLeader(
           SiteFileReader.read(folder.nodeFolder(NewClusterNodes.OPERATOR).resolve("site.yaml")));
       print(
-          "The cluster `%s` runs on %s.%nMove the folder `%s` to a computer that is no node, because it can issue certificates. Those of the nodes expire in %d days. Renew them there before that:%n  drover cluster renew %s%n"
+          "The cluster `%s` runs on %s.%nMove the directory `%s` to a machine outside the cluster, because it can issue certificates. The certificates of the nodes expire in %d days. Renew them there before that:%n  drover cluster renew %s%n"
               .formatted(
                   clusterNodes.cluster(),
                   clusterNodes.nodes().stream()
@@ -207,7 +207,7 @@ public final class ClusterCommand implements Runnable {
       int width = rows.stream().mapToInt(row -> row[0].length()).max().orElse(1);
       rows.forEach(row -> text.append(("  %-" + width + "s  %s%n").formatted(row[0], row[1])));
       text.append(
-          "%nNext, copy the folder of each node to that node (as root; %s must not exist there yet):%n"
+          "%nNext, copy the directory of each node to that node (as root; %s must not exist there yet):%n"
               .formatted(INSTALLATION_FOLDER));
       for (NewClusterNodes.NewNode node : clusterNodes.nodes()) {
         text.append(
@@ -218,7 +218,7 @@ public final class ClusterCommand implements Runnable {
                     INSTALLATION_FOLDER));
       }
       text.append(
-          "%nCommands then work on members and witnesses. Other machines need the folder `%s`.%n"
+          "%nCommands then work on members and witnesses. Other machines need the directory `%s`.%n"
               .formatted(NewClusterNodes.OPERATOR));
       text.append(
           "%nThe certificates expire in %d days. Renew them before that:%n".formatted(days));

@@ -32,8 +32,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Creates the folder with a new cluster's certificates and site files, and adds operators to it.
- * The folder contains the certificate authority, and a folder for each node and for each operator.
+ * Creates the directory with a new cluster's certificates and site files, and adds operators to it.
+ * The directory contains the certificate authority, and a directory for each node and for each operator.
  */
 public record ClusterFolder(Path path) {
   /** The name, without extension, of the files with a node's certificate and key. */
@@ -46,18 +46,18 @@ public record ClusterFolder(Path path) {
 
   private static final String AUTHORITY_KEY_README =
       """
-      Everyone who has authority.key can issue certificates for any node of this cluster and for
-      operators. Keep this folder where only authorized people can read it, and copy authority.key
-      to no node. Only `drover cluster renew` and `drover cluster operator add` need it.
+      Anyone who has authority.key can issue certificates for any node of this cluster and for
+      operators. Keep this directory where only authorized people can read it, and never copy
+      authority.key to a node. Only `drover cluster renew` and `drover cluster operator add` need it.
       """;
 
-  /** Returns the folder of a node or of the operator. */
+  /** Returns the directory of a node or of the operator. */
   Path nodeFolder(String name) {
     return path.resolve(name);
   }
 
   /**
-   * Creates the folder with all its files, or nothing if an error occurs.
+   * Creates the directory with all its files, or nothing if an error occurs.
    *
    * @throws FileAlreadyExistsException if the path exists already
    */
@@ -113,13 +113,13 @@ public record ClusterFolder(Path path) {
         .formatted(site.role().text(), site.node(), site.cluster());
   }
 
-  /** Returns the folder of an operator with a name. */
+  /** Returns the directory of an operator with a name. */
   Path operatorFolder(String name) {
     return path.resolve(NewClusterNodes.OPERATOR + "-" + name);
   }
 
   /**
-   * Creates the folder of an operator, with the members that the first operator knows.
+   * Creates the directory of an operator, with the members that the first operator knows.
    *
    * @return the operator's certificate
    * @throws FileAlreadyExistsException if there is an operator of this name

@@ -40,7 +40,7 @@ final class ClusterOperatorCommand implements Runnable {
   @Command(
       name = "add",
       description = {
-        "Create a folder with a certificate, key and site.yaml for a person or program.",
+        "Create a directory with a certificate, key and site.yaml for a person or program.",
         "The events of the cluster name the operator of each change."
       },
       footerHeading = "%nExample:%n",
@@ -59,7 +59,7 @@ final class ClusterOperatorCommand implements Runnable {
       @Parameters(
               index = "1",
               paramLabel = "DIR",
-              description = "The folder that `drover cluster init` created.")
+              description = "The directory that `drover cluster init` created.")
           Path folderPath)
       throws IOException, InputException {
     ClusterFolder clusterFolder = new ClusterFolder(folderPath);
@@ -85,10 +85,10 @@ final class ClusterOperatorCommand implements Runnable {
         "Created %s for `%s` with the role `%s`, valid until %s.%n",
         folder, name, role, certificate.getNotAfter().toInstant());
     out.printf(
-        "Next, copy this folder to a machine of `%s`. Commands use it by `--site %s/site.yaml`, or as /etc/drover.%n",
+        "Next, copy this directory to a machine of `%s`. Select it with `--site %s/site.yaml`, or install it as /etc/drover.%n",
         name, folder.getFileName());
     if (role != OperatorRole.ADMINISTER) {
-      out.println("Members of older releases reject this certificate: update them first.");
+      out.println("Members of older releases reject this certificate: upgrade them first.");
     }
     out.flush();
     return ExitCode.OK.number();
@@ -97,8 +97,8 @@ final class ClusterOperatorCommand implements Runnable {
   @Command(
       name = "remove",
       description = {
-        "Have the running cluster reject all present certificates of an operator. Only a certificate that `operator add` creates later for the same name is accepted.",
-        "Members of older releases do not know this."
+        "Revoke all current certificates of an operator in the running cluster. Only a certificate that `operator add` creates later for the same name is accepted.",
+        "Members that run an older release ignore the revocation."
       },
       footerHeading = "%nExample:%n",
       footer = "  drover cluster operator remove ann")
@@ -116,7 +116,7 @@ final class ClusterOperatorCommand implements Runnable {
     if (!PeerIdentity.isValidName(name) || name.equals(site.readOperatorSite().node())) {
       throw new ParameterException(
           spec.commandLine(),
-          "found `%s`, expected the name of another operator than you".formatted(name));
+          "found `%s`, expected the name of an operator other than yourself".formatted(name));
     }
     CommandSender sender = site.createSender();
     warnIfUnknown(sender, name, folderPath);
@@ -139,9 +139,7 @@ final class ClusterOperatorCommand implements Runnable {
               .formatted(
                   folderPath,
                   name,
-                  SpellingSuggestion.closest(name, known)
-                      .map(match -> "\nhint: did you mean `" + match + "`?")
-                      .orElse("")));
+                  SpellingSuggestion.hintLine(name, known)));
     }
   }
 
@@ -155,7 +153,7 @@ final class ClusterOperatorCommand implements Runnable {
     if (name.startsWith(NewClusterNodes.OPERATOR) || Files.exists(clusterFolder.nodeFolder(name))) {
       throw new ParameterException(
           spec.commandLine(),
-          "found `%s`, expected another name: a node or an operator of Drover has this one"
+          "found `%s`, expected another name: this one is reserved or belongs to a node"
               .formatted(name));
     }
   }

@@ -39,7 +39,7 @@ final class ClusterRenewCommand implements Callable<Integer> {
   @Option(
       names = "--node",
       paramLabel = "NAME",
-      description = "Only this node, or an operator by the name of its folder.")
+      description = "Only this node, or an operator by the name of its directory.")
   private @Nullable String node;
 
   @Option(
@@ -54,7 +54,7 @@ final class ClusterRenewCommand implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "DIR",
-      description = "The folder that `drover cluster init` created.")
+      description = "The directory that `drover cluster init` created.")
   private Path folderPath = Path.of("");
 
   @Spec private CommandSpec spec;
@@ -65,7 +65,7 @@ final class ClusterRenewCommand implements Callable<Integer> {
     String onlyNode = node;
     if (onlyNode == null && !addresses.isEmpty()) {
       throw new ParameterException(
-          spec.commandLine(), "found `--address` without `--node`, expected both");
+          spec.commandLine(), "`--address` requires `--node`");
     }
     List<RenewedFolder> renewed =
         renew(
@@ -85,7 +85,7 @@ final class ClusterRenewCommand implements Callable<Integer> {
     if (names.isEmpty()) {
       throw new ParameterException(
           spec.commandLine(),
-          "found no certificates in `%s`, expected the folder that `drover cluster init` created"
+          "found no certificates in `%s`, expected the directory that `drover cluster init` created"
               .formatted(folderPath));
     }
     return names;
@@ -96,7 +96,7 @@ final class ClusterRenewCommand implements Callable<Integer> {
       throw UnknownWordErrors.create(
           spec,
           name,
-          "a node that has a folder in " + folderPath,
+          "a node that has a directory in " + folderPath,
           CertificateRenewal.findFolders(clusterFolder));
     }
     return name;
@@ -123,7 +123,7 @@ final class ClusterRenewCommand implements Callable<Integer> {
   }
 
   private static String describe(ClusterFolder clusterFolder, RenewedFolder renewed) {
-    return "Renewed the certificate and key of `%s`, valid until %s.%nNext, copy all files except site.yaml and `*.old` from %s to the folder on the node. A running Drover loads them within seconds.%n"
+    return "Renewed the certificate and key of `%s`, valid until %s.%nNext, copy all files except site.yaml and `*.old` from %s to the directory on the node. A running Drover loads them within seconds.%n"
         .formatted(
             renewed.name(),
             renewed.certificate().getNotAfter().toInstant(),

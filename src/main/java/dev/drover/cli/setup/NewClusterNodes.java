@@ -34,7 +34,7 @@ public final class NewClusterNodes {
 
   private static final int MAX_PORT = 65_535;
 
-  /** Names of other files in the cluster's folder, which no node may have. */
+  /** Names of other files in the cluster's directory, which no node may have. */
   private static final Set<String> RESERVED_NAMES =
       Set.of(OPERATOR, "authority.pem", "authority.key", "authority.key.txt");
 
@@ -100,7 +100,7 @@ public final class NewClusterNodes {
     }
     if (RESERVED_NAMES.contains(name) || name.startsWith(NODE_OPERATOR_PREFIX)) {
       throw new IllegalArgumentException(
-          "found `" + name + "`, expected another name: Drover uses this one for its own files");
+          "found `" + name + "`, expected another name: this one is reserved");
     }
     if (role != PeerRole.WORKER && name.length() > MAX_VOTER_NAME_LENGTH) {
       throw new IllegalArgumentException(
@@ -169,7 +169,7 @@ public final class NewClusterNodes {
   }
 
   /**
-   * Creates the site configurations, by folder. The folders of members and witnesses also contain
+   * Creates the site configurations, by directory. The directories of members and witnesses also contain
    * an operator, so that commands can be sent from there. Worker nodes have none, because operators
    * have more rights than they.
    */

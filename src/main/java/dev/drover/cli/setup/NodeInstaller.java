@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Copies the folders of new nodes to their machines, and starts Drover there. Other machines than
+ * Copies the directories of new nodes to their machines, and starts Drover there. Other machines than
  * this one are reached by SSH.
  */
 final class NodeInstaller {
@@ -38,7 +38,7 @@ final class NodeInstaller {
   private static final Duration LEADER_POLL_INTERVAL = Duration.ofMillis(500);
 
   private static final String CHECK =
-      "if [ -e %1$s ]; then echo '%1$s exists already, expected a machine without a cluster'; exit 1; fi; command -v drover >/dev/null || { echo 'found no `drover`, expected the installed package'; exit 1; }"
+      "if [ -e %1$s ]; then echo '%1$s already exists, expected a machine without a cluster'; exit 1; fi; command -v drover >/dev/null || { echo 'found no `drover`, expected the installed package'; exit 1; }"
           .formatted(ClusterCommand.INSTALLATION_FOLDER);
 
   private final List<NewClusterNodes.NewNode> nodes;
@@ -98,7 +98,7 @@ final class NodeInstaller {
       Result result = run(commands.get(i));
       if (result.exitCode() != 0) {
         throw new IOException(
-            "%s%nMaybe correct that, and continue with these commands:%n%s"
+            "%s%nhint: fix that, and continue with these commands:%n%s"
                 .formatted(
                     describeFailure(result), describe(commands.subList(i, commands.size()))));
       }
@@ -165,7 +165,7 @@ final class NodeInstaller {
       while (!hasLeader(session)) {
         if (System.nanoTime() - end > 0) {
           throw new IOException(
-              "Drover runs on all machines, but they have no leader after %d s%nMaybe `journalctl -u drover` on each of them shows why"
+              "Drover is running on all machines, but no leader was elected within %d s%nhint: see `journalctl -u drover` on each machine for the reason"
                   .formatted(LEADER_TIMEOUT.toSeconds()));
         }
         Thread.sleep(LEADER_POLL_INTERVAL.toMillis());

@@ -1,7 +1,7 @@
 package dev.drover.cli.simulation;
 
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.FailureMessage;
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.format.InputException;
 import dev.drover.format.report.transition.GraphvizReport;
@@ -34,7 +34,7 @@ final class BatchSimulation {
     this.outputFolder = outputFolder;
   }
 
-  int run(List<Path> files, PrintWriter out, PrintWriter err) throws IOException {
+  int run(List<Path> files, PrintWriter out) throws IOException {
     int failed = 0;
     int withFailedExpectations = 0;
     try (Progress progress = new Progress(files.size())) {
@@ -54,13 +54,12 @@ final class BatchSimulation {
         files.size()
             + " inputs: "
             + (files.size() - failed - withFailedExpectations)
-            + " hold, "
+            + " passed, "
             + withFailedExpectations
-            + " do not, "
+            + " failed, "
             + failed
             + " could not be simulated"
             + (failed == 0 ? "" : " (see " + outputFolder + "/*.error)"));
-    err.flush();
     return failed > 0
         ? ExitCode.BAD_DATA.number()
         : withFailedExpectations > 0 ? ExitCode.EXPECTATION_FAILED.number() : 0;
@@ -97,7 +96,7 @@ final class BatchSimulation {
     return outputFolder.resolve(outputNames.computeIfAbsent(file, this::findFreeName) + extension);
   }
 
-  /** Returns the name of the input without extension, and with its folder if the name is taken. */
+  /** Returns the name of the input without extension, and with its directory if the name is taken. */
   private String findFreeName(Path file) {
     String name = SimulationInput.baseName(file);
     for (Path folder = file.toAbsolutePath().getParent();
@@ -114,7 +113,7 @@ final class BatchSimulation {
 
   private static String describe(Throwable failure) {
     if (failure instanceof InputException || failure instanceof IOException) {
-      return FailureMessage.of(failure) + "\n";
+      return String.join("\n", Diagnostics.messages(failure)) + "\n";
     }
     StringBuilder text = new StringBuilder(failure + "\n");
     for (StackTraceElement element : failure.getStackTrace()) {

@@ -23,10 +23,10 @@ final class CoverageReport {
 
   /**
    * Lists rules that never fired, each with its first condition that was not true, and facts that
-   * nobody reads. Rules that Drover comes with are last.
+   * nobody reads. Built-in rules are last.
    *
    * @param folder the tested rules
-   * @param shippedFolder the rules that Drover comes with
+   * @param shippedFolder the built-in rules
    */
   static String of(RuleCoverage coverage, Path folder, Path shippedFolder) {
     RuleFolder rules = RuleFolder.read(folder);
@@ -52,11 +52,11 @@ final class CoverageReport {
                 .get(coverage.countTrueConditions(rule));
         text.append("    never true: %s (line %d)\n".formatted(condition.text(), condition.line()));
       } else {
-        text.append("    its folder is no stage\n");
+        text.append("    its directory is not a stage\n");
       }
     }
     List<RuleProblem> unread = new SuspiciousRuleFinder(shippedRules).findUnreadFacts(rules);
-    text.append(unread.isEmpty() ? "Every fact is read\n" : "Nobody reads these facts:\n");
+    text.append(unread.isEmpty() ? "Every fact is read\n" : "These facts are never read:\n");
     for (RuleProblem conclusion : unread) {
       text.append(
           "  %s:%d: %s\n".formatted(conclusion.file(), conclusion.line(), conclusion.found()));

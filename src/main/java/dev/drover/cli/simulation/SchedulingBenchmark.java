@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures how long scheduling takes for each input after a warm-up. The numbers compare with those
- * of {@code crm_simulate --profile}, which also decides about a whole folder in one process. The
+ * of {@code crm_simulate --profile}, which also decides about a whole directory in one process. The
  * time for reading an input is reported separately, because Pacemaker does not count it.
  */
 final class SchedulingBenchmark {

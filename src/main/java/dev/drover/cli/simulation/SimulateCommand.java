@@ -1,7 +1,8 @@
 package dev.drover.cli.simulation;
 
+import dev.drover.cli.common.Highlighter;
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.FailureMessage;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.format.InputException;
@@ -43,7 +44,7 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
     name = "simulate",
     description = {
-      "Show what would be decided about a cluster, simulate the actions, and show the resulting state.",
+      "Predict what a cluster would do, and the resulting state.",
       "A cluster is a CIB or a cluster file. A scenario file describes events that affect a cluster, and the expected results. Files may be compressed with gzip or bzip2, and a report of `crm_report` or `drover cluster report` counts as a directory."
     },
     sortOptions = false,
@@ -79,7 +80,7 @@ public final class SimulateCommand implements Callable<Integer> {
       paramLabel = "FILE|DIRECTORY",
       arity = "1..*",
       description =
-          "The files to simulate. A directory means all files below it, and - standard input.")
+          "The files to simulate. A directory is searched recursively, and - is standard input.")
   private List<Path> paths = List.of();
 
   @Option(
@@ -115,20 +116,20 @@ public final class SimulateCommand implements Callable<Integer> {
       names = "--output-as",
       paramLabel = "text|json|html",
       description =
-          "The output format (default: text). HTML is a page that shows what runs where over time, and why.")
+          "The output format (default: text). html is an HTML timeline of what runs where, and why.")
   private SimulationFormat outputFormat = SimulationFormat.TEXT;
 
   @Option(
       names = {"-P", "--profile"},
       description =
-          "Only print how many seconds deciding about each input takes after a warm-up, and how many reading it takes.")
+          "Print only the time needed to read each input, and to schedule it after a warm-up.")
   private boolean profile;
 
   @Option(
       names = {"-N", "--repeat"},
       paramLabel = "COUNT",
       description =
-          "How often to decide about each input with --profile, which shows the median (default:"
+          "The number of runs per input for --profile, which shows the median (default:"
               + " 1).")
   private int repeat = 1;
 
@@ -136,20 +137,20 @@ public final class SimulateCommand implements Callable<Integer> {
       names = "--warm-up",
       paramLabel = "SECONDS",
       description =
-          "How many seconds to decide before --profile measures, at least once about each input (default: 0).")
+          "The warm-up time for --profile, with at least one run per input (default: 0).")
   private int warmUpSeconds = 0;
 
   @Option(
       names = "--rules",
       paramLabel = "DIR",
-      description = "A folder of rules (default: the rules that Drover comes with).")
+      description = "A directory of rules (default: the built-in rules).")
   private @Nullable Path rulesFolder;
 
   @Option(
       names = "--output-dir",
       paramLabel = "DIR",
       description =
-          "Write NAME.summary (or NAME.html), NAME.dot and NAME.scores for each input, NAME.stopped (with text) about resources that do not run, NAME.warnings about parts without effect, and NAME.error if it fails. NAME is that of the input, with its folder if an earlier one has the same.")
+          "Write NAME.summary (or NAME.html), NAME.dot and NAME.scores for each input, NAME.stopped (with text) about resources that do not run, NAME.warnings about settings that have no effect, and NAME.error if it fails. NAME is the name of the input, prefixed with its directory if that name is taken.")
   private @Nullable Path outputFolder;
 
   @Spec private CommandSpec spec;
@@ -177,7 +178,7 @@ public final class SimulateCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InputException {
     if (simulate && planOnly) {
-      throw usageError("found both --simulate and --run, expected one of them");
+      throw usageError("`--simulate` cannot be used with `--run`");
     }
     if (repeat < 1) {
       throw usageError("found `" + repeat + "`, expected --repeat to be 1 or more");
@@ -200,7 +201,7 @@ public final class SimulateCommand implements Callable<Integer> {
       rejectOptions("--output-as=html", Set.of("--run"));
     }
     Supplier<Scheduler> scheduler =
-        SchedulerLoader.loadInBackground(rulesFolder, spec.commandLine().getErr()::println);
+        SchedulerLoader.loadInBackground(rulesFolder, spec.commandLine().getErr());
     try (UnpackedArchives archives = new UnpackedArchives()) {
       try {
         return simulate(SimulationInput.findFiles(archives.unpack(paths)), scheduler, archives);
@@ -229,7 +230,7 @@ public final class SimulateCommand implements Callable<Integer> {
     } else if (outputFolder != null) {
       Files.createDirectories(outputFolder);
       exitCode =
-          new BatchSimulation(runner, outputFolder).run(files, out, spec.commandLine().getErr());
+          new BatchSimulation(runner, outputFolder).run(files, out);
     } else {
       exitCode = simulateEach(files, runner, scheduler, out, archives);
     }
@@ -250,7 +251,7 @@ public final class SimulateCommand implements Callable<Integer> {
     }
     if (files.size() != 1 && outputFormat == SimulationFormat.HTML) {
       throw usageError(
-          "found %d inputs, expected one with --output-as=html%nMaybe `--output-dir` is meant, which writes a page for each"
+          "found %d inputs, expected one with --output-as=html%nhint: use `--output-dir` to write an HTML timeline for each"
               .formatted(files.size()));
     }
     ExitCode exitCode = ExitCode.OK;
@@ -266,11 +267,12 @@ public final class SimulateCommand implements Callable<Integer> {
           throw failure;
         }
         out.flush();
-        spec.commandLine().getErr().println(archives.withArchiveNames(FailureMessage.of(failure)));
+        for (String message : Diagnostics.messages(failure)) { Diagnostics.error(spec.commandLine().getErr(), archives.withArchiveNames(message)); }
         exitCode = ExitCode.forFailure(failure);
         continue;
       }
-      out.print(PrintableText.of(result.text()));
+      String text = PrintableText.of(result.text());
+out.print(outputFormat == SimulationFormat.TEXT ? Highlighter.TEST_RESULTS.apply(text, out) : text);
       String stoppedResources = result.stoppedResources().get();
       if (!stoppedResources.isEmpty()) {
         out.print("\n" + PrintableText.of(stoppedResources));
@@ -298,16 +300,14 @@ public final class SimulateCommand implements Callable<Integer> {
     PrintWriter err = spec.commandLine().getErr();
     result
         .warnings()
-        .forEach(warning -> err.println("warning: " + archives.withArchiveNames(warning)));
-    err.flush();
+        .forEach(warning -> Diagnostics.warning(err, archives.withArchiveNames(warning)));
     if (result.simulatedDecision() != null && outputFormat == SimulationFormat.TEXT) {
       result
           .simulatedDecision()
           .decision()
           .assessment()
           .warnings()
-          .forEach(line -> err.println("warning: " + line));
-      err.flush();
+          .forEach(line -> Diagnostics.warning(err, line));
     }
   }
 
@@ -317,11 +317,8 @@ public final class SimulateCommand implements Callable<Integer> {
             .flatMap(options -> givenOptions(options).stream())
             .toList();
     if (!ignored.isEmpty()) {
-      PrintWriter err = spec.commandLine().getErr();
-      err.println(
-          "warning: `%s` is a scenario, so `%s` has no effect"
+      Diagnostics.warning(spec.commandLine().getErr(), "`%s` is a scenario, so `%s` has no effect"
               .formatted(scenario, String.join("`, `", ignored)));
-      err.flush();
     }
   }
 
@@ -329,7 +326,7 @@ public final class SimulateCommand implements Callable<Integer> {
     List<String> given = givenOptions(others);
     if (!given.isEmpty()) {
       throw usageError(
-          "found `%s` with `%s`, expected one of them"
+          "`%s` cannot be used with `%s`"
               .formatted(option, String.join("`, `", given)));
     }
   }

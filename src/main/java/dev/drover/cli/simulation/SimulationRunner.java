@@ -65,7 +65,7 @@ final class SimulationRunner {
   /**
    * Creates a runner.
    *
-   * @param rulesFolder null for the rules that Drover comes with
+   * @param rulesFolder null for the built-in rules
    */
   SimulationRunner(
       Supplier<Scheduler> schedulerSupplier,
@@ -115,9 +115,9 @@ final class SimulationRunner {
         && !injectionOptions.changesNodes()) {
       warnings.add(
           file
-              + " says nothing about the state of the nodes, so they count as offline"
+              + " contains no node status, so all nodes are treated as offline"
               + System.lineSeparator()
-              + "Maybe `--all-online` is meant; `cibadmin --query` writes a CIB with its state");
+              + "hint: use `--all-online`, or get a CIB with its status from `cibadmin --query`");
     }
     SimulatedDecision simulatedDecision;
     try {
@@ -131,9 +131,7 @@ final class SimulationRunner {
               outputOptions.carryOut);
     } catch (UnknownNameException error) {
       String suggestion =
-          SpellingSuggestion.closest(error.name(), error.known())
-              .map(name -> "`" + name + "` is meant")
-              .orElse(null);
+          SpellingSuggestion.hint(error.name(), error.known());
       throw new InputException(
           new InputProblem(file.toString(), 0, 0, error.name(), error.expected(), suggestion));
     }

@@ -1,8 +1,9 @@
 package dev.drover.cli.simulation;
 
+import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.FailureMessage;
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.InputException;
 import dev.drover.format.PrintableText;
@@ -40,8 +41,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "test",
     description = {
-      "Run scenario files and Gherkin features, and report expectations that do not hold.",
-      "Without a path, run those that Drover comes with."
+      "Run scenario files and Gherkin features.",
+      "Without a path, run the built-in tests."
     },
     footerHeading = "%nExample:%n",
     footer = "  drover test web.feature --rules my-rules")
@@ -49,19 +50,19 @@ public final class TestCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "FILE|DIRECTORY",
       arity = "0..*",
-      description = "Scenario files and feature files. A directory means all of them below it.")
+      description = "Scenario files and feature files. A directory is searched recursively.")
   private List<Path> paths = List.of();
 
   @Option(
       names = "--rules",
       paramLabel = "DIR",
-      description = "A folder of rules (default: the rules that Drover comes with).")
+      description = "A directory of rules (default: the built-in rules).")
   private @Nullable Path rulesFolder;
 
   @Option(
       names = "--junit",
       paramLabel = "FILE",
-      description = "Also write the results in the XML format of JUnit, for CI servers.")
+      description = "Also write the results as JUnit XML, for CI servers.")
   private @Nullable Path junitFile;
 
   @Option(
@@ -72,10 +73,10 @@ public final class TestCommand implements Callable<Integer> {
   @Option(
       names = "--coverage",
       description =
-          "Also list rules that never fired, conditions that were never true, and facts that nobody reads.")
+          "Also list rules that never fired, conditions that were never true, and facts that are never read.")
   private boolean showCoverage;
 
-  @Option(names = "--sentences", description = "Only list the sentences that features can contain.")
+  @Option(names = {"--steps", "--sentences"}, description = "List the available Gherkin steps, and run nothing.")
   private boolean listSentences;
 
   @Spec private CommandSpec spec;
@@ -98,14 +99,14 @@ public final class TestCommand implements Callable<Integer> {
         showCoverage
             ? () ->
                 SchedulerLoader.createWithCoverage(
-                    rules, coverage, spec.commandLine().getErr()::println)
-            : SchedulerLoader.loadInBackground(rulesFolder, spec.commandLine().getErr()::println);
+                    rules, coverage, spec.commandLine().getErr())
+            : SchedulerLoader.loadInBackground(rulesFolder, spec.commandLine().getErr());
     Map<String, String> unreadableFiles = new LinkedHashMap<>();
     List<Test> tests =
         readTests(TestFiles.find(paths.isEmpty() ? shippedTests() : paths), unreadableFiles);
     List<TestResult> results = tests.isEmpty() ? List.of() : run(tests, scheduler.get());
     Duration duration = Duration.ofNanos(System.nanoTime() - start);
-    out.println(TestReport.summary(results, unreadableFiles.size(), duration));
+    print(TestReport.summary(results, unreadableFiles.size(), duration), out);
     if (junitFile != null) {
       try (Writer writer = Files.newBufferedWriter(junitFile)) {
         JUnitReport.write(results, unreadableFiles, writer);
@@ -137,15 +138,13 @@ public final class TestCommand implements Callable<Integer> {
     PrintWriter err = spec.commandLine().getErr();
     for (Path file : files) {
       try {
-        TestFiles.read(file, warning -> err.println("warning: " + warning))
+        TestFiles.read(file, warning -> Diagnostics.warning(err, warning.toString()))
             .forEach(scenario -> tests.add(new Test(file, scenario)));
       } catch (InputException | IOException failure) {
-        String problem = FailureMessage.of(failure);
-        unreadableFiles.put(file.toString(), problem);
-        err.println(problem);
+        unreadableFiles.put(file.toString(), String.join("\n", Diagnostics.messages(failure)));
+Diagnostics.error(err, failure);
       }
     }
-    err.flush();
     return tests;
   }
 
@@ -185,9 +184,9 @@ public final class TestCommand implements Callable<Integer> {
 
   private void printFailure(TestResult result, PrintWriter out) {
     if (!result.holds()) {
-      out.println(PrintableText.of(TestReport.failure(result)));
+      print(TestReport.failure(result), out);
       if (explain) {
-        out.println(PrintableText.of(TestReport.explanation(result)));
+        print(TestReport.explanation(result), out);
       }
       out.flush();
     }
@@ -203,7 +202,9 @@ public final class TestCommand implements Callable<Integer> {
       out.println();
     }
     out.println(
-        "In place of a name in quotes, most sentences accept several: \"a\", \"b\" and \"c\".");
+        "Instead of one quoted name, most steps accept several: \"a\", \"b\" and \"c\".");
     out.flush();
   }
+
+private static void print(String report, PrintWriter out) { out.println(Highlighter.TEST_RESULTS.apply(PrintableText.of(report), out)); }
 }

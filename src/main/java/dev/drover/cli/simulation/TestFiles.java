@@ -28,10 +28,10 @@ final class TestFiles {
   private TestFiles() {}
 
   /**
-   * Replaces each folder by the features and scenarios below it, sorted by path. Other files there
+   * Replaces each directory by the features and scenarios below it, sorted by path. Other files there
    * are ignored.
    *
-   * @throws InputException if a folder contains no such file
+   * @throws InputException if a directory contains no such file
    */
   static List<Path> find(List<Path> paths) throws IOException, InputException {
     for (Path path : paths) {
@@ -43,7 +43,7 @@ final class TestFiles {
         paths,
         file -> isFeature(file) || isScenario(file),
         "no test",
-        "a folder with features (`*.feature`) or scenarios (`*.yaml`)");
+        "a directory with features (`*.feature`) or scenarios (`*.yaml`)");
   }
 
   private static boolean isFeature(Path file) {
@@ -85,6 +85,6 @@ final class TestFiles {
             0,
             "a cluster",
             "a scenario or a feature",
-            "`drover simulate " + ShellCommand.quote(file.toString()) + "` is meant"));
+            "use `drover simulate " + ShellCommand.quote(file.toString()) + "` to simulate it"));
   }
 }

@@ -30,11 +30,11 @@ final class UnpackedArchives implements AutoCloseable {
   private static final int MAX_FILES = 10_000;
   private static final long MAX_BYTES = 512L << 20;
 
-  /** The archive behind each folder. */
+  /** The archive behind each directory. */
   private final Map<Path, Path> archives = new LinkedHashMap<>();
 
   /**
-   * Replaces each tar archive by a folder with the CIBs and cluster files in it.
+   * Replaces each tar archive by a directory with the CIBs and cluster files in it.
    *
    * @throws InputException if an archive is damaged or too large
    */
@@ -79,7 +79,7 @@ final class UnpackedArchives implements AutoCloseable {
     return folder;
   }
 
-  /** Replaces the names of temporary folders in a text by those of the archives. */
+  /** Replaces the names of temporary directories in a text by those of the archives. */
   String withArchiveNames(String text) {
     String replaced = text;
     for (Map.Entry<Path, Path> entry : archives.entrySet()) {
@@ -88,7 +88,7 @@ final class UnpackedArchives implements AutoCloseable {
     return replaced;
   }
 
-  /** Replaces the names of temporary folders in the positions of mistakes. */
+  /** Replaces the names of temporary directories in the positions of mistakes. */
   InputException withArchiveNames(InputException invalid) {
     return new InputException(
         invalid.problems().stream()

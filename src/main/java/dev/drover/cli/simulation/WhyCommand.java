@@ -41,7 +41,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "why",
     description = {
-      "Explain why a resource runs where it does, or not at all, and what would change that. Or explain why a node is fenced, unavailable or empty.",
+      "Explain the state of a resource or node.",
+"For a resource: why it runs where it does, or not at all, and what would change that. For a node: why it is fenced, unavailable or empty.",
       "Without a file, the command asks the running cluster. It also explains anything that `drover simulate` reads, such as a CIB, a cluster file, a scenario or a report."
     },
     footerHeading = "%nExamples:%n",
@@ -68,13 +69,13 @@ public final class WhyCommand implements Callable<Integer> {
   @Option(
       names = "--at",
       paramLabel = "STEP",
-      description = "Explain the end of this step of a scenario, from 1 (default: the last one).")
+      description = "Explain the state after this step of a scenario, counted from 1 (default: the last one).")
   private @Nullable Integer stepNumber;
 
   @Option(
       names = "--rules",
       paramLabel = "DIR",
-      description = "A folder of rules for a file (default: the rules that Drover comes with).")
+      description = "A directory of rules for a file (default: the built-in rules).")
   private @Nullable Path rulesFolder;
 
   @Mixin private OutputOption output = new OutputOption();
@@ -97,7 +98,7 @@ public final class WhyCommand implements Callable<Integer> {
     }
     if (stepNumber != null || rulesFolder != null) {
       throw new ParameterException(
-          spec.commandLine(), "expected a file with `--at` or `--rules`, found none");
+          spec.commandLine(), "`--at` and `--rules` require a file");
     }
     return site.createSender().sendAndPrint(new ExplainSubject(subject, output.isJson()));
   }
@@ -122,13 +123,13 @@ public final class WhyCommand implements Callable<Integer> {
                 names,
                 Files.isDirectory(input)
                     ? ""
-                    : "%nUnpack the report, and name one of its files".formatted()));
+                    : "%nhint: unpack the report, and specify one of its files".formatted()));
   }
 
   private int explain(Path input, UnpackedArchives archives) throws IOException, InputException {
     SimulationInput simulationInput = SimulationInput.read(input);
     Scheduler scheduler =
-        SchedulerLoader.loadInBackground(rulesFolder, spec.commandLine().getErr()::println).get();
+        SchedulerLoader.loadInBackground(rulesFolder, spec.commandLine().getErr()).get();
     StatePositionFinder unpacked = StatePositionReader.read(input);
     StatePositionFinder positions =
         reference -> unpacked.find(reference).map(archives::withArchiveNames);

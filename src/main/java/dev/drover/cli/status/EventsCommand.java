@@ -1,5 +1,6 @@
 package dev.drover.cli.status;
 
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.OutputOption;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "events",
     description = {
-      "Print the events of a running cluster with their reasons.",
+      "Print the events of a cluster, with their reasons.",
       "Each line begins with the log index and the time of the event. As JSON, each line is an object."
     },
     footerHeading = "%nExample:%n",
@@ -45,10 +46,10 @@ public final class EventsCommand implements Callable<Integer> {
       names = "--since",
       paramLabel = "TIME",
       description =
-          "Only events since a time such as `2026-01-31T03:00` (UTC), or of the last time such as `2h`.")
+          "Show only events since a time such as `2026-01-31T03:00` (UTC), or within a period such as `2h`.")
   private @Nullable String since;
 
-  @Option(names = "--problems", description = "Leave out what went well.")
+  @Option(names = "--problems", description = "Show only problems.")
   private boolean onlyProblems;
 
   @Mixin private OutputOption output = new OutputOption();
@@ -56,7 +57,7 @@ public final class EventsCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "NAME",
       arity = "0..*",
-      description = "Only events that mention one of these nodes and resources.")
+      description = "Show only events that mention one of these nodes and resources.")
   private List<String> names = List.of();
 
   @Spec private CommandSpec spec;
@@ -71,9 +72,7 @@ public final class EventsCommand implements Callable<Integer> {
     try (CommandSession session = sender.openSession()) {
       int exitCode = printEvents(sender, session, selection);
       if (exitCode == ExitCode.OK.number() && !hasPrinted && !names.isEmpty()) {
-        PrintWriter err = spec.commandLine().getErr();
-        err.printf("No such event mentions `%s`.%n", String.join("` or `", names));
-        err.flush();
+        Diagnostics.warning(spec.commandLine().getErr(), "no matching event mentions `" + String.join("` or `", names) + "`");
       }
       return exitCode;
     }

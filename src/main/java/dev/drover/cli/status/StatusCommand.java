@@ -1,5 +1,6 @@
 package dev.drover.cli.status;
 
+import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SiteOption;
@@ -25,7 +26,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "status",
     description =
-        "Show what is wrong with a running cluster and how to mend it, then the state of its nodes and resources.",
+        "Show the problems, nodes and resources of a cluster.",
+"Problems come first, with the commands that fix them.",
     footerHeading = "%nExamples:%n",
     footer = {"  drover status", "  drover status --full"})
 public final class StatusCommand implements Callable<Integer> {
@@ -42,7 +44,7 @@ public final class StatusCommand implements Callable<Integer> {
   @Option(
       names = "--check",
       description =
-          "Print only what is wrong. The exit code is 1 if that is anything, and 0 if nothing is wrong.")
+          "Print only problems. The exit code is 1 if there are any, and 0 otherwise.")
   private boolean check;
 
   @Option(
@@ -89,12 +91,12 @@ public final class StatusCommand implements Callable<Integer> {
     return sender.print(response.text().isEmpty() ? response.withText(none) : response);
   }
 
-  private int print(CommandSender sender, CommandResponse received) {
-    CommandResponse response = received.withText(PrintableText.of(received.text()));
-    if (!check || response.exitCode() > CommandResponse.REJECTED) {
+  private int print(CommandSender sender, CommandResponse response) {
+    if (response.exitCode() > (check ? CommandResponse.REJECTED : CommandResponse.OK)) {
       return sender.print(response);
     }
-    sender.print(response.text());
+    String text = PrintableText.of(response.text());
+    sender.print(output.isJson() ? text : Highlighter.STATUS.apply(text, spec.commandLine().getOut()));
     return response.exitCode();
   }
 

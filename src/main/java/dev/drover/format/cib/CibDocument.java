@@ -123,9 +123,7 @@ final class CibDocument {
 
   /** Suggests the known word that is closest to an unknown one. */
   static @Nullable String suggestion(String word, Collection<String> known) {
-    return SpellingSuggestion.closest(word, known)
-        .map(match -> "`" + match + "` was meant")
-        .orElse(null);
+    return SpellingSuggestion.hint(word, known);
   }
 
   /** Returns whether the CIB has a schema in which some defaults were cluster options. */
@@ -203,7 +201,7 @@ final class CibDocument {
     }
     Optional<Score> score = Score.parse(text);
     if (score.isEmpty()) {
-      String expected = "a score in `" + attribute + "`: a whole number, INFINITY or -INFINITY";
+      String expected = "a score in `" + attribute + "`: an integer, INFINITY or -INFINITY";
       addUnknownWord(element, text, expected, List.of("INFINITY", "-INFINITY"));
     }
     return score.orElse(null);
@@ -250,7 +248,7 @@ final class CibDocument {
     try {
       return Long.parseLong(text.strip());
     } catch (NumberFormatException notANumber) {
-      addProblem(element, text, "a whole number in `" + attribute + "`", null);
+      addProblem(element, text, "an integer in `" + attribute + "`", null);
       return defaultValue;
     }
   }

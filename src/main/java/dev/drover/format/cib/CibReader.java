@@ -111,7 +111,7 @@ public final class CibReader {
     XmlElement cib = document.root();
     if (!cib.is("cib")) {
       document.addUnknownWord(
-          cib, cib.toString(), "<cib> as the outermost element", List.of("<cib>"));
+          cib, cib.toString(), "<cib> as the root element", List.of("<cib>"));
       document.throwIfInvalid();
     }
     ConditionReader rules = new ConditionReader(document);

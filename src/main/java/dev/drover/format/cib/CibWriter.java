@@ -32,7 +32,7 @@ public final class CibWriter {
    * Writes a state as indented XML that {@link CibReader} reads back. Writes the status of each
    * node at once, because the XML tree of all nodes may be much larger than the state.
    *
-   * <p>Three things change their form, but not their meaning: a condition that is no combination
+   * <p>Three things change their form, but not their meaning: a condition that is not a combination
    * becomes a combination with one part; characters that XML does not allow become U+FFFD;
    * duplicate ids get a number, unless something may refer to them.
    *

@@ -61,7 +61,7 @@ public final class PacemakerMoves {
    *
    * @param reader reads a configuration, and throws an {@link IllegalArgumentException} if the text
    *     is invalid
-   * @return empty if the constraints cannot be removed, for example because the text is no CIB
+   * @return empty if the constraints cannot be removed, for example because the text is not a CIB
    */
   public static Optional<String> remove(
       List<String> ids, String text, Function<String, Configuration> reader) {

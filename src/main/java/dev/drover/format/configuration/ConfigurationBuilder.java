@@ -112,7 +112,7 @@ public final class ConfigurationBuilder<P> {
             .toList());
   }
 
-  /** Returns the role for which an operation is meant. Started resources may be unpromoted. */
+  /** Returns the role to which an operation applies. Started resources may be unpromoted. */
   private static String roleOf(OperationConfig operation) {
     String role = operation.attributes().getOrDefault("role", "started").toLowerCase(Locale.ROOT);
     return role.equals("unpromoted") ? "started" : role;
@@ -145,8 +145,8 @@ public final class ConfigurationBuilder<P> {
                 .formatted(
                     firstPosition == null
                         ? first.interval()
-                        : "in line " + listener.line(firstPosition),
-                    firstCounts ? "only the first one counts" : "none of them runs"));
+                        : "on line " + listener.line(firstPosition),
+                    firstCounts ? "only the first one is used" : "none of them runs"));
       }
     }
     return List.copyOf(distinct);
@@ -175,7 +175,7 @@ public final class ConfigurationBuilder<P> {
           positions.get(last),
           "the order `%s → %s`"
               .formatted(String.join(" → ", cycle.resources()), cycle.resources().get(0)),
-          "no circle, because nothing in it can start: remove or change one of "
+          "no cycle, because nothing in it can start: remove or change one of "
               + cycle.constraints().stream().map(this::describe).collect(Collectors.joining(", ")));
     }
   }

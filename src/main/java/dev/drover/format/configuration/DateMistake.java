@@ -57,7 +57,7 @@ public record DateMistake(String part, String found, String expected) {
 
   private static void addIfNoDate(String part, @Nullable String date, List<DateMistake> mistakes) {
     if (date != null && IsoDateParser.tryParse(date).isEmpty()) {
-      mistakes.add(new DateMistake(part, date, "a date that exists, such as 2026-01-31T12:00:00Z"));
+      mistakes.add(new DateMistake(part, date, "a valid date, such as 2026-01-31T12:00:00Z"));
     }
   }
 

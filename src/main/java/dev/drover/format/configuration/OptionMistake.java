@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Describes a mistake in the name or the value of an option.
  *
  * @param expected the valid alternatives, as the end of a sentence that begins with "expected"
- * @param suggestion a possible correction, without the word "Maybe"; null if there is none
+ * @param suggestion the text after {@code hint:}; null if there is none
  */
 public record OptionMistake(String found, String expected, @Nullable String suggestion) {
   /** A duration such as {@code 1h30m}, of which only the hour counts. */
@@ -42,7 +42,7 @@ public record OptionMistake(String found, String expected, @Nullable String sugg
       return new OptionMistake(
           name,
           "a current option name",
-          "`" + renamed.get().name() + "` is meant, which is the current name");
+          "use its current name, `" + renamed.get().name() + "`");
     }
     List<String> known =
         OptionCatalogue.load().inScopes(scopes).stream().map(OptionDefinition::name).toList();
@@ -58,7 +58,7 @@ public record OptionMistake(String found, String expected, @Nullable String sugg
         value,
         option.expectation() + " for " + option.name(),
         normalized.isPresent()
-            ? "`" + normalized.get() + "` is meant"
+            ? SpellingSuggestion.didYouMean(normalized.get())
             : closest(value, option.values()));
   }
 
@@ -80,8 +80,6 @@ public record OptionMistake(String found, String expected, @Nullable String sugg
   }
 
   private static @Nullable String closest(String word, List<String> known) {
-    return SpellingSuggestion.closest(word, known)
-        .map(match -> "`" + match + "` is meant")
-        .orElse(null);
+    return SpellingSuggestion.hint(word, known);
   }
 }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param fencingHistory the fencing requests, oldest first
  * @param changedByCommands changes that commands made in addition to the configuration file, one
  *     line each
- * @param temporaryChanges those of these changes that end by themselves
+ * @param temporaryChanges those of these changes that expire
  * @param daemons the daemon on each node
  * @param warnings why the cluster's rules are not used; usually empty
  * @param problems what is wrong, the worst first

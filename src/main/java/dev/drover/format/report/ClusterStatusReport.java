@@ -65,9 +65,9 @@ public final class ClusterStatusReport {
     report.writeFailedFencing();
     report.writeFencing(details.contains(Detail.FENCING));
     if (details.contains(Detail.CHANGES)) {
-      report.writeList("Changed by Commands", data.changedByCommands());
+      report.writeList("Overrides", data.changedByCommands());
     } else {
-      report.writeList("Changed for Some Time", data.temporaryChanges());
+      report.writeList("Temporary Overrides", data.temporaryChanges());
     }
     report.writeDaemons();
     return report.text.toString();
@@ -103,7 +103,7 @@ public final class ClusterStatusReport {
     BulletList out = new BulletList().startSection("Cluster Summary");
     String leader = data.leader() == null ? "none" : data.leader();
     out.addItem(
-        "Coordinator: %s - partition %s quorum (%d of %s)"
+        "Leader: %s - partition %s quorum (%d of %s)"
             .formatted(
                 leader,
                 assessment.quorate() ? "with" : "WITHOUT",
@@ -186,10 +186,11 @@ public final class ClusterStatusReport {
             .filter(link -> !link.isUp())
             .map(
                 link ->
-                    "; %s is down since %s"
+                    "; %s down since %s"
                         .formatted(link.address(), AssessmentReport.date(link.since())))
             .collect(Collectors.joining());
-    return daemon.node() + ": " + daemon.state() + version + down;
+    // The JSON output keeps the former word.
+return daemon.node() + ": " + daemon.state().replace("coordinates", "leads") + version + down;
   }
 
   /** Writes a section, unless it is empty. */

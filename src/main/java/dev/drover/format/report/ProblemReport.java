@@ -3,7 +3,7 @@ package dev.drover.format.report;
 import dev.drover.model.status.ClusterProblem;
 import java.util.List;
 
-/** Writes what is wrong with a cluster, with the commands that mend it. */
+/** Writes what is wrong with a cluster, with the commands that fix it. */
 public final class ProblemReport {
   /** The report for a cluster without problems. */
   public static final String NOTHING = "Nothing is wrong.";

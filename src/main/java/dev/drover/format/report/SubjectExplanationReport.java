@@ -58,7 +58,7 @@ public final class SubjectExplanationReport {
         .flatMap(ResourceAssessment::selfAndDescendants)
         .forEach(resource -> known.add(resource.baseName()));
     String suggestion =
-        SpellingSuggestion.closest(name, known).map("%nMaybe `%s` is meant"::formatted).orElse("");
+        SpellingSuggestion.hintLine(name, known);
     return "found `%s`, expected the name of a resource or node%s".formatted(name, suggestion);
   }
 
@@ -87,7 +87,7 @@ public final class SubjectExplanationReport {
       return;
     }
     text.append(
-        "\n%s lets it %s:\n".formatted(changes.size() == 1 ? "This" : "Each of these", effect));
+        "\nIt would %s%s:\n".formatted(effect, changes.size() == 1 ? "" : " in any of these cases"));
     for (List<StateReference> together : changes) {
       writeLine(
           1,

@@ -62,7 +62,7 @@ public final class XmlReader {
    *
    * @param name the name of the input in problems
    * @return the root element
-   * @throws InputException if the input is no XML document within the limits
+   * @throws InputException if the input is not an XML document within the limits
    * @throws IOException if the stream cannot be read
    */
   public static XmlElement read(InputStream input, String name, XmlLimits limits)

@@ -50,7 +50,7 @@ public final class ClusterFileComparison {
     try {
       return NamedItems.parse(ClusterFileWriter.write(configuration));
     } catch (InputException e) {
-      throw new IllegalStateException("a written configuration is no YAML", e);
+      throw new IllegalStateException("the generated configuration is not valid YAML", e);
     }
   }
 

@@ -153,7 +153,7 @@ public final class ConstraintReader {
       problems.add(
           mapReader.valuePosition(constraintKey),
           resource == null ? constraintKey : resource,
-          "one of `on`, `where` and `rules` to say where",
+          "one of `on`, `where` and `rules`",
           null);
     }
     Score score = mapReader.score("score");
@@ -320,7 +320,7 @@ public final class ConstraintReader {
       problems.add(
           mapReader.valuePosition("ticket"),
           ticket,
-          "either `resource` or `sets` to say what needs it",
+          "either `resource` or `sets`",
           null);
     }
     String resource = mapReader.hasKey("resource") ? readResource(mapReader, "resource") : null;

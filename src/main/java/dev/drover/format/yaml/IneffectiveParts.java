@@ -23,7 +23,7 @@ public final class IneffectiveParts {
   /**
    * Describes these parts, such as {@code the score 0 of node1}.
    *
-   * @throws InputException if the text is no YAML
+   * @throws InputException if the text is not YAML
    */
   public static List<String> find(String text, String name) throws InputException {
     ProblemCollector problems = ProblemCollector.forStoredText(name);

@@ -134,7 +134,7 @@ public final class KnownNames {
     return nodes.contains(name) || isReplicaName(name, false);
   }
 
-  /** Returns whether a name is that of a configured resource that is no connection to a node. */
+  /** Returns whether a name is that of a configured resource that is not a connection to a node. */
   public boolean isPlainResource(String name) {
     ResourceConfig resource = resources.get(name);
     return resource != null && (resource.agent() == null || !resource.agent().isRemoteConnection());
@@ -200,7 +200,7 @@ public final class KnownNames {
               .filter(each -> each.agent() != null && each.agent().isFenceDevice())
               .map(ResourceConfig::id)
               .toList();
-      problems.addUnknownWord(position, name, "the name of a fence device", known);
+      problems.addUnknownWord(position, name, "the name of a fencing device", known);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.drover.format.yaml;
 
+import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.OptionDefinition.OptionType;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.DurationParser;
@@ -70,13 +71,33 @@ public final class MapReader {
             String expected = "one of " + String.join(", ", knownKeys) + " in " + description;
             String translated = WORDS_OF_PACEMAKER.get(key);
             if (translated != null && knownKeys.contains(translated)) {
-              problems.add(field.keyPosition(), key, expected, "`" + translated + "` is meant");
+              problems.add(field.keyPosition(), key, expected, SpellingSuggestion.didYouMean(translated));
             } else {
               problems.addUnknownWord(field.keyPosition(), key, expected, knownKeys);
             }
           }
         });
     return mapReader;
+  }
+
+  /**
+   * Opens a map in which some keys may have their former names.
+   *
+   * @param formerKeys the current name for each former one
+   */
+  public static MapReader open(
+      YamlNode node, String description, List<String> knownKeys, Map<String, String> formerKeys, ProblemCollector problems) {
+    if (!(node instanceof YamlNode.Mapping map)) {
+      return open(node, description, knownKeys, problems);
+    }
+    Map<String, YamlNode.Entry> entries = new LinkedHashMap<>();
+    map.entries().forEach((key, entry) -> {
+      String current = formerKeys.getOrDefault(key, key);
+      if (entries.put(knownKeys.contains(current) ? current : key, entry) != null) {
+        problems.add(entry.keyPosition(), key, "`" + current + "` or its former name, not both", null);
+      }
+    });
+    return open(new YamlNode.Mapping(entries, map.position()), description, knownKeys, problems);
   }
 
   /** Creates a reader for a map whose keys the user can choose. */
@@ -126,7 +147,7 @@ public final class MapReader {
           field.keyPosition(),
           key,
           "a key and its value, such as `" + key + ": 1`",
-          "the comma before it belongs to a value, which then needs quotes");
+          "if the comma before it is part of a value, put that value in quotes");
     }
     return null;
   }
@@ -164,7 +185,7 @@ public final class MapReader {
   /** Adds a problem for a missing key. */
   public void addMissing(String key) {
     if (node instanceof YamlNode.Mapping) {
-      problems.add(position(), description + " without `" + key + "`", "that key too", null);
+      problems.add(position(), description + " without `" + key + "`", "that key", null);
     }
   }
 
@@ -287,7 +308,7 @@ public final class MapReader {
     if (value != null && node(key) instanceof YamlNode.Scalar text) {
       String formerWord = text.value().toLowerCase(Locale.ROOT);
       if (!formerWord.equals(text.value())) {
-        problems.addRecentWord(text.position(), text.value(), "`" + formerWord + "` is meant");
+        problems.addRecentWord(text.position(), text.value(), SpellingSuggestion.didYouMean(formerWord));
       }
     }
     return value;
@@ -313,7 +334,7 @@ public final class MapReader {
     Integer value =
         parseValue(
             key,
-            "a whole number from " + min + " to " + max,
+            "an integer from " + min + " to " + max,
             text -> {
               boolean small = text.matches("-?\\d{1,9}");
               return small

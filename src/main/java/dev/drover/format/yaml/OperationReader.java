@@ -122,8 +122,8 @@ public final class OperationReader {
       problems.addUnlessStored(
           mapReader.position(),
           "a monitor without `interval`",
-          "that key too",
-          "`interval: 0` is meant, for the options of a probe");
+          "that key",
+          "use `interval: 0` to set the options of a probe");
     }
     Map<String, String> attributes = new LinkedHashMap<>();
     for (OptionDefinition option : OptionCatalogue.load().inScopes(OptionScope.OPERATION)) {

@@ -66,7 +66,7 @@ public final class ProblemCollector {
             position.line(),
             position.column(),
             word,
-            "a word that the first release can read",
+            "a value that release 0.1.0 can read",
             suggestion));
   }
 
@@ -81,9 +81,7 @@ public final class ProblemCollector {
         position,
         word,
         expected,
-        SpellingSuggestion.closest(word, known)
-            .map(match -> "`" + match + "` is meant")
-            .orElse(null));
+        SpellingSuggestion.hint(word, known));
   }
 
   /** Adds a last problem, and returns an exception with all of them. */

@@ -76,7 +76,7 @@ final class ResourceReader {
           node.displayText(),
           "a resource such as {primitive: web, agent: systemd:nginx}",
           node instanceof YamlNode.Scalar
-              ? "the resource itself belongs here, not only its name"
+              ? "define the resource here, instead of naming it"
               : null);
       return null;
     }
@@ -313,14 +313,12 @@ final class ResourceReader {
         return null;
       }
       if (words[0].equals("ocf")) {
-        return "`ocf:" + (words.length == 4 ? words[2] : "heartbeat") + ":" + last + "` is meant";
+        return SpellingSuggestion.didYouMean("ocf:" + (words.length == 4 ? words[2] : "heartbeat") + ":" + last);
       }
       if (words.length == 1) {
-        return "`ocf:heartbeat:" + last + "` or `systemd:" + last + "` is meant";
+        return "did you mean `ocf:heartbeat:" + last + "` or `systemd:" + last + "`?";
       }
-      return SpellingSuggestion.closest(words[0], STANDARDS)
-          .map(match -> "`" + match + "` is meant")
-          .orElse(null);
+      return SpellingSuggestion.hint(words[0], STANDARDS);
     }
   }
 }

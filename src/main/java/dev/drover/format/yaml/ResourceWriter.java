@@ -159,7 +159,7 @@ final class ResourceWriter {
   private Node primitive(ResourceConfig primitive) {
     if (distinctOperations(primitive).size() < primitive.operations().size()) {
       omissions.add(
-          "operations of %s with the same name and interval as another: such ones do not recur"
+          "operations of %s with the same name and interval as another: duplicates do not recur"
               .formatted(primitive.id()));
     }
     MapBuilder map = new MapBuilder().put("primitive", primitive.id());

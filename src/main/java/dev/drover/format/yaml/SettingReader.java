@@ -1,5 +1,6 @@
 package dev.drover.format.yaml;
 
+import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition;
 import dev.drover.format.OptionDefinition.OptionScope;
@@ -125,7 +126,7 @@ public final class SettingReader {
     if (option.accepts(value)) {
       if (option.type().wasRejected(value)) {
         problems.addRecentWord(
-            position, value, "`" + value.toLowerCase(Locale.ROOT) + "` is meant");
+            position, value, SpellingSuggestion.didYouMean(value.toLowerCase(Locale.ROOT)));
       }
       return;
     }
@@ -157,7 +158,7 @@ public final class SettingReader {
     return Objects.requireNonNull(mapReader.entries().get(name)).keyPosition();
   }
 
-  /** Suggests the place of a value that is no option of the scope where it stands. */
+  /** Suggests the place of a value that is not an option of the scope where it stands. */
   private static @Nullable String otherPlace(String name, OptionScope scope) {
     boolean isOfResources =
         OptionCatalogue.load()
@@ -165,8 +166,8 @@ public final class SettingReader {
             .isPresent();
     return switch (scope) {
       case CLUSTER ->
-          isOfResources ? "it belongs to a resource, or to all of them under `defaults`" : null;
-      case RESOURCE -> isOfResources ? null : "it is for the agent, and belongs under `parameters`";
+          isOfResources ? "set it on a resource, or under `defaults` for all resources" : null;
+      case RESOURCE -> isOfResources ? null : "move agent parameters under `parameters`";
       default -> null;
     };
   }

@@ -45,7 +45,7 @@ public final class YamlEditor {
    * Changes a text.
    *
    * @param name the name of the text in problems
-   * @throws InputException if the text is no YAML, the change does not fit, or the text is written
+   * @throws InputException if the text is not YAML, the change does not fit, or the text is written
    *     in a way that cannot be changed
    */
   public static String edit(String text, String name, Change change) throws InputException {
@@ -69,8 +69,8 @@ public final class YamlEditor {
             name,
             0,
             0,
-            "a text that this command cannot change",
-            "the usual form of YAML",
+            "YAML that this command cannot edit",
+            "plain YAML",
             "change the file in an editor"));
   }
 

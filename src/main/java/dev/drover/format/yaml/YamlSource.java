@@ -29,7 +29,7 @@ final class YamlSource {
   /**
    * The part of the text that contains a node.
    *
-   * @param end after the last character that is no white space
+   * @param end after the last character that is not white space
    */
   record Extent(int start, int end, Form form) {}
 

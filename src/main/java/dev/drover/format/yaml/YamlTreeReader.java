@@ -134,7 +134,7 @@ public final class YamlTreeReader {
     } catch (NoSuchFileException e) {
       throw problems.stopWith(TextPosition.START, file.toString(), "a file");
     } catch (IOException e) {
-      throw problems.stopWith(TextPosition.START, file.toString(), "a file that can be read");
+      throw problems.stopWith(TextPosition.START, file.toString(), "a readable file");
     }
   }
 
@@ -242,10 +242,10 @@ public final class YamlTreeReader {
     Mark start = error.getContextMark();
     String suggestion = null;
     if (problem.startsWith("mapping values are not allowed")) {
-      suggestion = "a space is missing after a colon above, or a text with a colon needs quotes";
+      suggestion = "add a space after a colon above, or quote the value that contains a colon";
     } else if (start != null && String.valueOf(error.getContext()).contains("flow")) {
       suggestion =
-          "the list or map that begins in line %d lacks a comma or its end"
+          "check the list or map that begins on line %d for a missing comma or closing bracket"
               .formatted(start.getLine() + 1);
     }
     return problems.stopWith(place, problem, "YAML", suggestion);
@@ -363,7 +363,7 @@ public final class YamlTreeReader {
             keyPosition,
             "<<",
             "other keys, because maps are not merged",
-            "an alias for the whole map is enough, such as `operations: *name`; else repeat the keys");
+            "use an alias for the whole map, such as `operations: *name`, or repeat the keys");
         continue;
       }
       if (entries.put(key.getValue(), entry) != null) {

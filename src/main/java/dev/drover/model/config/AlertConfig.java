@@ -26,9 +26,9 @@ public record AlertConfig(
   public enum EventKind {
     /** A node joins or leaves the cluster. */
     NODES,
-    /** A fencing has ended. */
+    /** A fencing has completed. */
     FENCING,
-    /** An operation of a resource has ended. */
+    /** An operation of a resource has completed. */
     RESOURCES,
     /** A transient node attribute has changed. */
     ATTRIBUTES;

@@ -32,10 +32,10 @@ public record ContainerConfig(
   public record PortMapping(@Nullable String hostPort, @Nullable String containerPort) {}
 
   /**
-   * Mounts a folder of the host in the container.
+   * Mounts a directory of the host in the container.
    *
-   * @param source the folder that all replicas share; null if each has its own
-   * @param root the folder with a subfolder for each replica; null if all replicas share one
+   * @param source the directory that all replicas share; null if each has its own
+   * @param root the directory with a subfolder for each replica; null if all replicas share one
    * @param target the path in the container; null if not configured
    * @param options the mount options; null if there are none
    */

@@ -12,12 +12,12 @@ import dev.drover.model.Score;
  */
 @FormerName("Option")
 public record ClusterOption(String name, String value) {
-  /** The value as a duration in milliseconds; 0 if it is no duration. */
+  /** The value as a duration in milliseconds; 0 if it is not a duration. */
   public long millis() {
     return DurationParser.parseMillisOrZero(value);
   }
 
-  /** The value as a whole number; 0 if it is no number. */
+  /** The value as a whole number; 0 if it is not a number. */
   public int count() {
     return score().value();
   }
@@ -27,7 +27,7 @@ public record ClusterOption(String name, String value) {
     return value.matches("-0*[1-9].*");
   }
 
-  /** The value as a score; 0 if it is no score. */
+  /** The value as a score; 0 if it is not a score. */
   public Score score() {
     return Score.parse(value, Score.ZERO);
   }

@@ -13,7 +13,7 @@ import dev.drover.model.FormerName;
 public enum DependencyType {
   /** First comes before then if both are done. Nothing else follows. */
   ORDERED,
-  /** The order only holds if first is no part of a live migration. */
+  /** The order only applies if first is not part of a live migration. */
   UNLESS_FIRST_MIGRATES,
   /** If then is required, first is required too. */
   THEN_REQUIRES_FIRST,
@@ -48,7 +48,7 @@ public enum DependencyType {
   INTERMEDIATE_STOP,
   /** The actions must not run at the same time. Either may come first. */
   SERIALIZE,
-  /** The order only holds if both actions are on the same node. */
+  /** The order only applies if both actions are on the same node. */
   SAME_NODE,
   /** If then is required, first is included in the transition even if no other action needs it. */
   @FormerName("THEN_GRAPHS_FIRST")
@@ -62,14 +62,14 @@ public enum DependencyType {
    */
   @FormerName("ASYMMETRIC")
   FIRST_MUST_RUN_UNLESS_DONE,
-  /** The order only holds if both actions are on the same node, or first migrates to that node. */
+  /** The order only applies if both actions are on the same node, or first migrates to that node. */
   SAME_NODE_OR_TARGET,
   /** Then is runnable if enough instances of first are. */
   @FormerName("MIN_RUNNABLE")
   ANY_N_OF,
-  /** The order only holds if first is required and on the same node as then. */
+  /** The order only applies if first is required and on the same node as then. */
   REQUIRED_ON_SAME_NODE,
-  /** The order holds even if first runs on a guest node that then creates. */
+  /** The order applies even if first runs on a guest node that then creates. */
   GUEST_ALLOWED,
   /** If then is required, first is no longer required. */
   @FormerName("THEN_CANCELS_FIRST")
@@ -91,7 +91,7 @@ public enum DependencyType {
   @FormerName("NOT_LIVE_IN_LOOP")
   NO_MIGRATION_IN_CYCLE,
   /**
-   * The order only holds if first is runnable, whatever its other types are. A clone is runnable if
+   * The order only applies if first is runnable, whatever its other types are. A clone is runnable if
    * any of its instances is. If two orders have the same actions, both need this type.
    */
   UNLESS_FIRST_BLOCKED

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param node the node's id
  * @param target how the level says for which nodes it is; of several patterns or attributes that
- *     match, only the first one counts
+ *     match, only the first one is used
  * @param index the number of the level; if the configuration has a number twice, the second one
  *     gets the next number
  * @param devices the fencing devices that must all succeed, in the order in which they are used

@@ -8,7 +8,7 @@ package dev.drover.model.fact;
  * @param value its value
  */
 public record NodeAttribute(String node, String name, String value) {
-  /** The value as a whole number; 0 if it is no number. */
+  /** The value as a whole number; 0 if it is not a number. */
   public long number() {
     return ValueParser.parseLong(value, 0);
   }

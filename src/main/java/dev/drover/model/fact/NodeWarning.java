@@ -7,7 +7,7 @@ import dev.drover.model.FormerName;
  *
  * @param node the node's id
  * @param text the problem and its consequence; the same text for every node with the same problem
- * @param command the command that mends it, in which {@code NODE} stands for the node's name; empty
+ * @param command the command that fixes it, in which {@code NODE} stands for the node's name; empty
  *     if there is none
  */
 @FormerName("Warning")

@@ -24,7 +24,7 @@ public record OperationResultCodes(String operation, int status, int rc, int exp
         && this.operation.equals(operation);
   }
 
-  /** Whether the operation ended as expected without an error, and is no part of a migration. */
+  /** Whether the operation ended as expected without an error, and is not part of a migration. */
   @FormerName("isSmooth")
   public boolean isRoutine() {
     return status == 0

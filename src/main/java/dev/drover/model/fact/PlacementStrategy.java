@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * States on which nodes a resource may run, what decides between nodes with equal scores, and which
- * resources are placed first. If rules conclude several, what any of them asks for counts.
+ * resources are placed first. If rules conclude several, the settings of all of them apply.
  *
  * @param minimumScore the lowest sum of scores with which a resource may run on a node, 0 or less;
  *     {@code -INFINITY} is always a ban

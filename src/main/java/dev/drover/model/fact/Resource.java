@@ -10,7 +10,7 @@ import java.util.Map;
  * @param id the unique id; an instance carries a number, such as {@code web:0}
  * @param baseName the resource's name without instance number
  * @param kind the kind of the resource
- * @param instance the instance number, from 0; −1 if it is no instance
+ * @param instance the instance number, from 0; −1 if it is not an instance
  * @param failCountName the name that its fail counts go by
  * @param parent the group, clone or bundle directly around it; empty if none
  * @param outermost the outermost group or clone around it, or the resource itself

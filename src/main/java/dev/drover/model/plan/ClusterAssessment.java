@@ -44,7 +44,7 @@ public record ClusterAssessment(
    *
    * @param nodes the names of the nodes
    * @param text the problem and its consequence
-   * @param command the command that mends it, in which {@code NODE} stands for the name of a node;
+   * @param command the command that fixes it, in which {@code NODE} stands for the name of a node;
    *     empty if there is none
    */
   public record NodeProblem(List<String> nodes, String text, String command) {

@@ -16,7 +16,7 @@ import java.util.Set;
  * @param recheckInterval the maximum time until the next decision; zero if not configured
  * @param fatalTasks the tasks for which one failure sets the fail count to INFINITY, such as {@code
  *     stop}
- * @param lastTasks the tasks that start on a node only after all other actions there have ended
+ * @param lastTasks the tasks that start on a node only after all other actions there have completed
  * @param unmanaged the resources that the cluster leaves alone during the transition
  * @param quorumGrace how long each node continues normally after it lost quorum, by node name
  * @param fencingLevels the devices of each fencing level that rules chose for a node, in the order

@@ -25,7 +25,7 @@ public record Notification(boolean isPost, String task) {
   private static final Map<String, String> COMPLETIONS =
       Map.of("demote", "demoted", "stop", "stopped", "start", "running", "promote", "promoted");
 
-  /** Reads the parameters of an action or agent call; returns null if it is no notification. */
+  /** Reads the parameters of an action or agent call; returns null if it is not a notification. */
   public static @Nullable Notification of(Map<String, String> parameters) {
     String task = parameters.get(OPERATION);
     return task == null ? null : new Notification("post".equals(parameters.get(TYPE)), task);

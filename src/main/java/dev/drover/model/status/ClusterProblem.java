@@ -3,11 +3,11 @@ package dev.drover.model.status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * States what is wrong with a running cluster, and how to mend it.
+ * States what is wrong with a running cluster, and how to fix it.
  *
  * @param subject the name of a node or resource; {@link #CLUSTER} if the whole cluster is concerned
  * @param sentence the problem and its consequence, for people
- * @param command the command that mends it, perhaps after its cause was removed; null if the
+ * @param command the command that fixes it, perhaps after its cause was removed; null if the
  *     cluster is already dealing with it
  */
 public record ClusterProblem(

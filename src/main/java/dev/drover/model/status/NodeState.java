@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param id the id in the membership layer
  * @param remote whether this is a remote or guest node
  * @param membershipStatus {@code true}, {@code false}, or the time of joining in seconds since
- *     1970, which is {@code 0} if the node is no member; null if unknown
+ *     1970, which is {@code 0} if the node is not a member; null if unknown
  * @param daemonStatus {@code online}, {@code offline}, or the time of the first response in seconds
  *     since 1970; null if unknown
  * @param join {@code down}, {@code pending}, {@code member} or {@code banned}; null if unknown

@@ -12,7 +12,7 @@ import dev.drover.model.StoredName;
  */
 public record OperationResult(
     int status, @StoredName("rc") int exitCode, @StoredName("exitReason") String reason) {
-  /** The agent ended by itself. */
+  /** The agent exited by itself. */
   public static final int DONE = 0;
 
   /** The agent was cancelled, so its result is unknown. */
@@ -30,13 +30,13 @@ public record OperationResult(
   /** The agent is not installed on the node, so nothing ran. */
   public static final int NOT_INSTALLED = 7;
 
-  /** Creates the result of an agent that ended by itself. */
+  /** Creates the result of an agent that exited by itself. */
   public static OperationResult exited(int exitCode) {
     return new OperationResult(DONE, exitCode, "");
   }
 
   /**
-   * Returns whether the agent ended by itself with the expected exit code of an operation, or its
+   * Returns whether the agent exited by itself with the expected exit code of an operation, or its
    * degraded counterpart.
    */
   public boolean isAsExpected(String operation, int expectedExitCode) {

@@ -33,7 +33,7 @@ final class AccumulateCheck {
                 rule.getName(),
                 "or",
                 "`and` between the facts of an `accumulate`",
-                "a rule of its own for each side of `or` is meant: it concludes the same fact, which `accumulate` can read"));
+                "write one rule for each side of `or` that concludes the same fact, and accumulate that fact"));
       }
     }
     return problems;

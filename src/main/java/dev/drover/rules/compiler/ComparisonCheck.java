@@ -1,5 +1,6 @@
 package dev.drover.rules.compiler;
 
+import dev.drover.format.SpellingSuggestion;
 import com.github.javaparser.ast.expr.Expression;
 import dev.drover.rules.compiler.ExpressionTypes.ValueKind;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
@@ -108,7 +109,7 @@ final class ComparisonCheck {
 
     private void report(String found, String expected, @Nullable String suggestion) {
       int offset = findOffset(found);
-      String correction = suggestion == null ? null : "`" + suggestion + "` is meant";
+      String correction = suggestion == null ? null : SpellingSuggestion.didYouMean(suggestion);
       problems.add(locator.create(offset, rule, found, expected, correction));
     }
 

@@ -32,48 +32,48 @@ final class CompetingRulesCheck {
       Map.ofEntries(
           Map.entry(
               "ClusterManagement",
-              new SingleValue(List.of(), "`maintenance` counts before `stopped`")),
+              new SingleValue(List.of(), "`maintenance` takes precedence over `stopped`")),
           Map.entry(
               "CloneOptions",
               new SingleValue(
                   List.of("resource"),
-                  "the lowest number of instances counts, and then the first in the alphabet")),
+                  "the lowest number of instances wins, and then the first in alphabetical order")),
           Map.entry(
               "Colocation",
               new SingleValue(
                   List.of("dependent", "primary"),
-                  "the weakest pull counts, or both colocations if only one has influence")),
-          Map.entry("FencingDelay", new SingleValue(List.of("node"), "the longest delay counts")),
-          Map.entry("FencingTimeout", new SingleValue(List.of(), "the longest timeout counts")),
+                  "the weakest pull wins, or both colocations apply if only one has influence")),
+          Map.entry("FencingDelay", new SingleValue(List.of("node"), "the longest delay wins")),
+          Map.entry("FencingTimeout", new SingleValue(List.of(), "the longest timeout wins")),
           Map.entry(
-              "GroupColocation", new SingleValue(List.of("group"), "the lowest score counts")),
+              "GroupColocation", new SingleValue(List.of("group"), "the lowest score wins")),
           Map.entry(
-              "HealthColour", new SingleValue(List.of("node"), "`red` counts before `yellow`")),
+              "HealthColour", new SingleValue(List.of("node"), "`red` takes precedence over `yellow`")),
           Map.entry(
-              "NodeCapacity", new SingleValue(List.of("node", "name"), "the lowest amount counts")),
+              "NodeCapacity", new SingleValue(List.of("node", "name"), "the lowest amount wins")),
           Map.entry(
               "NodeScoreForAllResources",
-              new SingleValue(List.of("node"), "a ban counts, or else the highest score")),
+              new SingleValue(List.of("node"), "a ban wins, or else the highest score")),
           Map.entry(
-              "PlacementStrategy", new SingleValue(List.of(), "what any of them asks for counts")),
+              "PlacementStrategy", new SingleValue(List.of(), "the settings of all of them apply")),
           Map.entry(
-              "Priority", new SingleValue(List.of("resource"), "the highest priority counts")),
+              "Priority", new SingleValue(List.of("resource"), "the highest priority wins")),
           Map.entry(
               "QuorumLossGracePeriod",
-              new SingleValue(List.of("node"), "the shortest time counts")),
-          Map.entry("RecheckInterval", new SingleValue(List.of(), "the shortest interval counts")),
+              new SingleValue(List.of("node"), "the shortest time wins")),
+          Map.entry("RecheckInterval", new SingleValue(List.of(), "the shortest interval wins")),
           Map.entry(
               "RequiredCapacity",
-              new SingleValue(List.of("resource", "name"), "the highest amount counts")),
+              new SingleValue(List.of("resource", "name"), "the highest amount wins")),
           Map.entry(
               "SkippableFencingDelay",
-              new SingleValue(List.of("node"), "the longest delay counts")),
+              new SingleValue(List.of("node"), "the longest delay wins")),
           Map.entry(
-              "StartDelay", new SingleValue(List.of("operation"), "the longest delay counts")),
+              "StartDelay", new SingleValue(List.of("operation"), "the longest delay wins")),
           Map.entry(
-              "Stickiness", new SingleValue(List.of("resource"), "the highest stickiness counts")),
-          Map.entry("TargetRole", new SingleValue(List.of("resource"), "the lowest role counts")),
-          Map.entry("WatchdogTimeout", new SingleValue(List.of(), "the highest number counts")));
+              "Stickiness", new SingleValue(List.of("resource"), "the highest stickiness wins")),
+          Map.entry("TargetRole", new SingleValue(List.of("resource"), "the lowest role wins")),
+          Map.entry("WatchdogTimeout", new SingleValue(List.of(), "the highest number wins")));
 
   private static final Pattern EQUAL_TO_CONSTANT = Pattern.compile("(\\w+)==(\"[^\"]*\"|[\\w.]+)");
 
@@ -82,7 +82,7 @@ final class CompetingRulesCheck {
   /**
    * Compares each rule that an operator wrote with all others.
    *
-   * @param shippedRuleNames the names of the rules that Drover comes with
+   * @param shippedRuleNames the names of the built-in rules
    */
   static List<RuleProblem> check(List<RuleOutline> rules, Set<String> shippedRuleNames) {
     List<RuleProblem> problems = new ArrayList<>();
@@ -114,7 +114,7 @@ final class CompetingRulesCheck {
                 conclusion.fact(),
                 "only one rule that sets this value; `%s` also does, and %s"
                     .formatted(other.name(), value.choice()),
-                "a condition is missing that excludes the other rule"));
+                "add a condition that excludes the other rule"));
       }
     }
   }

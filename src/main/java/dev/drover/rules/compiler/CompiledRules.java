@@ -49,7 +49,7 @@ public record CompiledRules(
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
     long checksum = in.readLong();
     if (checksum != checksum(in.readAllBytes())) {
-      throw new IOException("the checksum does not fit");
+      throw new IOException("the checksum does not match");
     }
     in =
         new DataInputStream(new ByteArrayInputStream(bytes, Long.BYTES, bytes.length - Long.BYTES));
@@ -80,7 +80,7 @@ public record CompiledRules(
   private static int readCount(DataInputStream in) throws IOException {
     int count = in.readInt();
     if (count < 0 || count > MAX_COUNT) {
-      throw new IOException("no sensible number: " + count);
+      throw new IOException("invalid number: " + count);
     }
     return count;
   }

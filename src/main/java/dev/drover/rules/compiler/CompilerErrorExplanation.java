@@ -70,8 +70,8 @@ record CompilerErrorExplanation(
                   new CompilerErrorExplanation(
                       1,
                       m.group(1),
-                      "a call, as in all conclusions",
-                      "`" + m.group(1) + "()` is meant")),
+                      "a method call, because conclusions cannot read fields directly",
+                      SpellingSuggestion.didYouMean(m.group(1) + "()"))),
           messagePattern(
               "Unknown accumulate function: '(\\w+)'",
               (m, c) ->
@@ -97,7 +97,7 @@ record CompilerErrorExplanation(
               "input 'then'",
               (m, c) ->
                   new CompilerErrorExplanation(
-                      0, "then", "the end of the condition before it", "a `)` is missing")),
+                      0, "then", "the end of the condition before it", "add the missing `)`")),
           messagePattern(
               "input '([^']+)'",
               (m, c) ->
@@ -124,7 +124,7 @@ record CompilerErrorExplanation(
   private static CompilerErrorExplanation unknownType(MatchResult match, Context context) {
     String type = match.group(1);
     String missingImport =
-        context.vocabulary().importLine(type).map(line -> "`" + line + "` is missing").orElse(null);
+        context.vocabulary().importLine(type).map(line -> "add `" + line + "`").orElse(null);
     return missingImport != null
         ? new CompilerErrorExplanation(0, type, IMPORTED_FACT, missingImport)
         : withClosestName(0, type, IMPORTED_FACT, context.vocabulary().typeNames());
@@ -140,7 +140,7 @@ record CompilerErrorExplanation(
   private static CompilerErrorExplanation unknownMember(String name, String type, Context context) {
     String simpleName = type.substring(type.lastIndexOf('.') + 1);
     return withClosestName(
-        1, name, "something that `" + simpleName + "` has", context.vocabulary().memberNames(type));
+        1, name, "a field or method of `" + simpleName + "`", context.vocabulary().memberNames(type));
   }
 
   private static CompilerErrorExplanation wrongConstructor(MatchResult match, Context context) {
@@ -158,9 +158,7 @@ record CompilerErrorExplanation(
   private static CompilerErrorExplanation withClosestName(
       int rank, String found, String expected, Collection<String> candidates) {
     String suggestion =
-        SpellingSuggestion.closest(found, candidates)
-            .map(closest -> "`" + closest + "` is meant")
-            .orElse(null);
+        SpellingSuggestion.hint(found, candidates);
     return new CompilerErrorExplanation(rank, found, expected, suggestion);
   }
 }

@@ -48,7 +48,7 @@ final class CompilerErrorLocator {
   }
 
   /**
-   * Finds the problems of a folder whose files can be parsed but not compiled.
+   * Finds the problems of a directory whose files can be parsed but not compiled.
    *
    * @param vocabulary finds the facts
    * @param messages the errors of the first compiler, used if the second one finds nothing

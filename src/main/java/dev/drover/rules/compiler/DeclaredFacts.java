@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the facts that rule files declare, such as {@code declare Hot}, a line for each field, and
- * {@code end}. They become records like Drover's own facts, so that rules, checks and explanations
+ * {@code end}. They become records like the built-in facts, so that rules, checks and explanations
  * treat them alike.
  */
 final class DeclaredFacts {
@@ -49,7 +49,7 @@ final class DeclaredFacts {
   }
 
   /**
-   * Compiles the declarations of a folder.
+   * Compiles the declarations of a directory.
    *
    * @param problems receives the problems
    * @return the bytes of each class by its binary name
@@ -65,7 +65,7 @@ final class DeclaredFacts {
     return facts.classes;
   }
 
-  /** Returns the folder with spaces in place of the declarations, so that only rules are left. */
+  /** Returns the directory with spaces in place of the declarations, so that only rules are left. */
   static RuleFolder removeFrom(RuleFolder folder) {
     return new RuleFolder(
         folder.path(), folder.files().stream().map(DeclaredFacts::removeFrom).toList());
@@ -94,7 +94,7 @@ final class DeclaredFacts {
     if (!Character.isUpperCase(name.charAt(0))) {
       report(file, declaration.start(1), name, "a name that begins with a capital letter", null);
     } else if (model.typeNames().contains(name) || formerNames.contains(name)) {
-      report(file, declaration.start(1), name, "a name that none of Drover's own facts has", null);
+      report(file, declaration.start(1), name, "a name that no built-in fact has", null);
     } else if (classes.containsKey(className)) {
       report(file, declaration.start(1), name, "one declaration of each fact", null);
     } else {

@@ -40,17 +40,17 @@ final class EndlessRuleCheck {
               rule.problemAt(
                   conclusion.offset(),
                   conclusion.fact(),
-                  "rules that come to an end: it changes a value of `%s`, which follows from `%s`"
+                  "rules that terminate: it changes a value of `%s`, which follows from `%s`"
                       .formatted(growing.fact(), conclusion.fact()),
-                  "a condition with a limit is missing, such as `field < 10`"));
+                  "add a condition with a limit, such as `field < 10`"));
         } else if (rule.conditions().stream().anyMatch(each -> contradicts(each, conclusion))) {
           problems.add(
               rule.problemAt(
                   conclusion.offset(),
                   conclusion.fact(),
-                  "rules that come to an end: the condition `not %s` is no longer true then, so the conclusion is withdrawn, and the rule fires again"
+                  "rules that terminate: the condition `not %s` is no longer true then, so the conclusion is withdrawn, and the rule fires again"
                       .formatted(conclusion.fact()),
-                  "another fact is meant"));
+                  "conclude a different fact"));
         }
       }
     }

@@ -35,7 +35,7 @@ final class FactFlowCheck {
    * Creates a check.
    *
    * @param rules rules in stages that exist
-   * @param shippedRules the rules that Drover comes with. They show which facts rules conclude.
+   * @param shippedRules the built-in rules. They show which facts rules conclude.
    * @param declaredFacts the names of the facts that the rules declare themselves
    */
   FactFlowCheck(
@@ -79,8 +79,8 @@ final class FactFlowCheck {
                   condition.fact(),
                   "a fact that is known in `" + rule.stage() + "`",
                   known == Integer.MAX_VALUE
-                      ? "a rule that concludes it is missing"
-                      : "a rule in `%s` is meant, the first stage that knows `%s`"
+                      ? "add a rule that concludes it"
+                      : "move the rule to `%s`, the first stage that knows `%s`"
                           .formatted(StageNames.ALL.get(known), condition.fact())));
         }
       }
@@ -92,7 +92,7 @@ final class FactFlowCheck {
                   conclusion.offset(),
                   conclusion.fact(),
                   "a fact that is read in `" + rule.stage() + "` or later",
-                  "a rule in `%s` is meant, the last stage that can conclude `%s`"
+                  "move the rule to `%s`, the last stage that can conclude `%s`"
                       .formatted(StageNames.ALL.get(lastRead), conclusion.fact())));
         }
       }
@@ -125,9 +125,9 @@ final class FactFlowCheck {
   }
 
   /**
-   * Finds facts that are read, but concluded only by shipped rules that are missing here.
+   * Finds facts that are read, but concluded only by built-in rules that are missing here.
    *
-   * @param folder the folder of the rules, for messages
+   * @param folder the directory of the rules, for messages
    */
   List<RuleProblem> findMissingFacts(String folder) {
     Map<String, Set<String>> missingFacts = new TreeMap<>();
@@ -147,7 +147,7 @@ final class FactFlowCheck {
                     folder,
                     "no rule that concludes " + String.join(", ", missing.getValue()),
                     "one, because these facts are read",
-                    "`" + missing.getKey() + "` is missing, which Drover comes with"))
+                    "restore the built-in file `" + missing.getKey() + "`"))
         .toList();
   }
 
@@ -168,7 +168,7 @@ final class FactFlowCheck {
         .toList();
   }
 
-  /** Returns whether a rule or the scheduler reads a fact. No shipped rule concludes in vain. */
+  /** Returns whether a rule or the scheduler reads a fact. No built-in rule concludes in vain. */
   private boolean isRead(String fact) {
     return lastConditions.containsKey(fact)
         || concludedByShippedRules.contains(fact) && !readByShippedRules.contains(fact)

@@ -102,7 +102,7 @@ final class FactVocabulary {
 
   /**
    * Returns the constructor call of a fact, such as {@code new Usable(String node)}; empty if the
-   * type is no record.
+   * type is not a record.
    */
   Optional<String> constructorCall(String type) {
     return find(type)

@@ -68,7 +68,7 @@ public final class FormerNameFormatter {
     return fact.flatMap(FormerFactNames::formerName).orElse(name) + mark;
   }
 
-  /** Returns the names that shipped rules had in earlier releases. */
+  /** Returns the names that built-in rules had in earlier releases. */
   static Collection<String> formerRuleNames() {
     return readRuleNames().values();
   }

@@ -210,7 +210,7 @@ final class FormerNameReplacer {
     }
 
     /**
-     * Finds the class to which the member in a node belongs; null if it is no member or unknown.
+     * Finds the class to which the member in a node belongs; null if it is not a member or unknown.
      */
     private @Nullable Class<?> ownerClass(Node node) {
       if (node instanceof NameExpr field) {

@@ -236,6 +236,6 @@ final class OptionCheck {
             rule,
             word,
             expected,
-            meant == null ? null : "`" + meant + "` is meant"));
+            meant == null ? null : SpellingSuggestion.didYouMean(meant)));
   }
 }

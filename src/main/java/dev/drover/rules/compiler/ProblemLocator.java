@@ -21,7 +21,7 @@ final class ProblemLocator {
    * Creates a problem.
    *
    * @param offset the offset of the wrong text in the file
-   * @param suggestion a probable correction that completes "Maybe …"; null if there is none
+   * @param suggestion the text after {@code hint:}; null if there is none
    */
   RuleProblem create(
       int offset, String rule, String found, String expected, @Nullable String suggestion) {

@@ -49,7 +49,7 @@ public final class RuleCompiler {
   private RuleCompiler() {}
 
   /**
-   * Compiles a rules folder.
+   * Compiles a rules directory.
    *
    * @throws InvalidRulesException with all problems that were found
    */
@@ -58,7 +58,7 @@ public final class RuleCompiler {
   }
 
   /**
-   * Compiles only the files of a folder that differ from the built-in ones. A rule never refers to
+   * Compiles only the files of a directory that differ from the built-in ones. A rule never refers to
    * another rule, so the result can be loaded together with the precompiled rules.
    *
    * @throws InvalidRulesException with all problems that were found
@@ -271,7 +271,7 @@ public final class RuleCompiler {
           new AttributeDescr("agenda-group", file.stage(), AttributeDescr.Type.STRING));
     }
     DescrResource resource = new DescrResource(parsed);
-    // the path becomes part of the classes, which must not depend on the folder of the rules
+    // the path becomes part of the classes, which must not depend on the directory of the rules
     resource.setSourcePath(file.name());
     return resource;
   }

@@ -27,7 +27,7 @@ final class RuleLint {
 
   private static final String CONDITIONS_ONLY = "a rule that depends on its conditions alone";
   private static final String USE_NOT =
-      "a condition with `not` makes the rule wait for another one";
+      "use a condition with `not` to make the rule depend on another one";
   private static final String FACTS_AND_VALUES_ONLY = "nothing but facts and their values";
 
   private static final List<ForbiddenPattern> FORBIDDEN_PATTERNS =
@@ -40,8 +40,8 @@ final class RuleLint {
           forbidCalls("timer|duration", CONDITIONS_ONLY, USE_NOT),
           forbidWords(
               "agenda-group",
-              "the stage to follow from the folder",
-              "the line can be deleted: the folder is the agenda group"),
+              "no agenda group",
+              "delete the line: the directory determines the stage"),
           forbidWords(
               "declare",
               "a declaration such as `declare Hot`, with a line such as `node : String` for each field, and `end`",
@@ -49,19 +49,19 @@ final class RuleLint {
           forbidWords(
               "global|function|query|unit|dialect|template|extends",
               "imports, declarations of facts, and rules only",
-              "a method of a fact in `dev.drover.model` does the same"),
+              "use a method of a fact in `dev.drover.model` instead"),
           forbidCalls(
               "eval",
               "a condition on a field",
-              "a condition such as `field == $other` can be indexed"),
+              "use a condition such as `field == $other`, which can be indexed"),
           forbidCalls(
               "modify|update|delete|retract|insert",
               "a conclusion with `insertLogical(new …)`",
-              "`insertLogical` is meant, which also removes the fact when its conditions no longer hold"),
+              "use `insertLogical`, which also removes the fact when its conditions are no longer true"),
           forbidCalls(
               "for|while|do",
               "one conclusion for each match",
-              "a condition on the facts replaces the loop"),
+              "replace the loop with a condition on the facts"),
           forbidWords(
               "System|Runtime|Process|ProcessBuilder|Thread|ThreadLocal|Class|ClassLoader|Module|Random|MVEL|drools"
                   + "|kcontext|Math\\.random|Instant\\.now",
@@ -140,7 +140,7 @@ final class RuleLint {
                 packages.start(1),
                 packages.group(1),
                 "the package `" + RuleCompiler.DRL_PACKAGE + "`",
-                "the line can be deleted: all rule files are one package"));
+                "delete the line: all rule files are one package"));
       }
     }
     body = blank(PACKAGE, body);

@@ -47,7 +47,7 @@ public final class RuleWeights {
    *
    * @param score a number, {@code INFINITY} or {@code -INFINITY}; or where the number comes from,
    *     such as {@code option resource-stickiness}
-   * @param file the rule's file below the rules folder
+   * @param file the rule's file below the rules directory
    */
   public record RuleWeight(String score, String rule, String file) {
     /** Returns the score as a number. Scores from elsewhere come between the others. */
@@ -57,7 +57,7 @@ public final class RuleWeights {
   }
 
   /**
-   * Returns the scores in a folder of rules, the highest first.
+   * Returns the scores in a directory of rules, the highest first.
    *
    * @throws InvalidRulesException if a file cannot be read as rules
    */

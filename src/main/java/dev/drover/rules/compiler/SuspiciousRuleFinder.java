@@ -26,14 +26,14 @@ public final class SuspiciousRuleFinder {
   /**
    * Creates a finder.
    *
-   * @param shippedFolder the rules that Drover comes with, to which others are compared
+   * @param shippedFolder the built-in rules, to which others are compared
    */
   public SuspiciousRuleFinder(RuleFolder shippedFolder) {
     shippedRules = readOutlines(shippedFolder, model, new ArrayList<>());
     shippedFolder.files().forEach(file -> shippedTexts.put(file.name(), file.text()));
   }
 
-  /** Returns the problems in a folder of rules, sorted by their position. */
+  /** Returns the problems in a directory of rules, sorted by their position. */
   public List<RuleProblem> find(RuleFolder folder) {
     List<RuleFile> changedFiles =
         folder.files().stream()
@@ -89,7 +89,7 @@ public final class SuspiciousRuleFinder {
   }
 
   /**
-   * Reads the rules of a folder, and checks the names of options in them.
+   * Reads the rules of a directory, and checks the names of options in them.
    *
    * @param problems receives the problems
    */
@@ -107,7 +107,7 @@ public final class SuspiciousRuleFinder {
     return outlines;
   }
 
-  /** Finds folders that are no stage, and reports stages without rules. */
+  /** Finds directories that are not stages, and reports stages without rules. */
   private static List<RuleProblem> checkStages(RuleFolder folder) {
     List<RuleProblem> problems = new ArrayList<>();
     List<String> unknownStages =
@@ -121,7 +121,7 @@ public final class SuspiciousRuleFinder {
               "a stage whose rules Drover runs: one of `"
                   + String.join("`, `", StageNames.ALL)
                   + "`",
-              closest.map(name -> "`" + name + "` is meant").orElse(null)));
+              closest.map(SpellingSuggestion::didYouMean).orElse(null)));
     }
     if (!folder.stages().containsAll(StageNames.ALL) && unknownStages.isEmpty()) {
       problems.add(
@@ -129,7 +129,7 @@ public final class SuspiciousRuleFinder {
               folder.path().toString(),
               String.join("`, `", folder.stages()),
               "rules for each stage: `" + String.join("`, `", StageNames.ALL) + "`",
-              "a copy of the rules that Drover comes with is meant, to which yours are added"));
+              "copy the built-in rules, and add yours to the copy"));
     }
     return problems;
   }

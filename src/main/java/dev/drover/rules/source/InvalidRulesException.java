@@ -34,13 +34,13 @@ public final class InvalidRulesException extends RuntimeException {
   /**
    * Describes one mistake in the rules.
    *
-   * @param file the rule file or folder, as the user wrote it
+   * @param file the rule file or directory, as the user wrote it
    * @param line the line, from 1; 0 if it is unknown
    * @param column the column, from 1; 0 if it is unknown
    * @param rule the name of the rule; null if the mistake is in none
    * @param found the wrong text
    * @param expected the right text, or a description of it that completes "expected …"
-   * @param suggestion a probable correction that completes "Maybe …"; null if there is none
+   * @param suggestion the text after {@code hint:}; null if there is none
    */
   public record RuleProblem(
       String file,
@@ -76,7 +76,7 @@ public final class InvalidRulesException extends RuntimeException {
         text.append(" in rule `").append(rule).append('`');
       }
       if (suggestion != null) {
-        text.append(System.lineSeparator()).append("Maybe ").append(suggestion);
+        text.append(System.lineSeparator()).append("hint: ").append(suggestion);
       }
       return text.toString();
     }

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Lists all rules of a rules folder in the order of its files. It reads only their text, so that
+ * Lists all rules of a rules directory in the order of its files. It reads only their text, so that
  * precompiled rules need no compiler.
  *
  * @param stages the stages that have rules, in order
@@ -24,9 +24,9 @@ public record RuleCatalogue(List<String> stages, List<RuleDescription> rules) {
       Pattern.compile("\\A\\s*(?:/\\*(.*?)\\*/|((?:[ \\t]*//[^\\n]*\\n)+))", Pattern.DOTALL);
 
   /**
-   * Lists the rules of a folder, even if they do not compile.
+   * Lists the rules of a directory, even if they do not compile.
    *
-   * @throws InvalidRulesException if the folder or a file in it cannot be read
+   * @throws InvalidRulesException if the directory or a file in it cannot be read
    */
   public static RuleCatalogue read(Path folder) {
     return of(RuleFolder.read(folder));
@@ -73,8 +73,8 @@ public record RuleCatalogue(List<String> stages, List<RuleDescription> rules) {
   /**
    * Describes one rule as it is written.
    *
-   * @param stage the folder of its file, such as {@code 3-score}
-   * @param file its file below the rules folder, such as {@code 3-score/location.drl}
+   * @param stage the directory of its file, such as {@code 3-score}
+   * @param file its file below the rules directory, such as {@code 3-score/location.drl}
    * @param line the line of its name, from 1
    * @param name its name, which is a sentence
    * @param header the comment at the beginning of its file, without comment marks; empty if there

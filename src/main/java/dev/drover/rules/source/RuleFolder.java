@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Holds all files of a rules folder, sorted by the number of their stage and by their name. */
+/** Holds all files of a rules directory, sorted by the number of their stage and by their name. */
 public record RuleFolder(Path path, List<RuleFile> files) {
   private static final int MAX_FILES = 1_000;
   static final int MAX_FILE_BYTES = 1 << 20;
@@ -27,9 +27,9 @@ public record RuleFolder(Path path, List<RuleFile> files) {
       "`<number>-<word>/<concern>.drl`, such as `3-score/location.drl`";
 
   /**
-   * Reads a rules folder.
+   * Reads a rules directory.
    *
-   * @throws InvalidRulesException if the folder or a file in it cannot be used
+   * @throws InvalidRulesException if the directory or a file in it cannot be used
    */
   public static RuleFolder read(Path folder) {
     if (!Files.isDirectory(folder)) {
@@ -38,8 +38,8 @@ public record RuleFolder(Path path, List<RuleFile> files) {
           RuleProblem.of(
               folder.toString(),
               found,
-              "a folder with rules",
-              "the right folder goes after --rules"));
+              "a directory with rules",
+              "specify the directory with `--rules`"));
     }
     List<RuleProblem> problems = new ArrayList<>();
     List<RuleFile> files = new ArrayList<>();
@@ -110,7 +110,7 @@ public record RuleFolder(Path path, List<RuleFile> files) {
           RuleProblem.of(
               folder.toString(),
               String.valueOf(unreadable.getMessage()),
-              "a readable folder",
+              "a readable directory",
               null));
     }
   }
@@ -157,7 +157,7 @@ public record RuleFolder(Path path, List<RuleFile> files) {
           new RuleFile(
               relative.getName(0).toString(), name, displayPath, text.replace("\r\n", "\n")));
     } catch (CharacterCodingException notText) {
-      problems.add(RuleProblem.of(displayPath, "bytes that are no UTF-8", "text in UTF-8", null));
+      problems.add(RuleProblem.of(displayPath, "invalid UTF-8", "text in UTF-8", null));
     } catch (IOException unreadable) {
       problems.add(
           RuleProblem.of(
@@ -168,8 +168,8 @@ public record RuleFolder(Path path, List<RuleFile> files) {
   /**
    * Holds the text and the stage of one rule file.
    *
-   * @param stage the name of its folder, which is its agenda group
-   * @param name its path below the rules folder, such as {@code 3-score/location.drl}
+   * @param stage the name of its directory, which is its agenda group
+   * @param name its path below the rules directory, such as {@code 3-score/location.drl}
    * @param displayPath its path as the user wrote it, for messages
    */
   public record RuleFile(String stage, String name, String displayPath, String text) {

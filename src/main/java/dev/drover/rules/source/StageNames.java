@@ -2,7 +2,7 @@ package dev.drover.rules.source;
 
 import java.util.List;
 
-/** Names the stages of a decision. Each is a folder of rule files. */
+/** Names the stages of a decision. Each is a directory of rule files. */
 public final class StageNames {
   public static final String ASSESS = "1-assess";
   public static final String FENCE = "2-fence";
@@ -12,7 +12,7 @@ public final class StageNames {
   public static final String ORDER = "6-order";
   public static final String EXECUTE = "7-execute";
 
-  /** All stages, in the order in which their rules run. Rules in other folders never run. */
+  /** All stages, in the order in which their rules run. Rules in other directories never run. */
   public static final List<String> ALL = List.of(ASSESS, FENCE, SCORE, PLACE, ACT, ORDER, EXECUTE);
 
   private StageNames() {}

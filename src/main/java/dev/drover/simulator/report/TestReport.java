@@ -11,7 +11,7 @@ public final class TestReport {
 
   /** Describes what was expected and what happened instead, with the place in the file. */
   public static String failure(TestResult result) {
-    StringBuilder text = new StringBuilder("FAILS: " + result.scenario().name() + "\n");
+    StringBuilder text = new StringBuilder("FAILED: " + result.scenario().name() + "\n");
     for (Failure failure : result.failures()) {
       text.append(
           """
@@ -36,14 +36,14 @@ public final class TestReport {
     return ScenarioReport.of(result.scenario().name(), result.steps(), true);
   }
 
-  /** Sums up the results in a line, such as {@code 2 of 30 scenarios fail (1.2 s)}. */
+  /** Sums up the results in a line, such as {@code 2 of 30 scenarios failed (1.2 s)}. */
   public static String summary(List<TestResult> results, int unreadableFiles, Duration duration) {
     long failed = results.stream().filter(result -> !result.holds()).count();
     String scenarios = count(results.size(), "scenario");
     String outcome =
         failed == 0
-            ? scenarios + (results.size() == 1 ? " holds" : " hold")
-            : failed + " of " + scenarios + (failed == 1 ? " fails" : " fail");
+            ? scenarios + " passed"
+            : failed + " of " + scenarios + " failed";
     String unread =
         unreadableFiles == 0 ? "" : ", " + count(unreadableFiles, "file") + " could not be read";
     return String.format(

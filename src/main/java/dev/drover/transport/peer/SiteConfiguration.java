@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param cluster name of the cluster
  * @param node name of this node or operator
  * @param role for a member or witness, the same as in its entry in {@code members}
- * @param dataFolder folder for data that must survive a restart
+ * @param dataFolder directory for data that must survive a restart
  * @param members all nodes with a vote, 1 to {@link #MAX_MEMBERS}
  * @param tls key and certificate of this node
  * @param heartbeat how connections are monitored
@@ -57,7 +57,7 @@ public record SiteConfiguration(
   /** The maximum number of links of a member. */
   public static final int MAX_LINKS = 8;
 
-  /** The default folder for data that must survive a restart. */
+  /** The default directory for data that must survive a restart. */
   public static final Path DEFAULT_DATA_FOLDER = Path.of("/var/lib/drover");
 
   /**
@@ -164,7 +164,7 @@ public record SiteConfiguration(
   /**
    * How long this node waits before it considers another one lost.
    *
-   * @param restart time for a daemon that has ended to start again
+   * @param restart time for a daemon that has exited to start again
    * @param unresponsive time for a daemon that does not respond although its machine does
    * @param boot time after this node's start for another one to send its first message
    */
@@ -179,9 +179,9 @@ public record SiteConfiguration(
   /**
    * The agents of this machine.
    *
-   * @param ocfFolder folder that contains {@code resource.d}
-   * @param initScriptFolder folder of the init scripts
-   * @param fenceAgentFolders folders of fence agents; the first that contains an agent is used
+   * @param ocfFolder directory that contains {@code resource.d}
+   * @param initScriptFolder directory of the init scripts
+   * @param fenceAgentFolders directories of fence agents; the first that contains an agent is used
    * @param maxConcurrent number of starts and similar operations that run at the same time; as many
    *     stops and as many monitors can run in addition
    * @param processCheckInterval time between two checks whether the processes of resources exist;
@@ -193,7 +193,7 @@ public record SiteConfiguration(
       List<Path> fenceAgentFolders,
       int maxConcurrent,
       Duration processCheckInterval) {
-    /** The folders of Debian and Red Hat. */
+    /** The directories of Debian and Red Hat. */
     public static final ResourceAgents DEFAULT =
         new ResourceAgents(
             Path.of("/usr/lib/ocf"),

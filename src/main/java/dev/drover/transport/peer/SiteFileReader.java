@@ -1,5 +1,7 @@
 package dev.drover.transport.peer;
 
+import java.util.Map;
+import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.MapReader;
 import dev.drover.format.yaml.ProblemCollector;
@@ -28,12 +30,16 @@ public final class SiteFileReader {
           "tls",
           "heartbeat",
           "election",
-          "patience",
+          "grace-periods",
           "resource-agents",
           "reach",
           "watchdog",
           "agents",
           "metrics");
+
+  /** The current name for each key of release 0.2.0 that was renamed. */
+  static final Map<String, String> FORMER_KEYS =
+      Map.of("patience", "grace-periods", "standstill", "hang", "at-once", "max-concurrent");
 
   private static final int MAX_NETWORK_CHECK_ADDRESSES = 16;
   private static final int MAX_WORKER_NODES = 1000;
@@ -52,7 +58,7 @@ public final class SiteFileReader {
   }
 
   /**
-   * Reads a file. Its paths are relative to its folder.
+   * Reads a file. Its paths are relative to its directory.
    *
    * @throws InputException with all problems, if the file is invalid
    */
@@ -68,7 +74,7 @@ public final class SiteFileReader {
    * Reads a text.
    *
    * @param source name of the text in messages
-   * @param folder folder to which paths are relative
+   * @param folder directory to which paths are relative
    * @throws InputException with all problems, if the text is invalid
    */
   public static SiteConfiguration read(String text, String source, Path folder)
@@ -76,7 +82,7 @@ public final class SiteFileReader {
     ProblemCollector problemCollector = ProblemCollector.forStoredText(source);
     MapReader mapReader =
         MapReader.open(
-            YamlTreeReader.parse(text, problemCollector), "a site", KEYS, problemCollector);
+            YamlTreeReader.parse(text, problemCollector), "a site", KEYS, FORMER_KEYS, problemCollector);
     return new SiteFileReader(problemCollector, mapReader, folder).readSite();
   }
 
@@ -99,7 +105,7 @@ public final class SiteFileReader {
         settingsReader.readHeartbeat(mapReader.node("heartbeat"));
     SiteConfiguration.ElectionTimeout electionTimeout =
         settingsReader.readElectionTimeout(mapReader.node("election"));
-    SiteConfiguration.Timeouts timeouts = settingsReader.readTimeouts(mapReader.node("patience"));
+    SiteConfiguration.Timeouts timeouts = settingsReader.readTimeouts(mapReader.node("grace-periods"));
     SiteConfiguration.ResourceAgents resourceAgents =
         settingsReader.readResourceAgents(mapReader.node("resource-agents"));
     List<Address> networkCheckAddresses =
@@ -163,7 +169,7 @@ public final class SiteFileReader {
           mapReader.valuePosition("role"),
           role.text(),
           listedRole + ", like the entry of `" + node + "` under members",
-          "`" + listedRole + "` is meant");
+          SpellingSuggestion.didYouMean(listedRole));
     } else if (membersNode.isEmpty() && hasVote && !node.isEmpty()) {
       problemCollector.addUnknownWord(
           mapReader.valuePosition("node"),

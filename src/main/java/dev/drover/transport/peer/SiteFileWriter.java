@@ -47,13 +47,14 @@ public final class SiteFileWriter {
                 orderedMap(
                     entry("min", DurationFormat.format(site.electionTimeout().min())),
                     entry("max", DurationFormat.format(site.electionTimeout().max())))),
-            entry(
-                "patience",
-                orderedMap(
-                    entry("restart", DurationFormat.format(site.timeouts().restart())),
-                    entry("standstill", DurationFormat.format(site.timeouts().unresponsive())),
-                    entry("boot", DurationFormat.format(site.timeouts().boot())))),
             entry("resource-agents", fields(site.resourceAgents())));
+    // Renamed keys are omitted while they have their defaults, so that release 0.2.0 can read the file.
+    if (!site.timeouts().equals(SiteConfiguration.Timeouts.DEFAULT)) {
+      fields.put("grace-periods", orderedMap(
+          entry("restart", DurationFormat.format(site.timeouts().restart())),
+          entry("hang", DurationFormat.format(site.timeouts().unresponsive())),
+          entry("boot", DurationFormat.format(site.timeouts().boot()))));
+    }
     putUnlessEmpty(fields, "reach", site.networkCheckAddresses());
     if (site.watchdogDevice() != null) {
       fields.put("watchdog", site.watchdogDevice().toString());
@@ -84,7 +85,7 @@ public final class SiteFileWriter {
             entry("ocf", agents.ocfFolder().toString()),
             entry("init-scripts", agents.initScriptFolder().toString()));
     putUnlessEmpty(fields, "fence", agents.fenceAgentFolders());
-    fields.put("at-once", agents.maxConcurrent());
+    if (agents.maxConcurrent() != SiteConfiguration.ResourceAgents.DEFAULT.maxConcurrent()) { fields.put("max-concurrent", agents.maxConcurrent()); }
     fields.put("watch", DurationFormat.format(agents.processCheckInterval()));
     return fields;
   }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the paths, timeouts, agent folders and metrics address of a site file. */
+/** Reads the paths, timeouts, agent directories and metrics address of a site file. */
 final class SitePathAndTimeoutReader {
   private static final int MAX_FOLDERS = 16;
   private static final int MAX_TIMEOUT_MS = 600_000;
@@ -24,7 +24,7 @@ final class SitePathAndTimeoutReader {
   /**
    * Creates a reader.
    *
-   * @param folder folder to which paths are relative
+   * @param folder directory to which paths are relative
    */
   SitePathAndTimeoutReader(ProblemCollector problemCollector, Path folder) {
     this.problemCollector = problemCollector;
@@ -63,24 +63,24 @@ final class SitePathAndTimeoutReader {
   }
 
   SiteConfiguration.Timeouts readTimeouts(@Nullable YamlNode node) {
-    MapReader mapReader = open(node, "patience", List.of("restart", "standstill", "boot"));
+    MapReader mapReader = open(node, "grace-periods", List.of("restart", "hang", "boot"));
     SiteConfiguration.Timeouts defaults = SiteConfiguration.Timeouts.DEFAULT;
     return new SiteConfiguration.Timeouts(
         readDuration(mapReader, "restart", 0, MAX_TIMEOUT_MS, defaults.restart()),
-        readDuration(mapReader, "standstill", 0, MAX_TIMEOUT_MS, defaults.unresponsive()),
+        readDuration(mapReader, "hang", 0, MAX_TIMEOUT_MS, defaults.unresponsive()),
         readDuration(mapReader, "boot", 1_000, MAX_TIMEOUT_MS, defaults.boot()));
   }
 
   SiteConfiguration.ResourceAgents readResourceAgents(@Nullable YamlNode node) {
     MapReader mapReader =
-        open(node, "resource-agents", List.of("ocf", "init-scripts", "fence", "at-once", "watch"));
+        open(node, "resource-agents", List.of("ocf", "init-scripts", "fence", "max-concurrent", "watch"));
     SiteConfiguration.ResourceAgents defaults = SiteConfiguration.ResourceAgents.DEFAULT;
     List<Path> fenceAgentFolders =
         mapReader.texts("fence").stream().map(text -> readPath(text, folder)).toList();
     if (fenceAgentFolders.size() > MAX_FOLDERS) {
       problemCollector.add(
           mapReader.valuePosition("fence"),
-          fenceAgentFolders.size() + " folders",
+          fenceAgentFolders.size() + " directories",
           "at most " + MAX_FOLDERS,
           null);
     }
@@ -88,7 +88,7 @@ final class SitePathAndTimeoutReader {
         readPath(mapReader, "ocf", defaults.ocfFolder()),
         readPath(mapReader, "init-scripts", defaults.initScriptFolder()),
         mapReader.hasKey("fence") ? fenceAgentFolders : defaults.fenceAgentFolders(),
-        mapReader.integer("at-once", 1, 100, defaults.maxConcurrent()),
+        mapReader.integer("max-concurrent", 1, 100, defaults.maxConcurrent()),
         readProcessCheckInterval(mapReader, defaults.processCheckInterval()));
   }
 
@@ -160,6 +160,6 @@ final class SitePathAndTimeoutReader {
 
   private MapReader open(@Nullable YamlNode node, String what, List<String> known) {
     YamlNode presentNode = node == null ? new YamlNode.Mapping(Map.of(), TextPosition.START) : node;
-    return MapReader.open(presentNode, what, known, problemCollector);
+    return MapReader.open(presentNode, what, known, SiteFileReader.FORMER_KEYS, problemCollector);
   }
 }

@@ -12,11 +12,11 @@ import java.security.cert.X509Certificate;
 import java.util.Base64;
 
 /**
- * Reads and writes certificates and keys as PEM files in one folder. These are {@code
+ * Reads and writes certificates and keys as PEM files in one directory. These are {@code
  * authority.pem}, perhaps {@code authority.key}, and {@code NAME.pem} and {@code NAME.key} of a
  * node or operator.
  *
- * @param folder an existing folder
+ * @param folder an existing directory
  */
 public record PemFiles(Path folder) {
   private static final String AUTHORITY_NAME = "authority";

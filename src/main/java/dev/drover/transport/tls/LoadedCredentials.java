@@ -83,7 +83,7 @@ record LoadedCredentials(
     PeerIdentity expected = previous.identity();
     if (!identity.equals(expected)) {
       throw new IOException(
-          "`%s` is a certificate of `%s`, expected one of `%s`%nMaybe the files of two nodes were mixed up"
+          "`%s` is a certificate of `%s`, expected one of `%s`%nhint: check whether the files of two nodes were swapped"
               .formatted(files.certificate(), identity.uri(), expected.uri()));
     }
     try {
@@ -92,7 +92,7 @@ record LoadedCredentials(
           new X509Certificate[] {certificate}, certificate.getPublicKey().getAlgorithm());
     } catch (CertificateException e) {
       throw new IOException(
-          "`%s` is not valid for the authority `%s`: %s%nMaybe it has expired, or another authority issued it"
+          "`%s` is not valid for the authority `%s`: %s%nhint: check whether it has expired, or was issued by another authority"
               .formatted(files.certificate(), files.authority(), e.getMessage()),
           e);
     }

@@ -104,7 +104,7 @@ public final class PemReader {
           "`%s`: expected a private key for `%s`".formatted(file, algorithm));
     }
     throw new GeneralSecurityException(
-        "`%s` is not the key of the certificate beside it%nMaybe only one of the two files was replaced so far"
+        "`%s` does not match the certificate%nhint: replace the key and the certificate together"
             .formatted(file));
   }
 

@@ -60,8 +60,9 @@ class ResourceDebugCommandTest {
     assertEquals(64, run("resource", "debug", "start", "web", file));
     assertEquals(
         """
-        drover: found `start`, expected one of monitor, validate-all, meta-data: other tasks change the service without the cluster's knowledge
-        Maybe add `--force`
+        error: found `start`, expected one of monitor, validate-all, meta-data: other actions change the service without the cluster's knowledge
+        hint: use `--force` to run it anyway
+        hint: see `drover resource debug --help`
         """,
         err.toString());
     assertEquals(1, run("resource", "debug", "start", "web", file, "--force"));
@@ -72,14 +73,14 @@ class ResourceDebugCommandTest {
   void suggestsAResourceForAMisspelledOne() {
     assertEquals(64, run("resource", "debug", "monitor", "wep", file));
     assertEquals(
-        "drover: found `wep`, expected a primitive of " + file + "\nMaybe `web` is meant\n",
+        "error: found `wep`, expected a primitive of " + file + "\nhint: did you mean `web`?\nhint: see `drover resource debug --help`\n",
         err.toString());
   }
 
   @Test
   void suggestsANodeForAMisspelledOne() {
     assertEquals(64, run("resource", "debug", "monitor", "web", file, "--node", "twoo"));
-    assertTrue(err.toString().contains("Maybe `two` is meant"), allOutput());
+    assertTrue(err.toString().contains("hint: did you mean `two`?"), allOutput());
   }
 
   @Test

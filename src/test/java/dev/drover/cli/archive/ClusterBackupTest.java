@@ -70,7 +70,7 @@ class ClusterBackupTest {
     byte[] bytes = Files.readAllBytes(whole);
     for (int length : new int[] {5, 200, bytes.length - 1}) {
       Path part = Files.write(folder.resolve("part"), java.util.Arrays.copyOf(bytes, length));
-      assertProblem("found `a file that ends too early`", () -> TextArchive.read(part));
+      assertProblem("found `a truncated file`", () -> TextArchive.read(part));
     }
     assertProblem("found `no file about.yaml`", () -> ClusterBackup.parse(Map.of(), "b"));
     Map<String, String> files = new HashMap<>(BACKUP.toFiles("ring", TIME));

@@ -208,7 +208,7 @@ class LiveOperatorCommandsTest {
   @Order(3)
   void shortCommandsShowOnePartOfTheState() {
     assertRun(0, "with quorum (1 of 1 vote)", "rita", "quorum status");
-    assertRun(0, "The cluster has fenced no node.", "rita", "stonith history");
+    assertRun(0, "No node has been fenced.", "rita", "stonith history");
     assertRun(0, "a: works (", "otto", "stonith test power");
     assertRun(1, "expected the name of a fencing device: power", "otto", "stonith test web");
     assertRun(0, "Cluster Summary", "rita", "cluster status");
@@ -296,7 +296,7 @@ class LiveOperatorCommandsTest {
     } finally {
       following.cancel(true);
     }
-    assertRun(0, "The cluster is as in the backup.", "ann", restore(""));
+    assertRun(0, "The cluster already matches the backup.", "ann", restore(""));
     assertRun(1, "the operator `rita` was removed", "rita", "status");
     cluster.waitUntil(
         "a new certificate is accepted",
@@ -307,7 +307,7 @@ class LiveOperatorCommandsTest {
           return run("rita", "status").startsWith("0\n");
         });
     assertRun(0, "the operator `rita` is removed", "ann", "status --full");
-    assertRun(64, "another operator than you", "ann", "cluster operator remove ann");
+    assertRun(64, "an operator other than yourself", "ann", "cluster operator remove ann");
   }
 
   private String restore(String option) {

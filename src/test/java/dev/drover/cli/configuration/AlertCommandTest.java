@@ -81,7 +81,7 @@ class AlertCommandTest extends FileCommandTestBase {
     assertEquals(64, run("alert update mail description=x"));
     assertEquals(65, run("alert update mail path=relative.sh"));
     assertEquals(ALERTS, Files.readString(file));
-    assertTrue(out.toString().contains("Maybe `mail` is meant"), out::toString);
-    assertTrue(out.toString().contains("Maybe `ops` is meant"), out::toString);
+    assertTrue(out.toString().contains("hint: did you mean `mail`?"), out::toString);
+    assertTrue(out.toString().contains("hint: did you mean `ops`?"), out::toString);
   }
 }

@@ -61,7 +61,8 @@ class ClusterStartCommandTest {
         """
         1
         started a
-        This command does not log in to other machines. This starts it there:
+        error: cannot start Drover on other machines
+        hint: start it there:
           ssh root@192.0.2.2 systemctl start drover
         """,
         run(0, "--all"));
@@ -74,8 +75,8 @@ class ClusterStartCommandTest {
     assertEquals(
         """
         1
-        systemd does not start `drover.service`: no such unit
-        Maybe `journalctl -u drover` shows why; without systemd, run `drover daemon`
+        error: systemd failed to start `drover.service`: no such unit
+        hint: see `journalctl -u drover` for the reason; without systemd, run `drover daemon`
         """,
         run(5, "a"));
   }

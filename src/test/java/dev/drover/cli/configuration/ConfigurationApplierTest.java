@@ -125,7 +125,7 @@ class ConfigurationApplierTest {
 
     String merged = apply(other, MERGED);
     assertTrue(merged.startsWith("0 "), merged);
-    assertTrue(merged.contains("c.yaml lacks the changes of others"), merged);
+    assertTrue(merged.contains("warning: c.yaml does not contain the merged changes of others"), merged);
     String present = show().text();
     assertTrue(present.contains("score: 60") && present.contains("monitor: 2s"), present);
 
@@ -148,7 +148,7 @@ class ConfigurationApplierTest {
     assertTrue(
         rejected.contains("c.yaml:12:18: found `colour`, expected a parameter of ocf:test:lamp"),
         rejected);
-    assertTrue(rejected.contains("Maybe `color` is meant"), rejected);
+    assertTrue(rejected.contains("hint: did you mean `color`?"), rejected);
     assertEquals(TestScripts.TWO_NODE_CONFIGURATION, show().text());
     assertTrue(apply(lamp, FORCED).startsWith("0 "));
 

@@ -111,7 +111,7 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
   void verifyWarnsUntilThePromotedRoleIsMonitored() {
     assertEquals(0, run("resource promotable ip"), out::toString);
     String command = "resource op add ip monitor interval=11s role=Promoted";
-    assertTrue(verify().contains("hint: drover " + command), this::verify);
+    assertTrue(verify().contains("hint: run `drover " + command + "`"), this::verify);
     assertEquals(0, run(command + " enabled=false"), out::toString);
     assertTrue(verify().contains("ip: no monitor covers the promoted role"), this::verify);
     assertEquals(0, run("resource update ip op monitor role=Promoted enabled=true"), out::toString);
@@ -387,7 +387,7 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
     assertEquals(64, run("resource update web port"));
     assertEquals(64, run("resource enable web --wait"));
     assertEquals(PAIR, Files.readString(file));
-    assertTrue(out.toString().contains("Maybe `web` is meant"), out::toString);
+    assertTrue(out.toString().contains("hint: did you mean `web`?"), out::toString);
     assertTrue(
         out.toString().contains("cluster.yaml: found `n3`, expected the name of a node"),
         out::toString);
@@ -484,6 +484,6 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
   void commandOfPcsIsExplained() {
     PrintWriter writer = new PrintWriter(out);
     assertEquals(64, Drover.run(writer, writer, "cluster", "setup", "--name", "c", "n1"));
-    assertEquals("drover: `pcs cluster setup` is `drover cluster init`\n", out.toString());
+    assertEquals("error: `cluster setup` is a command of `pcs`, not of Drover\nhint: use `drover cluster init`\n", out.toString());
   }
 }

@@ -75,7 +75,7 @@ class FencingLevelCommandTest extends FileCommandTestBase {
     assertEquals(65, run("stonith level delete 1"));
     assertEquals(64, run("stonith level add 1 n1"));
     assertLevels("");
-    assertTrue(out.toString().contains("Maybe `ipmi` is meant"), out::toString);
+    assertTrue(out.toString().contains("hint: did you mean `ipmi`?"), out::toString);
   }
 
   @Test

@@ -88,7 +88,7 @@ class LiveConfigurationTest {
     assertOutput(0, "VIP1 runs on a", "resource restart VIP1 --wait=1min");
     assertOutput(1, "`peerservice` would stop or move", "resource disable VIP1 --safe");
     assertOutput(0, "nothing was changed", "resource disable VIP1 --simulate");
-    assertOutput(65, "Maybe `VIP1` is meant", "resource update VIP3 ip=192.168.0.1");
+    assertOutput(65, "hint: did you mean `VIP1`?", "resource update VIP3 ip=192.168.0.1");
     assertOutput(0, "done", "resource ban VIP2 a");
     assertOutput(0, "applied", "resource delete VIP2");
     assertFalse(run("config show").contains("VIP2"));
@@ -106,7 +106,7 @@ class LiveConfigurationTest {
         () -> run("resource failcount").contains("Failcounts for resource 'peerservice'\n  a: 1"));
     assertOutput(0, "\"count\" : \"1\"", "resource failcount show Peer --output-as=json");
     assertOutput(0, "No failcounts", "resource failcount show ctzservice node=a");
-    assertOutput(65, "Maybe `peerservice` is meant", "resource failcount show peerservise");
+    assertOutput(65, "hint: did you mean `peerservice`?", "resource failcount show peerservise");
     assertOutput(65, "expected the name of a node", "resource failcount show node=b");
     assertOutput(0, "peerservice runs on a", "resource cleanup --wait=1min");
     assertOutput(0, "No failcounts", "resource failcount");

@@ -61,7 +61,7 @@ class LocalParameterCheckTest {
   void misspeltAndMissingParametersAreRejected() throws IOException, InputException {
     Result misspelt = create("ocf:test:ip", "ip=192.0.2.1", "nik=eth0");
     assertEquals(65, misspelt.exitCode());
-    assertTrue(misspelt.message().contains("Maybe `nic` is meant"), misspelt::message);
+    assertTrue(misspelt.message().contains("hint: did you mean `nic`?"), misspelt::message);
     Result missing = create("ocf:test:ip", "nic=eth0");
     assertTrue(missing.message().contains("found `vip without ip`"), missing::message);
     assertEquals("nodes: [n1]\n", Files.readString(file));
@@ -71,7 +71,7 @@ class LocalParameterCheckTest {
   void agentThatIsNotInstalledHereCausesAWarning() throws IOException, InputException {
     Result result = create("ocf:test:other", "nik=eth0");
     assertEquals(
-        "changed %s%nWarning: `ocf:test:other` is not installed here: its parameters were not checked"
+        "changed %s%nwarning: `ocf:test:other` is not installed here: its parameters were not checked"
             .formatted(file),
         result.message());
     assertTrue(Files.readString(file).contains("ocf:test:other"));

@@ -78,7 +78,7 @@ class DemoMachinesTest {
   void rejectsStartingARunningNode() throws Exception {
     machines.start("pcmk1");
     IOException error = assertThrows(IOException.class, () -> machines.start("pcmk1"));
-    assertEquals("`pcmk1` runs already", error.getMessage());
+    assertEquals("`pcmk1` is already running", error.getMessage());
   }
 
   @Test

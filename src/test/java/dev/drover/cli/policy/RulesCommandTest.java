@@ -54,7 +54,7 @@ class RulesCommandTest {
   void suggestsAStageForAMisspelledOne() {
     assertEquals(64, run("rules", "--rules", SMALL_RULES, "--stage", "2-fense"));
     assertEquals(
-        "drover: found `2-fense`, expected a stage\nMaybe `2-fence` is meant\n", err.toString());
+        "error: found `2-fense`, expected a stage\nhint: did you mean `2-fence`?\nhint: see `drover rules --help`\n", err.toString());
   }
 
   @Test
@@ -89,8 +89,8 @@ class RulesCommandTest {
     assertEquals(
         64, run("rules", "show", "--rules", SMALL_RULES, "A node that is onlin is usable"));
     assertEquals(
-        "drover: found `A node that is onlin is usable`, expected the name of a rule, or a part of it\n"
-            + "Maybe `A node that is online is usable` is meant\n",
+        "error: found `A node that is onlin is usable`, expected the name of a rule, or a part of it\n"
+            + "hint: did you mean `A node that is online is usable`?\nhint: see `drover rules show --help`\n",
         err.toString());
   }
 
@@ -106,7 +106,7 @@ class RulesCommandTest {
     assertEquals(0, run("rules", "check", SMALL_RULES));
     assertEquals("2 rules in 2 files, 1 warning\n", out.toString());
     assertTrue(
-        err.toString().startsWith("Warning: " + SMALL_RULES + ": found `1-assess`, `2-fence`"),
+        err.toString().startsWith("warning: " + SMALL_RULES + ": found `1-assess`, `2-fence`"),
         err.toString());
   }
 
@@ -122,10 +122,10 @@ class RulesCommandTest {
     assertEquals(65, run("rules", "check", temp.toString()));
     assertEquals(
         """
-        F:4:3: found `Sen`, expected a fact that the file imports in rule `A node is seen`
-        Maybe `Seen` is meant
-        F:9:3: found `Usble`, expected a fact that the file imports in rule `A node is used`
-        Maybe `Usable` is meant
+        error: F:4:3: found `Sen`, expected a fact that the file imports in rule `A node is seen`
+        hint: did you mean `Seen`?
+        error: F:9:3: found `Usble`, expected a fact that the file imports in rule `A node is used`
+        hint: did you mean `Usable`?
         """
             .replace("F:", temp.resolve("1-a/a.drl") + ":"),
         err.toString());

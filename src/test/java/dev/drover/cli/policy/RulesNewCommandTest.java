@@ -42,13 +42,13 @@ class RulesNewCommandTest {
     Files.writeString(rule, "// mine");
     assertEquals(64, run("rules", "new", "--rules", temp.toString(), "3-score/a"));
     assertEquals("// mine", Files.readString(rule));
-    assertTrue(err.toString().contains("exists already"), err.toString());
+    assertTrue(err.toString().contains("already exists"), err.toString());
   }
 
   @Test
   void explainsAWrongName() {
     assertEquals(64, run("rules", "new", "--rules", temp.toString(), "3-scores/a"));
-    assertTrue(err.toString().contains("Maybe `3-score` is meant"), err.toString());
+    assertTrue(err.toString().contains("hint: did you mean `3-score`?"), err.toString());
     assertEquals(64, run("rules", "new", "--rules", temp.toString(), "../a"));
     assertEquals(64, run("rules", "new", "--rules", temp.toString(), "3-score/A b"));
   }

@@ -145,8 +145,8 @@ class ClusterCommandTest extends ClusterCommandTestBase {
     assertEquals(65, run("status", "--site", box.toString()), this::allOutput);
     assertEquals(
         """
-        BOX/site.yaml: found `agent`, expected the role `operator`: only the node's daemon may use the certificate of a node
-        Maybe copy the folder `operator` that `drover cluster init` created to BOX/operator
+        error: BOX/site.yaml: found `agent`, expected the role `operator`: only the node's daemon may use the certificate of a node
+        hint: copy the directory `operator` that `drover cluster init` created to BOX/operator
         """,
         err.toString().replace(shop.resolve("box").toString(), "BOX"));
     Path operatorSite = shop.resolve("alice/operator/site.yaml");
@@ -155,14 +155,14 @@ class ClusterCommandTest extends ClusterCommandTestBase {
       err.getBuffer().setLength(0);
       assertEquals(65, run("status", "--site", shop.resolve(file).toString()), this::allOutput);
       assertTrue(
-          err.toString().startsWith(operatorSite + ":"), "the operator's is read: " + allOutput());
+          err.toString().startsWith("error: " + operatorSite + ":"), "the operator's is read: " + allOutput());
     }
     Files.copy(box, operatorSite, StandardCopyOption.REPLACE_EXISTING);
     err.getBuffer().setLength(0);
     assertEquals(
         65, run("events", "--site", shop.resolve("alice/site.yaml").toString()), this::allOutput);
     assertTrue(
-        err.toString().startsWith(operatorSite + ": found `agent`, expected the role"),
+        err.toString().startsWith("error: " + operatorSite + ": found `agent`, expected the role"),
         allOutput());
   }
 
@@ -171,7 +171,7 @@ class ClusterCommandTest extends ClusterCommandTestBase {
     Path shop = createCluster();
     byte[] key = Files.readAllBytes(shop.resolve("authority.key"));
     assertEquals(73, run(initArguments(shop)));
-    assertEquals(shop + ": exists already, expected a path that does not exist\n", err.toString());
+    assertEquals("error: " + shop + ": already exists\n", err.toString());
     assertArrayEquals(key, Files.readAllBytes(shop.resolve("authority.key")));
   }
 
@@ -188,13 +188,13 @@ class ClusterCommandTest extends ClusterCommandTestBase {
           DIR/operator       for operators, who can send commands from any machine
           DIR/authority.key  issues certificates: do not copy it to a node
 
-        Next, copy the folder of each node to that node (as root; /etc/drover must not exist there yet):
+        Next, copy the directory of each node to that node (as root; /etc/drover must not exist there yet):
           scp -rp DIR/alice root@127.0.0.1:/etc/drover
           scp -rp DIR/bob root@127.0.0.1:/etc/drover
           scp -rp DIR/carol root@[::1]:/etc/drover
           scp -rp DIR/box root@box.example:/etc/drover
 
-        Commands then work on members and witnesses. Other machines need the folder `operator`.
+        Commands then work on members and witnesses. Other machines need the directory `operator`.
 
         The certificates expire in 30 days. Renew them before that:
           drover cluster renew DIR
@@ -232,7 +232,7 @@ class ClusterCommandTest extends ClusterCommandTestBase {
             "--output",
             temp.resolve("shop").toString());
     assertEquals(64, code, this::allOutput);
-    assertTrue(err.toString().startsWith("drover: " + message), allOutput());
+    assertTrue(err.toString().startsWith("error: " + message), allOutput());
     assertEquals(List.of(), fileNames(temp));
   }
 
@@ -243,7 +243,7 @@ class ClusterCommandTest extends ClusterCommandTestBase {
     args.removeAll(List.of("--days", "30"));
     args.addAll(List.of(option, value));
     assertEquals(64, run(args.toArray(String[]::new)));
-    assertTrue(err.toString().startsWith("drover: found `" + value + "`, expected"), allOutput());
+    assertTrue(err.toString().startsWith("error: found `" + value + "`, expected"), allOutput());
     assertEquals(List.of(), fileNames(temp));
   }
 

@@ -54,7 +54,7 @@ class ClusterOperatorCommandTest extends ClusterCommandTestBase {
     Path shop = createCluster();
     List<String> before = fileNames(shop);
     assertEquals(64, add(shop, name, "read"), this::allOutput);
-    assertTrue(err.toString().startsWith("drover: found `" + name + "`, expected"), allOutput());
+    assertTrue(err.toString().startsWith("error: found `" + name + "`, expected"), allOutput());
     assertEquals(before, fileNames(shop));
   }
 

@@ -145,7 +145,7 @@ class ClusterRenewCommandTest extends ClusterCommandTestBase {
     Path shop = createCluster();
     Files.delete(shop.resolve("authority.key"));
     assertEquals(66, run("cluster", "renew", "--node", "alice", shop.toString()));
-    assertEquals(shop.resolve("authority.key") + ": file not found\n", err.toString());
+    assertEquals("error: " + shop.resolve("authority.key") + ": file not found\n", err.toString());
     assertFalse(Files.exists(shop.resolve("alice/node.pem.old")));
   }
 
@@ -164,9 +164,9 @@ class ClusterRenewCommandTest extends ClusterCommandTestBase {
     Path shop = createCluster();
     assertEquals(64, run("cluster", "renew", "--node", "alcie", shop.toString()));
     assertEquals(
-        "drover: found `alcie`, expected a node that has a folder in "
+        "error: found `alcie`, expected a node that has a directory in "
             + shop
-            + "\nMaybe `alice` is meant\n",
+            + "\nhint: did you mean `alice`?\nhint: see `drover cluster renew --help`\n",
         err.toString());
     assertEquals(64, run("cluster", "renew", "--node", "../shop", shop.toString()));
   }

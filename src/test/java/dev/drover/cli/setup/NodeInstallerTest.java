@@ -38,7 +38,7 @@ class NodeInstallerTest {
     assertEquals(
         """
         scp: no space left
-        Maybe correct that, and continue with these commands:
+        hint: fix that, and continue with these commands:
           scp -rpq shop/bob 'root@[fd00::2]:/etc/drover'
           sh -c 'systemctl enable --quiet --now drover'
           ssh root@fd00::2 'systemctl enable --quiet --now drover'""",

@@ -71,7 +71,7 @@ class TestCommandTest {
     assertEquals("1\n" + shown, run("test", feature.toString()));
     String head = Files.readString(feature).split("  Scenario:", 2)[0];
     Files.writeString(feature, head + codeBlock(page, "it:\n\n```gherkin\n"));
-    assertEquals("0\n1 scenario holds\n", run("test", feature.toString()));
+    assertEquals("0\n1 scenario passed\n", run("test", feature.toString()));
   }
 
   private static String codeBlock(String page, String beginning) {
@@ -84,15 +84,15 @@ class TestCommandTest {
     assertEquals(
         """
         1
-        FAILS: a node shuts down
+        FAILED: a node shuts down
           web.feature:5, after: a is shut down
             expected: web runs on a
             found:    web runs on b
 
-        1 of 2 scenarios fails
+        1 of 2 scenarios failed
         """,
         run("test", folder.toString()));
-    assertEquals("0\n1 scenario holds\n", run("test", folder.resolve("scenario.yaml").toString()));
+    assertEquals("0\n1 scenario passed\n", run("test", folder.resolve("scenario.yaml").toString()));
   }
 
   @Test
@@ -101,7 +101,7 @@ class TestCommandTest {
     Path report = folder.resolve("report.xml");
     String result = run("test", folder.toString(), "--junit", report.toString());
     assertTrue(result.startsWith("65\nbroken.yaml:1:1: found"), result);
-    assertTrue(result.endsWith("1 of 2 scenarios fails, 1 file could not be read\n"), result);
+    assertTrue(result.endsWith("1 of 2 scenarios failed, 1 file could not be read\n"), result);
     String xml = Files.readString(report);
     assertTrue(xml.contains("web.feature\" tests=\"1\" failures=\"1\" errors=\"0\""), xml);
     assertTrue(xml.contains("message=\"expected: web runs on a, found: web runs on b\""), xml);

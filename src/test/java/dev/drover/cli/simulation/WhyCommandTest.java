@@ -58,7 +58,7 @@ class WhyCommandTest {
         """
         web does not run: it is disabled (target-role=Stopped).
 
-        This lets it run:
+        It would run:
           * without `target-role` of web (%1$s:7)
             $ drover resource enable web
 
@@ -84,7 +84,7 @@ class WhyCommandTest {
         """
         n2 is in standby.
 
-        This lets it run resources:
+        It would run resources:
           * without `standby` of n2 (%1$s:2)
             $ drover node unstandby n2
 
@@ -156,7 +156,7 @@ class WhyCommandTest {
   void invalidQuestionsAreRejected() throws IOException {
     String file = writePair();
     assertEquals(64, why("wep", file));
-    assertTrue(err.toString().contains("Maybe `web` is meant"), err::toString);
+    assertTrue(err.toString().contains("hint: did you mean `web`?"), err::toString);
     assertEquals(64, why("web", file, "--at", "1"));
     assertTrue(err.toString().contains("expected a scenario"), err::toString);
     assertEquals(64, why("web", "--at", "1"));

@@ -202,7 +202,7 @@ class OperatorCommandsTest {
       cluster.awaitStatus("n1 could not be fenced (`power`: reboot failed after");
 
       String status = cluster.status();
-      assertTrue(status.contains("Coordinator: none"), status);
+      assertTrue(status.contains("Leader: none"), status);
       assertTrue(status.contains("1 of 2 votes"), status);
       assertTrue(status.contains("Node n1: UNCLEAN (offline)"), status);
       assertTrue(status.contains("$ drover fence confirm --it-is-off n1\n"), status);

@@ -43,25 +43,25 @@ class CibProblemsTest {
   @Test
   void suggestsSimilarResourceForUnknownOne() {
     assertEquals(
-        "c.xml:4:1: found `wbe`, expected the id of a resource, template or tag in `rsc`\nMaybe `web` was meant",
+        "c.xml:4:1: found `wbe`, expected the id of a resource, template or tag in `rsc`\nhint: did you mean `web`?",
         problem(withConstraints("<rsc_location id='l' rsc='wbe' node='n1' score='1'/>")));
   }
 
   @Test
   void checksValuesOfEveryType() {
     assertEquals(
-        "c.xml:4:1: found `INFINTY`, expected a score in `score`: a whole number, INFINITY or -INFINITY\n"
-            + "Maybe `INFINITY` was meant",
+        "c.xml:4:1: found `INFINTY`, expected a score in `score`: an integer, INFINITY or -INFINITY\n"
+            + "hint: did you mean `INFINITY`?",
         problem(withConstraints("<rsc_location id='l' rsc='web' node='n1' score='INFINTY'/>")));
     assertEquals(
         "c.xml:4:1: found `maybe`, expected `true` or `false` in `symmetrical`",
         problem(withConstraints("<rsc_order id='o' first='web' then='web' symmetrical='maybe'/>")));
     assertEquals(
         "c.xml:4:1: found `Promted`, expected a role in `rsc-role`: Started, Stopped, Promoted, Unpromoted\n"
-            + "Maybe `Promoted` was meant",
+            + "hint: did you mean `Promoted`?",
         problem(withConstraints("<rsc_ticket id='t' rsc='web' ticket='x' rsc-role='Promted'/>")));
     assertEquals(
-        "c.xml:1:43: found `first`, expected a whole number in `index`",
+        "c.xml:1:43: found `first`, expected an integer in `index`",
         problem(
             "<cib><configuration><fencing-topology>    <fencing-level id='l' target='n' index='first' devices=''/>"
                 + "</fencing-topology></configuration></cib>"));
@@ -104,7 +104,7 @@ class CibProblemsTest {
   @Test
   void rejectsOtherDocuments() {
     assertEquals(
-        "c.xml:1:1: found `<cab>`, expected <cib> as the outermost element\nMaybe `<cib>` was meant",
+        "c.xml:1:1: found `<cab>`, expected <cib> as the root element\nhint: did you mean `<cib>`?",
         problem("<cab/>"));
     assertEquals(
         "c.xml:2:20: found `Unexpected close tag </cib>; expected </configuration>.`, expected well-formed XML",

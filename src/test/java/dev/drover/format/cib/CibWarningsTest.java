@@ -48,7 +48,7 @@ class CibWarningsTest {
     assertEquals(
         List.of(
             "c:3:3: found `no-quorom-policy`, expected the name of an option (cluster)"
-                + " Maybe `no-quorum-policy` is meant",
+                + " hint: did you mean `no-quorum-policy`?",
             "c:4:3: found `falsch`, expected `true` or `false` for fencing-enabled"),
         warnings);
   }
@@ -68,11 +68,11 @@ class CibWarningsTest {
     assertTrue(warnings.get(0).startsWith("c:4:3: found `abc`, expected an interval"));
     assertTrue(
         warnings.contains(
-            "c:6:3: found `1h30m`, expected a length of time such as 30s, 5min or PT1H for timeout"),
+            "c:6:3: found `1h30m`, expected a duration such as 30s, 5min or PT1H for timeout"),
         warnings::toString);
     assertTrue(
         warnings.contains(
-            "c:7:3: found `on-fial`, expected the name of an option (operation) Maybe `on-fail` is meant"),
+            "c:7:3: found `on-fial`, expected the name of an option (operation) hint: did you mean `on-fail`?"),
         warnings::toString);
   }
 
@@ -92,7 +92,7 @@ class CibWarningsTest {
     assertEquals(
         List.of(
             "c:5:3: found `monitor` again with the interval 1min, expected another interval than in"
-                + " line 4, because only the first one counts"),
+                + " line 4, because only the first one is used"),
         warnings);
   }
 
@@ -106,11 +106,11 @@ class CibWarningsTest {
     assertEquals(
         List.of(
             "c:2:12: found `<primitve>`, expected one of the elements in <resources>: template, primitive, group, clone, master, bundle"
-                + " Maybe `primitive` was meant",
+                + " hint: did you mean `primitive`?",
             "c:4:14: found `resource-dicovery`, expected one of the attributes of <rsc_location>: id, rsc, rsc-pattern, role, node, score, resource-discovery"
-                + " Maybe `resource-discovery` was meant",
+                + " hint: did you mean `resource-discovery`?",
             "c:5:1: found `Optinal`, expected one of Mandatory, Optional, Serialize in `kind`"
-                + " Maybe `Optional` was meant"),
+                + " hint: did you mean `Optional`?"),
         warnings);
   }
 
@@ -125,7 +125,7 @@ class CibWarningsTest {
             + "</constraints>");
     assertEquals(2, warnings.size(), warnings::toString);
     assertTrue(warnings.get(0).startsWith("c:4:1: found the order `web → db → web`"));
-    assertTrue(warnings.get(1).contains("found `2026-02-30`, expected a date that exists"));
+    assertTrue(warnings.get(1).contains("found `2026-02-30`, expected a valid date"));
   }
 
   @Test

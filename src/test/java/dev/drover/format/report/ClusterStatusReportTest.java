@@ -124,7 +124,7 @@ class ClusterStatusReportTest {
 
         Cluster name: validator-pair
         Cluster Summary:
-          * Coordinator: pcmk2 - partition with quorum (1 of 2 votes)
+          * Leader: pcmk2 - partition with quorum (1 of 2 votes)
           * Last updated: NOW
           * Last change:  2026-03-01 12:00:00Z by root on pcmk2
           * 2 nodes configured
@@ -151,8 +151,8 @@ class ClusterStatusReportTest {
           * reboot of pcmk1 pending: asked by pcmk2, since NOW
 
         Daemon Status:
-          * pcmk1: follows, 1 of 2 links; 10.1.0.1:7800 is down since NOW
-          * pcmk2: coordinates (0.1.0)
+          * pcmk1: follows, 1 of 2 links; 10.1.0.1:7800 down since NOW
+          * pcmk2: leads (0.1.0)
         """,
         ClusterStatusReport.of(recorded.statusData(pending), Set.of()).replace(now, "NOW"));
   }
@@ -204,7 +204,7 @@ class ClusterStatusReportTest {
             Failed Resource Actions:
               * VIP1 10s-interval monitor on pcmk1 returned 'Not running' at %s
 
-            Changed by Commands:
+            Overrides:
               * web is moved to a
 
             Daemon Status:
@@ -281,7 +281,7 @@ class ClusterStatusReportTest {
 
         Cluster name: shop
         Cluster Summary:
-          * Coordinator: none - partition WITHOUT quorum (0 of 1 vote)
+          * Leader: none - partition WITHOUT quorum (0 of 1 vote)
           * Last updated: 2026-03-01 12:00:00Z
           * 1 node configured
           * 2 resource instances configured (1 DISABLED, 1 BLOCKED from further action due to failure)
@@ -296,7 +296,7 @@ class ClusterStatusReportTest {
           * p\t(ocf:acme:shop):\t Stopped (disabled)
           * q\t(ocf:acme:shop):\t FAILED a (blocked)
 
-        Changed for Some Time:
+        Temporary Overrides:
           * web is moved to a until 2026-03-01T14:00:00Z
         """,
         ClusterStatusReport.of(statusData(inMaintenance, List.of()), Set.of()));
@@ -318,7 +318,7 @@ class ClusterStatusReportTest {
               * off of b failed: asked by a, device ipmi, at 2026-03-01 12:00:00Z (no answer)
               * off of c failed: asked by a, device ipmi, at 2026-03-01 12:00:00Z
 
-            Changed for Some Time:
+            Temporary Overrides:
               * web is moved to a until 2026-03-01T14:00:00Z
             """),
         before);

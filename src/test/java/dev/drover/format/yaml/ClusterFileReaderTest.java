@@ -178,13 +178,13 @@ class ClusterFileReaderTest {
     assertEquals(1, problem.line());
     assertEquals(11, problem.column());
     assertEquals("no-quorom-policy", problem.found());
-    assertEquals("`no-quorum-policy` is meant", problem.suggestion());
+    assertEquals("did you mean `no-quorum-policy`?", problem.suggestion());
   }
 
   @Test
   void suggestsCurrentNameForFormerOne() {
     assertEquals(
-        "`fencing-enabled` is meant, which is the current name",
+        "use its current name, `fencing-enabled`",
         problem("options: {stonith-enabled: false}\n" + TWO_NODES).suggestion());
   }
 
@@ -193,18 +193,18 @@ class ClusterFileReaderTest {
     InputProblem problem = problem("options:\n  no-quorum-policy: sotp\n" + TWO_NODES);
     assertEquals("test.yaml:2:21", problem.toString().split(": ")[0]);
     assertTrue(problem.expected().contains("stop, freeze"), problem.expected());
-    assertEquals("`stop` is meant", problem.suggestion());
+    assertEquals("did you mean `stop`?", problem.suggestion());
   }
 
   @Test
   void reportsUnknownNamesKeysAndAgents() {
     assertEquals(
-        "`web` is meant",
+        "did you mean `web`?",
         problem(TWO_NODES + "constraints: [{locate: wbe, on: a, score: 1}]").suggestion());
     assertEquals("c", problem(TWO_NODES + "constraints: [{locate: web, on: c, score: 1}]").found());
-    assertEquals("`resources` is meant", problem("nodes: [a]\nresource: []").suggestion());
+    assertEquals("did you mean `resources`?", problem("nodes: [a]\nresource: []").suggestion());
     assertEquals(
-        "`ocf:heartbeat:IPaddr2` is meant",
+        "did you mean `ocf:heartbeat:IPaddr2`?",
         problem("nodes: [a]\nresources: [{primitive: x, agent: 'ocf:IPaddr2'}]").suggestion());
   }
 

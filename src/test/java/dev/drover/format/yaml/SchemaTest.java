@@ -252,6 +252,8 @@ class SchemaTest {
         "members: {alice: a}, data: data, tls: {key: my.key}, watchdog: /dev/watchdog",
         "members: {alice: a}, heartbeat: {interval: PT0.1S, missed: 9}, election: {min: 1, max: 2s}",
         "members: {alice: a}, resource-agents: {ocf: x, fence: [a, b], at-once: 100}",
+        "members: {alice: a}, resource-agents: {max-concurrent: 1}, grace-periods: {hang: 1s}",
+        "members: {alice: a}, patience: {standstill: 1s}",
         "members: {alice: a}, resource-agents: {watch: 0s}",
         "members: {alice: a}, resource-agents: {watch: 10s}",
         "members: {alice: a}, reach: [10.0.0.254], agents: [box1, box2]",

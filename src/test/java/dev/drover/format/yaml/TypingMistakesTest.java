@@ -37,19 +37,19 @@ class TypingMistakesTest {
       delimiter = '|',
       value = {
         "operations: {monitor: 0} | c:5:27: found `0`, expected an interval above 0, such as 10s, because the resource is not monitored otherwise",
-        "operations: {monitor: -10s} | c:5:27: found `-10s`, expected an interval: a length of time such as 30s, 5min or PT1H",
-        "operations: {monitor: {timeout: 20s}} | c:5:27: found a monitor without `interval`, expected that key too Maybe `interval: 0` is meant, for the options of a probe",
-        "operations: {start: {timeout: -5s}} | c:5:35: found `-5s`, expected a length of time such as 30s, 5min or PT1H for timeout",
-        "operations: {start: {timeout: 1 min}} | c:5:35: found `1 min`, expected a length of time such as 30s, 5min or PT1H for timeout Maybe `60s` is meant",
-        "operations: {start: {timeout: 1h30m}} | c:5:35: found `1h30m`, expected a length of time such as 30s, 5min or PT1H for timeout",
-        "operations: [{operation: monitor, interval: 60s}, {operation: monitor, interval: 1min}] | c:5:55: found `monitor` again with the interval 1min, expected another interval than in line 5, because only the first one counts",
+        "operations: {monitor: -10s} | c:5:27: found `-10s`, expected an interval: a duration such as 30s, 5min or PT1H",
+        "operations: {monitor: {timeout: 20s}} | c:5:27: found a monitor without `interval`, expected that key hint: use `interval: 0` to set the options of a probe",
+        "operations: {start: {timeout: -5s}} | c:5:35: found `-5s`, expected a duration such as 30s, 5min or PT1H for timeout",
+        "operations: {start: {timeout: 1 min}} | c:5:35: found `1 min`, expected a duration such as 30s, 5min or PT1H for timeout hint: did you mean `60s`?",
+        "operations: {start: {timeout: 1h30m}} | c:5:35: found `1h30m`, expected a duration such as 30s, 5min or PT1H for timeout",
+        "operations: [{operation: monitor, interval: 60s}, {operation: monitor, interval: 1min}] | c:5:55: found `monitor` again with the interval 1min, expected another interval than on line 5, because only the first one is used",
         "operations: [{operation: monitor, interval: 60s}, {operation: monitor, interval: 60s}] | c:5:17: found `monitor with interval 60s twice`, expected each operation once with the same interval",
-        "operations: {monitor: -10foo} | c:5:27: found `-10foo`, expected an interval: a length of time such as 30s, 5min or PT1H",
-        "operations: {<<: {monitor: 10s}} | c:5:18: found `<<`, expected other keys, because maps are not merged Maybe an alias for the whole map is enough, such as `operations: *name`; else repeat the keys",
-        "parameters: {ip: 192,0,2,1} | c:5:26: found `0`, expected a key and its value, such as `0: 1` Maybe the comma before it belongs to a value, which then needs quotes",
+        "operations: {monitor: -10foo} | c:5:27: found `-10foo`, expected an interval: a duration such as 30s, 5min or PT1H",
+        "operations: {<<: {monitor: 10s}} | c:5:18: found `<<`, expected other keys, because maps are not merged hint: use an alias for the whole map, such as `operations: *name`, or repeat the keys",
+        "parameters: {ip: 192,0,2,1} | c:5:26: found `0`, expected a key and its value, such as `0: 1` hint: if the comma before it is part of a value, put that value in quotes",
         "parameters: {ip: 192.0.2.1\u00a0} | c:5:22: found `a no-break space at the beginning or end of a text`, expected an ordinary space, or quotes around the text",
-        "options: {ip: 192.0.2.1} | c:5:15: found `ip`, expected the name of an option (resource) Maybe it is for the agent, and belongs under `parameters`",
-        "params: {ip: 192.0.2.1} | c:5:5: found `params`, expected one of primitive, agent, template, options, parameters, utilization, operations in a primitive Maybe `parameters` is meant",
+        "options: {ip: 192.0.2.1} | c:5:15: found `ip`, expected the name of an option (resource) hint: move agent parameters under `parameters`",
+        "params: {ip: 192.0.2.1} | c:5:5: found `params`, expected one of primitive, agent, template, options, parameters, utilization, operations in a primitive hint: did you mean `parameters`?",
       })
   void reportsMistakesInResources(String line, String expected) {
     assertEquals(expected, mistakes(CLUSTER.formatted(line, "")));
@@ -59,12 +59,12 @@ class TypingMistakesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "{locate: web, on: a, score: abc} | c:9:33: found `abc`, expected a score: a whole number, INFINITY or -INFINITY",
+        "{locate: web, on: a, score: abc} | c:9:33: found `abc`, expected a score: an integer, INFINITY or -INFINITY",
         "{order: web then db} | c:9:13: found `web then db`, expected a list of two actions, such as [start db, start web]",
-        "{order: [strat db, web]} | c:9:14: found `strat`, expected one of start, stop, promote, demote Maybe `start` is meant",
+        "{order: [strat db, web]} | c:9:14: found `strat`, expected one of start, stop, promote, demote hint: did you mean `start`?",
         "{locate: web, where: {date: {during: {hours: 25-30}}}, score: 1} | c:9:50: found `25-30`, expected hours from 0 to 23",
         "{locate: web, where: {date: {during: {hours: 22-6}}}, score: 1} | c:9:50: found `22-6`, expected the lower number first; two conditions of `any` can join two ranges",
-        "{locate: web, where: {date: {after: 2026-02-30}}, score: 1} | c:9:41: found `2026-02-30`, expected a date that exists, such as 2026-01-31T12:00:00Z",
+        "{locate: web, where: {date: {after: 2026-02-30}}, score: 1} | c:9:41: found `2026-02-30`, expected a valid date, such as 2026-01-31T12:00:00Z",
       })
   void reportsMistakesInConstraints(String constraint, String expected) {
     assertEquals(expected, mistakes(CLUSTER.formatted("", "- " + constraint)));
@@ -74,7 +74,7 @@ class TypingMistakesTest {
   void reportsMembersThatAreOnlyNamed() {
     assertEquals(
         "c:4:15: found `web`, expected a resource such as {primitive: web, agent: systemd:nginx}"
-            + " Maybe the resource itself belongs here, not only its name",
+            + " hint: define the resource here, instead of naming it",
         mistakes(
             "nodes: [a]\nresources:\n  - group: g\n    members: [web]\n  - {primitive: web, agent: 'systemd:x'}"));
   }
@@ -88,8 +88,7 @@ class TypingMistakesTest {
           - {order: [mail, web], id: last}""";
     String text = CLUSTER.formatted("", orders);
     assertEquals(
-        "c:12:5: found the order `web → db → mail → web`, expected no circle, because nothing in it"
-            + " can start: remove or change one of `web-then-db` (line 10), `db-then-mail` (line 11),"
+        "c:12:5: found the order `web → db → mail → web`, expected no cycle, because nothing in it can start: remove or change one of `web-then-db` (line 10), `db-then-mail` (line 11),"
             + " `last` (line 12)",
         mistakes(
             text.replace(
@@ -111,9 +110,9 @@ class TypingMistakesTest {
             .get("is-managed"));
     assertEquals(
         List.of(
-            "c:5:27: found `False`, expected a word that the first release can read"
+            "c:5:27: found `False`, expected a value that release 0.1.0 can read"
                 + System.lineSeparator()
-                + "Maybe `false` is meant"),
+                + "hint: did you mean `false`?"),
         ClusterFileReader.findRecentWords(text, "c").stream().map(Object::toString).toList());
   }
 

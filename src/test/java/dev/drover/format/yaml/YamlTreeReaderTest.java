@@ -49,9 +49,9 @@ class YamlTreeReaderTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "a: [1, 2         | 1:9: found `expected ',' or ']', but got <stream end>`, expected YAML Maybe the list or map that begins in line 1 lacks a comma or its end",
+        "a: [1, 2         | 1:9: found `expected ',' or ']', but got <stream end>`, expected YAML hint: check the list or map that begins on line 1 for a missing comma or closing bracket",
         "a:b: 1\\nc:d       | 2:4: found `could not find expected ':'`, expected YAML",
-        "a\\n b: 1          | 2:3: found `mapping values are not allowed here`, expected YAML Maybe a space is missing after a colon above, or a text with a colon needs quotes",
+        "a\\n b: 1          | 2:3: found `mapping values are not allowed here`, expected YAML hint: add a space after a colon above, or quote the value that contains a colon",
         "a:\\n  b: 1\\n\tc: 2 | 3:1: found `a tab`, expected spaces for indentation",
         "a: x\u0007y        | 1:5: found `the control character U+0007`, expected text without it",
         "a: \"\\Uffffffff\" | 1:2: found `For input string: \"ffffffff\" under radix 16`, expected YAML",

@@ -57,7 +57,7 @@ class ComparisonCheckTest {
     assertEquals(1, problems.size(), problems.toString());
     RuleProblem problem = problems.get(0);
     assertEquals(place, "%d:%d `%s`".formatted(problem.line(), problem.column(), problem.found()));
-    assertEquals(suggestion == null ? null : "`" + suggestion + "` is meant", problem.suggestion());
+    assertEquals(suggestion == null ? null : "did you mean `" + suggestion + "`?", problem.suggestion());
     assertEquals("A rule", problem.rule());
   }
 
@@ -89,10 +89,10 @@ class ComparisonCheckTest {
         List.of(
             "rules/3-score/a.drl:4:24: found `true`, expected text to compare `value` with in rule"
                 + " `A rule`\n"
-                + "Maybe `value == \"true\"` is meant",
+                + "hint: did you mean `value == \"true\"`?",
             "rules/3-score/a.drl:4:38: found `9`, expected numbers on both sides, because `value`"
                 + " is text, and as text 9 is above 80 in rule `A rule`\n"
-                + "Maybe `count > 9` is meant"),
+                + "hint: did you mean `count > 9`?"),
         check("ClusterOption(value == true, value > 9)").stream()
             .map(RuleProblem::toString)
             .toList());

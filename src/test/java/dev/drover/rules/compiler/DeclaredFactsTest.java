@@ -58,7 +58,7 @@ class DeclaredFactsTest {
                 "  Place($n : nod, since == 5)",
                 "  insertLogical(new Usable($n));");
     assertEquals(
-        "1-a/a.drl:8:14: found `nod`, expected something that `Place` has in rule `A place is usable`",
+        "1-a/a.drl:8:14: found `nod`, expected a field or method of `Place` in rule `A place is usable`",
         compile(rules).lines().findFirst().orElseThrow());
   }
 
@@ -74,7 +74,7 @@ class DeclaredFactsTest {
       delimiter = '|',
       value = {
         "declare place; end | 2:9: found `place`, expected a name that begins with a capital letter",
-        "declare Ban; end | 2:9: found `Ban`, expected a name that none of Drover's own facts has",
+        "declare Ban; end | 2:9: found `Ban`, expected a name that no built-in fact has",
         "declare Place;n;end | 3:1: found `n`, expected a field such as `node : String`",
         "declare Place;n : Node;end | 3:5: found `Node`, expected the type of a field: one of Role, Score, String, boolean, double, int, long",
         "declare Place;n : int;n : int;end | 4:1: found `n`, expected another name for this field",

@@ -35,34 +35,34 @@ class SuspiciousRuleFinderTest {
       delimiter = '~',
       quoteCharacter = '^',
       value = {
-        "3-score ~ ClusterOption(name == \"fencing-enable\") ~ ~ 4:23 `fencing-enable` ~ `fencing-enabled` is meant",
-        "3-score ~ ClusterOption(name == \"stonith-enabled\") ~ ~ 4:23 `stonith-enabled` ~ `fencing-enabled` is meant",
-        "3-score ~ ClusterOption(name == \"fencing-enabled\", value == \"yes\") ~ ~ 4:51 `yes` ~ `true` is meant",
-        "3-score ~ ClusterOption(name == \"no-quorum-policy\", value == \"frezze\") ~ ~ 4:52 `frezze` ~ `freeze` is meant",
-        "3-score ~ ClusterOption(name == \"no-quorum-policy\", value in (\"stop\", \"ignor\")) ~ ~ 4:61 `ignor` ~ `ignore` is meant",
+        "3-score ~ ClusterOption(name == \"fencing-enable\") ~ ~ 4:23 `fencing-enable` ~ did you mean `fencing-enabled`?",
+        "3-score ~ ClusterOption(name == \"stonith-enabled\") ~ ~ 4:23 `stonith-enabled` ~ did you mean `fencing-enabled`?",
+        "3-score ~ ClusterOption(name == \"fencing-enabled\", value == \"yes\") ~ ~ 4:51 `yes` ~ did you mean `true`?",
+        "3-score ~ ClusterOption(name == \"no-quorum-policy\", value == \"frezze\") ~ ~ 4:52 `frezze` ~ did you mean `freeze`?",
+        "3-score ~ ClusterOption(name == \"no-quorum-policy\", value in (\"stop\", \"ignor\")) ~ ~ 4:61 `ignor` ~ did you mean `ignore`?",
         "3-score ~ ClusterOption(name == \"no-quorum-policy\", value in (\"stop\", \"ignore\")) ~ ~ ~",
-        "3-score ~ Resource(isOn(\"mantenance\")) ~ ~ 4:15 `mantenance` ~ `maintenance` is meant",
-        "3-score ~ Resource(hasValue(\"target-role\", \"Stopped\")) ~ ~ 4:34 `Stopped` ~ `stopped` is meant",
+        "3-score ~ Resource(isOn(\"mantenance\")) ~ ~ 4:15 `mantenance` ~ did you mean `maintenance`?",
+        "3-score ~ Resource(hasValue(\"target-role\", \"Stopped\")) ~ ~ 4:34 `Stopped` ~ did you mean `stopped`?",
         "3-score ~ Resource(hasValue(\"target-role\", \"stopped\"), isOn(\"maintenance\")) ~ ~ ~",
-        "1-assess ~ Operation(millis(\"timout\") > 5) ~ ~ 4:18 `timout` ~ `timeout` is meant",
+        "1-assess ~ Operation(millis(\"timout\") > 5) ~ ~ 4:18 `timout` ~ did you mean `timeout`?",
         "1-assess ~ Operation(millis(\"timeout\") > 5) ~ ~ ~",
-        "3-score ~ Placed($r : resource) ~ ~ 4:1 `Placed` ~ a rule in `5-act` is meant, the first stage that knows `Placed`",
+        "3-score ~ Placed($r : resource) ~ ~ 4:1 `Placed` ~ move the rule to `5-act`, the first stage that knows `Placed`",
         "5-act ~ Placed($r : resource) ~ ~ ~",
-        "5-act ~ Resource($r : id) ~ ScoreOnAllNodes($r, Score.ZERO, \"x\") ~ 6:21 `ScoreOnAllNodes` ~ a rule in `4-place` is meant, the last stage that can conclude `ScoreOnAllNodes`",
+        "5-act ~ Resource($r : id) ~ ScoreOnAllNodes($r, Score.ZERO, \"x\") ~ 6:21 `ScoreOnAllNodes` ~ move the rule to `4-place`, the last stage that can conclude `ScoreOnAllNodes`",
         "4-place ~ Resource($r : id) ~ ScoreOnAllNodes($r, Score.ZERO, \"x\") ~ ~",
-        "2-fence ~ FencingFailed($n : node, $t : times) ~ FencingFailed($n, $t + 1) ~ 6:21 `FencingFailed` ~ a condition with a limit is missing, such as `field < 10`",
+        "2-fence ~ FencingFailed($n : node, $t : times) ~ FencingFailed($n, $t + 1) ~ 6:21 `FencingFailed` ~ add a condition with a limit, such as `field < 10`",
         "2-fence ~ FencingFailed($n : node, $t : times, $t < 10) ~ FencingFailed($n, $t + 1) ~ ~",
-        "3-score ~ $c : Colocation() ~ $c.withPull($c.pull().plus(Score.of(1))) ~ 6:17 `Colocation` ~ a condition with a limit is missing, such as `field < 10`",
-        "5-act ~ $c : ColocationPair() ~ $c.withInfluence(true).withPull(Score.ZERO) ~ 6:17 `Colocation` ~ a rule in `4-place` is meant, the last stage that can conclude `Colocation`",
-        "3-score ~ Resource($r : id) Node($n : id) not Ban(resource == $r) ~ Ban($r, $n, \"x\") ~ 6:21 `Ban` ~ another fact is meant",
+        "3-score ~ $c : Colocation() ~ $c.withPull($c.pull().plus(Score.of(1))) ~ 6:17 `Colocation` ~ add a condition with a limit, such as `field < 10`",
+        "5-act ~ $c : ColocationPair() ~ $c.withInfluence(true).withPull(Score.ZERO) ~ 6:17 `Colocation` ~ move the rule to `4-place`, the last stage that can conclude `Colocation`",
+        "3-score ~ Resource($r : id) Node($n : id) not Ban(resource == $r) ~ Ban($r, $n, \"x\") ~ 6:21 `Ban` ~ conclude a different fact",
         "3-score ~ Resource($r : id) Node($n : id) not Ban(resource == \"web\") ~ Ban($r, $n, \"x\") ~ ~",
-        "3-score ~ Resource($r : id) ~ Stickiness($r, 7) ~ 6:21 `Stickiness` ~ a condition is missing that excludes the other rule",
+        "3-score ~ Resource($r : id) ~ Stickiness($r, 7) ~ 6:21 `Stickiness` ~ add a condition that excludes the other rule",
         "3-score ~ Resource($r : id, !has(\"resource-stickiness\"), !isClone()) ~ StickinessOnNode($r, \"n\", Score.ZERO) ~ ~",
         "7-execute ~ Node($n : id) ~ ExecutionLimit(ExecutionLimitKind.ACTIONS, 5) ~ ~",
-        "7-execute ~ Node($n : id) ~ QuorumLossGracePeriod($n, 5000) ~ 6:21 `QuorumLossGracePeriod` ~ a condition is missing that excludes the other rule",
-        "3-score ~ $c : ColocationPair(id == \"x\") ~ $c.withInfluence(true).withPull(Score.ZERO) ~ 6:17 `Colocation` ~ a condition is missing that excludes the other rule",
+        "7-execute ~ Node($n : id) ~ QuorumLossGracePeriod($n, 5000) ~ 6:21 `QuorumLossGracePeriod` ~ add a condition that excludes the other rule",
+        "3-score ~ $c : ColocationPair(id == \"x\") ~ $c.withInfluence(true).withPull(Score.ZERO) ~ 6:17 `Colocation` ~ add a condition that excludes the other rule",
         "3-score ~ ColocationPair($a : primary, $b : dependent) ~ Colocation(\"x\" + $a, $a, null, $b, null, \"rack\", Score.INFINITY, true) ~ ~",
-        "4-place ~ ClusterOption(name == \"batch-limit\", value == \"7\") ~ PlacementStrategy(true, true, true) ~ 6:21 `PlacementStrategy` ~ a condition is missing that excludes the other rule",
+        "4-place ~ ClusterOption(name == \"batch-limit\", value == \"7\") ~ PlacementStrategy(true, true, true) ~ 6:21 `PlacementStrategy` ~ add a condition that excludes the other rule",
       })
   void findsMistakeAndAcceptsRightRule(
       String stage, String when, String conclusion, String place, String suggestion) {
@@ -112,7 +112,7 @@ class SuspiciousRuleFinderTest {
     String declaration = "declare Hot\n  node : String\nend\n";
     String reading = RuleFolderWriter.ruleText("Own", "  Hot(node == \"n1\")", "");
     assertEquals(
-        "a rule that concludes it is missing",
+        "add a rule that concludes it",
         find("3-score", declaration + reading).get(0).suggestion());
     String concluding =
         RuleFolderWriter.ruleText("Other", "  Node($n : id)", "  insertLogical(new Hot($n));");
@@ -156,7 +156,7 @@ class SuspiciousRuleFinderTest {
     assertEquals(
         List.of(
             "rules: found `no rule that concludes MemberNodeUnavailable, Usable`, expected one, because these facts are read\n"
-                + "Maybe `2-fence/usable-nodes.drl` is missing, which Drover comes with"),
+                + "hint: restore the built-in file `2-fence/usable-nodes.drl`"),
         describe(new RuleFolder(Path.of("rules"), files)));
 
     files = new ArrayList<>(SHIPPED.files());
@@ -171,7 +171,7 @@ class SuspiciousRuleFinderTest {
     assertEquals(
         List.of(
             "rules/3-scores: found `3-scores`, expected a stage whose rules Drover runs: one of `1-assess`, `2-fence`, `3-score`, `4-place`, `5-act`, `6-order`, `7-execute`\n"
-                + "Maybe `3-score` is meant"),
+                + "hint: did you mean `3-score`?"),
         describe(new RuleFolder(Path.of("rules"), files)));
 
     List<RuleProblem> problems =

@@ -54,7 +54,7 @@ class RuleFolderTest {
   void reportsMissingFolder() {
     assertEquals(
         temp
-            + "/none: found `nothing`, expected a folder with rules\nMaybe the right folder goes after --rules",
+            + "/none: found `nothing`, expected a directory with rules\nhint: specify the directory with `--rules`",
         problem(temp.resolve("none")));
   }
 
@@ -77,7 +77,7 @@ class RuleFolderTest {
   void reportsFileThatIsNotUtf8() throws IOException {
     Files.createDirectory(temp.resolve("1-a"));
     Files.write(temp.resolve("1-a/a.drl"), new byte[] {(byte) 0xff, (byte) 0xfe});
-    assertTrue(problem(temp).endsWith("found `bytes that are no UTF-8`, expected text in UTF-8"));
+    assertTrue(problem(temp).endsWith("found `invalid UTF-8`, expected text in UTF-8"));
   }
 
   @Test

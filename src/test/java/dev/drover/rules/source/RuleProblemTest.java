@@ -25,13 +25,13 @@ class RuleProblemTest {
       delimiter = '|',
       quoteCharacter = '^',
       value = {
-        "  Sen($n : node)         | 4:3: found `Sen`, expected a fact that the file imports | `Seen` is meant",
-        "  Seen(onlin, $n : node) | 4:8: found `onlin`, expected something that `Seen` has | `online` is meant",
-        "  Seen($n : nod)         | 4:13: found `nod`, expected something that `Seen` has | `node` is meant",
+        "  Sen($n : node)         | 4:3: found `Sen`, expected a fact that the file imports | did you mean `Seen`?",
+        "  Seen(onlin, $n : node) | 4:8: found `onlin`, expected a field or method of `Seen` | did you mean `online`?",
+        "  Seen($n : nod)         | 4:13: found `nod`, expected a field or method of `Seen` | did you mean `node`?",
         "  Seen($n node)          | 4:11: found `node`, expected a condition such as `Fact(field == $other)` |",
-        "  Seen($n : node         | 5:1: found `then`, expected the end of the condition before it | a `)` is missing",
-        "  Seen($n : node) Usable(node == $m) | 4:34: found `$m`, expected a variable that a condition of this rule binds | `$n` is meant",
-        "  Seen($n : node) accumulate(Usable($u : node); $c : cuont($u)) | 4:54: found `cuont`, expected a function such as `count` or `collectList` | `count` is meant",
+        "  Seen($n : node         | 5:1: found `then`, expected the end of the condition before it | add the missing `)`",
+        "  Seen($n : node) Usable(node == $m) | 4:34: found `$m`, expected a variable that a condition of this rule binds | did you mean `$n`?",
+        "  Seen($n : node) accumulate(Usable($u : node); $c : cuont($u)) | 4:54: found `cuont`, expected a function such as `count` or `collectList` | did you mean `count`?",
       })
   void reportsPositionOfWrongCondition(String when, String problem, String suggestion) {
     assertProblem(when.replaceAll("^(?! )", "  "), CONCLUSION, problem, suggestion);
@@ -42,8 +42,8 @@ class RuleProblemTest {
       delimiter = '|',
       quoteCharacter = '^',
       value = {
-        "insertLogical(new Usble($n));   | 6:21: found `Usble`, expected a fact that the file imports | `Usable` is meant",
-        "insertLogical(new Usable($m));  | 6:28: found `$m`, expected a variable that a condition of this rule binds | `$n` is meant",
+        "insertLogical(new Usble($n));   | 6:21: found `Usble`, expected a fact that the file imports | did you mean `Usable`?",
+        "insertLogical(new Usable($m));  | 6:28: found `$m`, expected a variable that a condition of this rule binds | did you mean `$n`?",
         "insertLogical(new Isolate($n));   | 6:17: found `new Isolate(String)`, expected `new Isolate(String node, int spares)` |",
         "insertLogical(new Usable($n))   | 5:1: found `then`, expected `;` in the conclusion |",
       })
@@ -60,7 +60,7 @@ class RuleProblemTest {
             "1-a/a.drl",
             RuleFolderWriter.ruleText("r", "  $s : Seen(online) $u : Isolate()", then));
     assertEquals(
-        List.of("6:32: node `node()` is meant", "6:41: spares `spares()` is meant"),
+        List.of("6:32: node did you mean `node()`?", "6:41: spares did you mean `spares()`?"),
         problems(folder).stream()
             .map(
                 one ->
@@ -94,7 +94,7 @@ class RuleProblemTest {
         List.of(
             temp.resolve("1-a/a.drl")
                 + ":2:8: found `dev.drover.model.sample.Sene`, expected a class to import\n"
-                + "Maybe `dev.drover.model.sample.Seen` is meant"),
+                + "hint: did you mean `dev.drover.model.sample.Seen`?"),
         problems(folder).stream().map(RuleProblem::toString).toList());
   }
 
@@ -121,7 +121,7 @@ class RuleProblemTest {
             temp, "1-a/a.drl", RuleFolderWriter.ruleText("A rule", when, then));
     String text = temp.resolve("1-a/a.drl") + ":" + problem + " in rule `A rule`";
     assertEquals(
-        List.of(suggestion == null ? text : text + "\nMaybe " + suggestion),
+        List.of(suggestion == null ? text : text + "\nhint: " + suggestion),
         problems(folder).stream().map(RuleProblem::toString).toList());
   }
 

@@ -138,7 +138,7 @@ class SimulationPageTest {
             "--output-as=html",
             FAILOVER,
             other));
-    assertTrue(err.toString().contains("Maybe `--output-dir` is meant"), err::toString);
+    assertTrue(err.toString().contains("hint: use `--output-dir`"), err::toString);
     run("simulate", "--output-as=html", "--output-dir", folder.toString(), FAILOVER, other);
     assertEquals(
         "standby",

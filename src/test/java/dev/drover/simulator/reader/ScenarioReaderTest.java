@@ -255,7 +255,7 @@ class ScenarioReaderTest {
         "`no-quorum-policy` is meant",
         findProblem("{cluster-options: {no-quorum-polcy: stop}}", "").suggestion());
     assertEquals(
-        "the name of a fence device", findProblem("{fence-device-breaks: web}", "").expected());
+        "the name of a fencing device", findProblem("{fence-device-breaks: web}", "").expected());
     assertEquals("2 events", findProblem("{standby: a, unstandby: b}", "").found());
     assertEquals(
         "0", findProblem("{fails: {resource: web, operation: stop, code: 0}}", "").found());

@@ -86,6 +86,21 @@ class SiteFileReaderTest {
   }
 
   @Test
+  void renamedKeysMeanTheSameAsTheFormerOnes() throws InputException {
+    String renamed = FULL.replace("patience", "grace-periods").replace("standstill", "hang").replace("at-once", "max-concurrent");
+    assertEquals(SITE, SiteFileReader.read(renamed, "site.yaml", ETC));
+    assertProblems(
+        FULL + "grace-periods: {}",
+        "site.yaml:%d:1: found `grace-periods`, expected `grace-periods` or its former name, not both".formatted(FULL.lines().count() + 1));
+  }
+
+  @Test
+  void writesNoRenamedKeyForDefaults() throws InputException {
+    String text = SiteFileWriter.write(SiteFileReader.read("cluster: c\nnode: a\nrole: member\nmembers: {a: a}", "site.yaml", ETC));
+    assertEquals(List.of(), SiteFileReader.FORMER_KEYS.values().stream().filter(text::contains).toList());
+  }
+
+  @Test
   void readsWhatSiteFileWriterWrites() throws InputException {
     assertEquals(
         SITE, SiteFileReader.read(SiteFileWriter.write(SITE), "site.yaml", Path.of("/other")));
@@ -160,8 +175,8 @@ class SiteFileReaderTest {
     assertProblems(
         "cluster: shop\nnode: alice\nrole: member\nmembers: {alice: a}\nheartbaet: {missed: 3}",
         """
-        site.yaml:5:1: found `heartbaet`, expected one of cluster, node, role, data, members, tls, heartbeat, election, patience, resource-agents, reach, watchdog, agents, metrics in a site
-        Maybe `heartbeat` is meant""");
+        site.yaml:5:1: found `heartbaet`, expected one of cluster, node, role, data, members, tls, heartbeat, election, grace-periods, resource-agents, reach, watchdog, agents, metrics in a site
+        hint: did you mean `heartbeat`?""");
   }
 
   @Test
@@ -191,9 +206,9 @@ class SiteFileReaderTest {
     assertProblems(
         "node: alice",
         """
-        site.yaml:1:1: found a site without `cluster`, expected that key too
-        site.yaml:1:1: found a site without `role`, expected that key too
-        site.yaml:1:1: found a site without `members`, expected that key too""");
+        site.yaml:1:1: found a site without `cluster`, expected that key
+        site.yaml:1:1: found a site without `role`, expected that key
+        site.yaml:1:1: found a site without `members`, expected that key""");
   }
 
   @Test
@@ -231,12 +246,12 @@ class SiteFileReaderTest {
         "{cluster: shop, node: alcie, role: member, members: {alice: a}}",
         """
         site.yaml:1:23: found `alcie`, expected the name of a member that is listed under members
-        Maybe `alice` is meant""");
+        hint: did you mean `alice`?""");
     assertProblems(
         "{cluster: shop, node: alice, role: agent, members: {alice: a}}",
         """
         site.yaml:1:36: found `agent`, expected member, like the entry of `alice` under members
-        Maybe `member` is meant""");
+        hint: did you mean `member`?""");
   }
 
   @Test

@@ -121,7 +121,7 @@ class TlsCredentialsTest {
   void waitsForCertificateOfNewKey() throws Exception {
     SiteConfiguration.TlsFiles renewed = issueFiles(authority, "alice");
     replaceFiles(renewed.key(), files.key());
-    assertRejected("is not the key of the certificate");
+    assertRejected("does not match the certificate");
     assertFalse(credentials.reloadIfChanged(now), "the same problem is reported once");
     replaceFiles(renewed.certificate(), files.certificate());
     assertTrue(credentials.reloadIfChanged(now));

@@ -26,7 +26,7 @@ public final class AgentAdvice {
   private static final String MONITOR = "monitor";
   private static final String INTERVAL = "interval";
 
-  /** Actions that are no part of running a resource. */
+  /** Actions that are not part of running a resource. */
   private static final Set<String> IGNORED_ACTIONS = Set.of("meta-data", "validate-all");
 
   private final List<NamedOperation> operations;

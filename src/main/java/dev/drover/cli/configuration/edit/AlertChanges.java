@@ -39,7 +39,7 @@ public final class AlertChanges {
    */
   public void create(String name, String program, WordSections words) throws InputException {
     if (names().contains(name)) {
-      throw document.problem(name, "a new name", "`drover alert update " + name + "` is meant");
+      throw document.problem(name, "a new name", "use `drover alert update " + name + "` to change the alert");
     }
     YamlNode.Mapping alert = YamlNodes.with(YamlNodes.map(), NAME, YamlNodes.text(name));
     alert = YamlNodes.with(alert, PATH, YamlNodes.text(program));
@@ -82,7 +82,7 @@ public final class AlertChanges {
     if (variables.containsKey("description")) {
       throw new InvalidWordsException(
           "description=" + variables.get("description"),
-          "no description, for which a cluster file has comments");
+          "no description: use a comment in the cluster file instead");
     }
     YamlNode.Mapping changed = withLists(withSettings(alert, variables, words), words);
     replace(
@@ -236,7 +236,7 @@ public final class AlertChanges {
       throw document.problem(
           name,
           "a recipient that only one alert has",
-          "`%s-recipient-%d` is meant"
+          "use its ID, such as `%s-recipient-%d`"
               .formatted(YamlNodes.getText(first.alert(), NAME), first.index() + 1));
     }
     return found.get(0);

@@ -42,7 +42,7 @@ public final class ClusterDocument {
     return root;
   }
 
-  /** Returns what the user should know about the change, beside what the command asked for. */
+  /** Returns what the user should know about the change, in addition to what the command asked for. */
   public List<String> notes() {
     return notes;
   }
@@ -51,7 +51,7 @@ public final class ClusterDocument {
     notes.add(note);
   }
 
-  /** Returns the resources that the command is meant to affect, with their members. */
+  /** Returns the resources that the command should affect, with their members. */
   public Set<String> subjects() {
     return subjects;
   }
@@ -195,9 +195,7 @@ public final class ClusterDocument {
     return problem(
         found,
         expected,
-        SpellingSuggestion.closest(found, known)
-            .map(closest -> "`" + closest + "` is meant")
-            .orElse(null));
+        SpellingSuggestion.hint(found, known));
   }
 
   public InputException problem(String found, String expected, @Nullable String suggestion) {

@@ -129,7 +129,7 @@ public final class ConstraintChanges {
    * Adds a constraint on sets of resources.
    *
    * @param key {@code order-sets}, {@code colocate-sets} or {@code sets} for a ticket
-   * @param constraint what the constraint contains beside the sets
+   * @param constraint what the constraint contains besides the sets
    * @param sections with the names and settings of a set after each {@code set}, and the options of
    *     the constraint after {@code setoptions}
    */
@@ -209,7 +209,7 @@ public final class ConstraintChanges {
   public void deleteMatching(String description, Predicate<YamlNode.Mapping> isMeant)
       throws InputException {
     if (!removeIf(isMeant)) {
-      throw document.problem("no such constraint", description, "`drover constraint` lists them");
+      throw document.problem("no such constraint", description, "run `drover constraint` to list them");
     }
   }
 

@@ -163,7 +163,7 @@ public final class LocationChanges {
     List<String> expression = words.subList(optionCount, words.size());
     if (expression.isEmpty()) {
       throw new InvalidWordsException(
-          String.join(" ", words), "an expression after that, such as `rack eq r1`");
+          String.join(" ", words), "an expression after it, such as `rack eq r1`");
     }
     LocatedResource located = LocatedResource.parse(resource);
     YamlNode.Mapping constraint = located.toYaml();

@@ -77,7 +77,7 @@ final class OperationChanges {
     return result;
   }
 
-  /** Adds operations beside those of the same name. */
+  /** Adds operations, and keeps those of the same name. */
   static YamlNode add(@Nullable YamlNode old, List<NamedOperation> operations) {
     YamlNode result = old == null ? YamlNodes.map() : old;
     for (NamedOperation operation : operations) {

@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration.edit;
 
+import dev.drover.format.SpellingSuggestion;
 import dev.drover.cli.configuration.edit.OperationChanges.NamedOperation;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.InputException;
@@ -66,7 +67,7 @@ public final class ResourceChanges {
     }
     if (advice.isMissing() && !AgentId.parse(agent).isFenceDevice()) {
       document.addNote(
-          "Warning: the metadata of `%s` are unavailable, so its advised timeouts and monitors are not set"
+          "warning: the metadata of `%s` are unavailable, so its recommended timeouts and monitors are not set"
               .formatted(agent));
     }
     if (advice.providesUnfencing()) {
@@ -102,7 +103,7 @@ public final class ResourceChanges {
       throw document.problem(
           name,
           "a primitive, which has parameters and operations",
-          "`drover resource meta " + name + "` is meant");
+          "use `drover resource meta " + name + "` to change its options");
     }
     YamlNode.Mapping edited =
         with(
@@ -120,7 +121,7 @@ public final class ResourceChanges {
     changeOptions(name, SettingWords.parseOptions(words.after("meta"), OPTION_SCOPES));
   }
 
-  /** Adds an operation beside those of the same name. */
+  /** Adds an operation, and keeps those of the same name. */
   public void addOperation(String name, List<String> words) throws InputException {
     YamlNode.Mapping old = document.resource(name);
     replace(
@@ -281,13 +282,13 @@ public final class ResourceChanges {
       YamlNode.Mapping resource = document.resource(name);
       YamlNode.Mapping parent = parent(name);
       if (!ResourceTree.kind(resource).equals("primitive")) {
-        throw document.problem(name, "a primitive, as members of a group are", null);
+        throw document.problem(name, "a primitive, because groups contain only primitives", null);
       }
       if (parent != null && !ResourceTree.kind(parent).equals("group")) {
         throw document.problem(
             name,
-            "a resource that is no clone or bundle",
-            "first use `drover resource unclone " + name + "`");
+            "a resource that is not in a clone or bundle",
+            "run `drover resource unclone " + name + "` first");
       }
       primitives.add(resource);
     }
@@ -316,7 +317,7 @@ public final class ResourceChanges {
     YamlNode.Mapping parent = parent(group);
     if (parent != null && !(kept.isEmpty() && removed.size() == 1)) {
       throw document.problem(
-          group, "a group that is no clone", "first use `drover resource unclone " + group + "`");
+          group, "a group that is not cloned", "run `drover resource unclone " + group + "` first");
     }
     document.addSubject(group);
     List<String> before = document.resourceNames();
@@ -341,8 +342,8 @@ public final class ResourceChanges {
     if (parent != null || !List.of("primitive", "group").contains(ResourceTree.kind(resource))) {
       throw document.problem(
           name,
-          "a primitive or group that is no member of another resource",
-          parent == null ? null : "`" + ResourceTree.name(parent) + "` is meant");
+          "a primitive or group that is not a member of another resource",
+          parent == null ? null : SpellingSuggestion.didYouMean(ResourceTree.name(parent)));
     }
     document.replaceResource(name, List.of(cloneOf(resource, words, isPromotable)));
     document.addSubject(name);

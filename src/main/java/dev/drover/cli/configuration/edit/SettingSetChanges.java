@@ -92,7 +92,7 @@ public final class SettingSetChanges {
     if (!Set.of("id", "score").containsAll(settings.keySet()) || values.isEmpty()) {
       throw new InvalidWordsException(
           "set create " + String.join(" ", words),
-          "`id=NAME` and `score=SCORE` if needed, then `meta` with options, and perhaps `rule`");
+          "`id=NAME` and `score=SCORE` if needed, then `meta` with options, and optionally `rule`");
     }
     YamlNode.Mapping set = YamlNodes.map();
     for (Map.Entry<String, String> setting : settings.entrySet()) {

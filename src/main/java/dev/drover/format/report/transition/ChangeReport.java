@@ -50,7 +50,7 @@ public final class ChangeReport {
 
   /** Returns a line for each warning of a decision. */
   public static Stream<String> warnings(Decision decision) {
-    return decision.assessment().warnings().stream().map(warning -> "Warning: " + warning);
+    return decision.assessment().warnings().stream().map(warning -> "warning: " + warning);
   }
 
   /** Writes the changes of a decision. */

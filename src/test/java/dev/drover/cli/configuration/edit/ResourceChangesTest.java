@@ -90,7 +90,7 @@ class ResourceChangesTest {
                 });
         successes++;
       } catch (InputException impossible) {
-        assertTrue(!impossible.getMessage().contains("cannot change"), () -> before + impossible);
+        assertTrue(!impossible.getMessage().contains("cannot edit"), () -> before + impossible);
         text = before;
       }
       String after = text;

@@ -47,8 +47,8 @@ class ClusterFileCompatibilityCheckTest {
 
   @ParameterizedTest
   @CsvSource({
-    "'{nodes: [a], options: {x-own: 1}}', 'c.yaml:1:24: found `x-own`, expected a word that the first release can read'",
-    "'{nodes: [a], options: [{when: {date: {during: {hours: 1, zone: UTC}}}, values: {}}]}', 'c.yaml:1:58: found `zone`, expected a word that the first release can read'"
+    "'{nodes: [a], options: {x-own: 1}}', 'c.yaml:1:24: found `x-own`, expected a value that release 0.1.0 can read'",
+    "'{nodes: [a], options: [{when: {date: {during: {hours: 1, zone: UTC}}}, values: {}}]}', 'c.yaml:1:58: found `zone`, expected a value that release 0.1.0 can read'"
   })
   void rejectsWordsThatTheFirstReleaseCannotRead(String text, String problem) throws Exception {
     ClusterFileCompatibilityCheck check =

@@ -1,0 +1,44 @@
+package dev.drover.cli.common;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+/** A writer for a terminal that shows colours. {@link Highlighter} colours text for no other. */
+public final class ColorWriter extends PrintWriter {
+  ColorWriter(OutputStream stream) {
+    super(stream, true, StandardCharsets.UTF_8);
+  }
+
+  /**
+   * Creates a writer for a standard stream. It is a {@code ColorWriter} if the stream is a terminal
+   * and the environment allows colour.
+   *
+   * @param descriptor 1 for standard output, 2 for standard error
+   */
+  public static PrintWriter open(OutputStream stream, int descriptor) {
+    return open(stream, Path.of("/proc/self/fd", Integer.toString(descriptor)), System.getenv());
+  }
+
+  static PrintWriter open(OutputStream stream, Path link, Map<String, String> environment) {
+    return environment.getOrDefault("NO_COLOR", "").isEmpty()
+            && !environment.getOrDefault("TERM", "dumb").equals("dumb")
+            && isTerminal(link)
+        ? new ColorWriter(stream)
+        : new PrintWriter(stream, true, StandardCharsets.UTF_8);
+  }
+
+  /** Checks one stream, which {@link System#console()} cannot do. */
+  private static boolean isTerminal(Path link) {
+    try {
+      String device = Files.readSymbolicLink(link).toString();
+      return device.startsWith("/dev/pts/") || device.startsWith("/dev/tty");
+    } catch (IOException unknown) {
+      return false;
+    }
+  }
+}

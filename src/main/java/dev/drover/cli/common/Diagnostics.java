@@ -1,0 +1,67 @@
+package dev.drover.cli.common;
+
+import dev.drover.format.InputException;
+import dev.drover.format.PrintableText;
+import dev.drover.rules.source.InvalidRulesException;
+import java.io.PrintWriter;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Prints errors and warnings. A message is the cause, with its position if it has one, and then
+ * lines that begin with {@code hint:}. Only this class adds {@code error:}.
+ */
+public final class Diagnostics {
+  private Diagnostics() {}
+
+  public static void error(PrintWriter err, String message) {
+    print(err, "error: " + message);
+  }
+
+  /** Prints an error for each problem of a failure. */
+  public static void error(PrintWriter err, Throwable failure) {
+    messages(failure).forEach(message -> error(err, message));
+  }
+
+  public static void warning(PrintWriter err, String message) {
+    print(err, "warning: " + message);
+  }
+
+  private static void print(PrintWriter err, String message) {
+    // Messages quote arguments and the output of programs, which may contain control characters.
+    String text = message.stripTrailing().lines().collect(Collectors.joining("\n"));
+    err.println(Highlighter.DIAGNOSTICS.apply(PrintableText.of(text), err));
+    err.flush();
+  }
+
+  /** Returns a message for each problem of a failure that a user can cause. */
+  public static List<String> messages(Throwable failure) {
+    if (failure instanceof InputException invalid) {
+      return invalid.problems().stream().map(Object::toString).toList();
+    }
+    if (failure instanceof InvalidRulesException invalid) {
+      return invalid.problems().stream().map(Object::toString).toList();
+    }
+    if (failure instanceof FileSystemException file) {
+      return List.of(file.getFile() + ": " + reason(file));
+    }
+    return List.of(failure.getMessage() == null ? failure.toString() : failure.getMessage());
+  }
+
+  private static String reason(FileSystemException failure) {
+    if (failure instanceof NoSuchFileException) {
+      return "file not found";
+    }
+    if (failure instanceof FileAlreadyExistsException) {
+      return "already exists";
+    }
+    if (failure instanceof AccessDeniedException) {
+      return "permission denied";
+    }
+    return failure.getReason() == null ? failure.toString() : failure.getReason();
+  }
+}
