@@ -72,7 +72,7 @@ final class ErrorReporter implements IExecutionExceptionHandler {
     }
     String message = String.valueOf(error.getMessage());
     boolean isFromPicocli =
-        error.getClass() != ParameterException.class || error.getArgSpec() != null;
+        error.getClass() != ParameterException.class || error.getArgSpec() != null || error.getValue() != null;
     return isFromPicocli ? Character.toLowerCase(message.charAt(0)) + message.substring(1) : message;
   }
 

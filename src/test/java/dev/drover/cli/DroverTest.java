@@ -59,6 +59,7 @@ class DroverTest {
     "ruls | unknown command `ruls` | did you mean `rules`? | drover",
     "cluster verfy | unknown command `verfy` | did you mean `verify`? | drover cluster",
     "status --ful=1 | unknown option `--ful` | did you mean `--full`? | drover status",
+    "help now | unknown subcommand 'now'. | | drover",
     "status now | unexpected argument `now` | | drover status",
     "node standby | missing required parameter: 'NODE' | | drover node standby",
     "status --watch=x | invalid value for option '--watch': 'x' is not an int | | drover status",

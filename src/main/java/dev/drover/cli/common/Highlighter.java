@@ -16,7 +16,7 @@ public enum Highlighter {
       Colors.GREEN),
   STATUS(
       "^(?:One problem|\\d+ problems):|^Failed .*:$|(?<=[ (])(?:FAILED|UNCLEAN|OFFLINE|WITHOUT)\\b",
-      "^Not Running:|(?<=\\t |\\* )Stopped\\b|(?<=: )(?:standby|maintenance|pending|not reached)\\b",
+      "^Not Running:|(?<=\\t |\\* )Stopped\\b|(?<=: )(?:standby|maintenance|pending|unreachable)\\b",
       "^Nothing is wrong\\.|(?<=\\t |\\* )(?:Started|Promoted|Unpromoted|Online)\\b",
       Colors.GREEN);
 

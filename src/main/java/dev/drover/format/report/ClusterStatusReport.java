@@ -189,8 +189,7 @@ public final class ClusterStatusReport {
                     "; %s down since %s"
                         .formatted(link.address(), AssessmentReport.date(link.since())))
             .collect(Collectors.joining());
-    // The JSON output keeps the former word.
-return daemon.node() + ": " + daemon.state().replace("coordinates", "leads") + version + down;
+    return daemon.node() + ": " + daemon.state() + version + down;
   }
 
   /** Writes a section, unless it is empty. */

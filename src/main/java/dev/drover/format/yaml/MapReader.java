@@ -81,23 +81,24 @@ public final class MapReader {
   }
 
   /**
-   * Opens a map in which some keys may have their former names.
+   * Returns a map in which keys of earlier releases have their current names.
    *
-   * @param formerKeys the current name for each former one
+   * @param currentKeys the current key by the former one
    */
-  public static MapReader open(
-      YamlNode node, String description, List<String> knownKeys, Map<String, String> formerKeys, ProblemCollector problems) {
+  public static YamlNode withCurrentKeys(YamlNode node, Map<String, String> currentKeys, ProblemCollector problems) {
     if (!(node instanceof YamlNode.Mapping map)) {
-      return open(node, description, knownKeys, problems);
+      return node;
     }
     Map<String, YamlNode.Entry> entries = new LinkedHashMap<>();
-    map.entries().forEach((key, entry) -> {
-      String current = formerKeys.getOrDefault(key, key);
-      if (entries.put(knownKeys.contains(current) ? current : key, entry) != null) {
-        problems.add(entry.keyPosition(), key, "`" + current + "` or its former name, not both", null);
+    map.entries().forEach((key, field) -> {
+      String current = currentKeys.getOrDefault(key, key);
+      if (!current.equals(key) && map.entries().containsKey(current)) {
+        problems.add(field.keyPosition(), key, "only its current name `" + current + "`", "merge the two into `" + current + "`");
+      } else {
+        entries.put(current, field);
       }
     });
-    return open(new YamlNode.Mapping(entries, map.position()), description, knownKeys, problems);
+    return new YamlNode.Mapping(entries, map.position());
   }
 
   /** Creates a reader for a map whose keys the user can choose. */

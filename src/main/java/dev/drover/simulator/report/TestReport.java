@@ -36,7 +36,7 @@ public final class TestReport {
     return ScenarioReport.of(result.scenario().name(), result.steps(), true);
   }
 
-  /** Sums up the results in a line, such as {@code 2 of 30 scenarios failed (1.2 s)}. */
+  /** Sums up the results in a line, such as {@code 2 of 30 scenarios fail (1.2 s)}. */
   public static String summary(List<TestResult> results, int unreadableFiles, Duration duration) {
     long failed = results.stream().filter(result -> !result.holds()).count();
     String scenarios = count(results.size(), "scenario");

@@ -81,8 +81,7 @@ public final class SiteFileReader {
       throws InputException {
     ProblemCollector problemCollector = ProblemCollector.forStoredText(source);
     MapReader mapReader =
-        MapReader.open(
-            YamlTreeReader.parse(text, problemCollector), "a site", KEYS, FORMER_KEYS, problemCollector);
+        MapReader.open(MapReader.withCurrentKeys(YamlTreeReader.parse(text, problemCollector), FORMER_KEYS, problemCollector), "a site", KEYS, problemCollector);
     return new SiteFileReader(problemCollector, mapReader, folder).readSite();
   }
 

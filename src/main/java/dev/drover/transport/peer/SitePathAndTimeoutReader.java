@@ -160,6 +160,6 @@ final class SitePathAndTimeoutReader {
 
   private MapReader open(@Nullable YamlNode node, String what, List<String> known) {
     YamlNode presentNode = node == null ? new YamlNode.Mapping(Map.of(), TextPosition.START) : node;
-    return MapReader.open(presentNode, what, known, SiteFileReader.FORMER_KEYS, problemCollector);
+    return MapReader.open(MapReader.withCurrentKeys(presentNode, SiteFileReader.FORMER_KEYS, problemCollector), what, known, problemCollector);
   }
 }

@@ -91,7 +91,7 @@ class CibWarningsTest {
         configuration.resources().get(0).operations().stream().map(OperationConfig::id).toList());
     assertEquals(
         List.of(
-            "c:5:3: found `monitor` again with the interval 1min, expected another interval than in"
+            "c:5:3: found `monitor` again with the interval 1min, expected another interval than on"
                 + " line 4, because only the first one is used"),
         warnings);
   }

@@ -152,7 +152,7 @@ class ClusterStatusReportTest {
 
         Daemon Status:
           * pcmk1: follows, 1 of 2 links; 10.1.0.1:7800 down since NOW
-          * pcmk2: leads (0.1.0)
+          * pcmk2: coordinates (0.1.0)
         """,
         ClusterStatusReport.of(recorded.statusData(pending), Set.of()).replace(now, "NOW"));
   }

@@ -91,7 +91,7 @@ class SiteFileReaderTest {
     assertEquals(SITE, SiteFileReader.read(renamed, "site.yaml", ETC));
     assertProblems(
         FULL + "grace-periods: {}",
-        "site.yaml:%d:1: found `grace-periods`, expected `grace-periods` or its former name, not both".formatted(FULL.lines().count() + 1));
+        "site.yaml:%d:1: found `patience`, expected only its current name `grace-periods`\nhint: merge the two into `grace-periods`".formatted(FULL.substring(0, FULL.indexOf("patience")).lines().count() + 1));
   }
 
   @Test
