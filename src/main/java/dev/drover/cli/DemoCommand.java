@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
     name = "demo",
     description = {
       "Try out a live cluster on this machine.",
-"Two members and a witness run as processes on 127.0.0.1, with dummy services and a fencing device that kills nodes.",
+      "Two members and a witness run as processes on 127.0.0.1, with dummy services and a fencing device that kills nodes.",
       "The prompt shows what to try. `quit`, the end of the input or Ctrl-C stops the cluster."
     },
     footerHeading = "%nExample:%n",

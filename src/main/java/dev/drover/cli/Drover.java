@@ -1,8 +1,6 @@
 package dev.drover.cli;
 
-import picocli.CommandLine.Help;
 import dev.drover.cli.common.ColorWriter;
-import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.configuration.AlertCommand;
 import dev.drover.cli.configuration.AttributeCommand;
@@ -30,15 +28,14 @@ import dev.drover.cli.status.EventsCommand;
 import dev.drover.cli.status.QuorumCommand;
 import dev.drover.cli.status.StatusCommand;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help;
 import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
@@ -48,8 +45,7 @@ import picocli.CommandLine.Spec;
 /** Starts the {@code drover} command line. */
 @Command(
     name = "drover",
-    description =
-        "Keep services running on a cluster of machines, with rules that decide where.",
+    description = "Keep services running on a cluster of machines, with rules that decide where.",
     subcommands = {
       WorkerDaemonCommand.class,
       AlertCommand.class,
@@ -121,9 +117,11 @@ public final class Drover implements Runnable {
                 : new CommandLine(onlyCommand).setCommandName("drover " + args[0]))
             .setOut(out)
             .setErr(err)
-.setColorScheme(Help.defaultColorScheme(out instanceof ColorWriter ? Help.Ansi.ON : Help.Ansi.OFF))
+            .setColorScheme(
+                Help.defaultColorScheme(out instanceof ColorWriter ? Help.Ansi.ON : Help.Ansi.OFF))
             .setExecutionExceptionHandler(new ErrorReporter())
-            .setParameterExceptionHandler((error, parsedArgs) -> ErrorReporter.reportUsageError(error, args))
+            .setParameterExceptionHandler(
+                (error, parsedArgs) -> ErrorReporter.reportUsageError(error, args))
             .setCaseInsensitiveEnumValuesAllowed(true)
             .setUnmatchedOptionsArePositionalParams(
                 !isSimulation && PacemakerArguments.containNegativeScore(args))
@@ -161,8 +159,6 @@ public final class Drover implements Runnable {
   public void run() {
     throw new ParameterException(spec.commandLine(), "expected a command such as `drover status`");
   }
-
-
 
   /** Provides the version of the jar. */
   static final class Version implements IVersionProvider {

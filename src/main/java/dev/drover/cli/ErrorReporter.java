@@ -1,12 +1,10 @@
 package dev.drover.cli;
 
 import static dev.drover.format.SpellingSuggestion.hintLine;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.UnmatchedArgumentException;
-import picocli.CommandLine.ParameterException;
-import dev.drover.cli.configuration.PacemakerArguments;
+
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.configuration.PacemakerArguments;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -18,7 +16,10 @@ import java.util.List;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Prints errors for users, and writes a crash file for internal errors. */
 final class ErrorReporter implements IExecutionExceptionHandler {
@@ -50,10 +51,7 @@ final class ErrorReporter implements IExecutionExceptionHandler {
         error.getCommandLine().getErr(),
         PacemakerArguments.explain(args)
             .orElse(
-                describe(error, command)
-                    + "\nhint: see `"
-                    + command.qualifiedName()
-                    + " --help`"));
+                describe(error, command) + "\nhint: see `" + command.qualifiedName() + " --help`"));
     return ExitCode.USAGE.number();
   }
 
@@ -72,8 +70,12 @@ final class ErrorReporter implements IExecutionExceptionHandler {
     }
     String message = String.valueOf(error.getMessage());
     boolean isFromPicocli =
-        error.getClass() != ParameterException.class || error.getArgSpec() != null || error.getValue() != null;
-    return isFromPicocli ? Character.toLowerCase(message.charAt(0)) + message.substring(1) : message;
+        error.getClass() != ParameterException.class
+            || error.getArgSpec() != null
+            || error.getValue() != null;
+    return isFromPicocli
+        ? Character.toLowerCase(message.charAt(0)) + message.substring(1)
+        : message;
   }
 
   private static String crashFileNote(Throwable failure) {

@@ -101,7 +101,9 @@ public final class DurableFiles {
     }
   }
 
-  /** Moves a file or directory to another name in the same directory, and replaces an existing file. */
+  /**
+   * Moves a file or directory to another name in the same directory, and replaces an existing file.
+   */
   public static void replace(Path from, Path to) throws IOException {
     Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     syncFolder(parentOf(to));
@@ -131,8 +133,8 @@ public final class DurableFiles {
   }
 
   /**
-   * Deletes a file, or a directory with its content, if the path exists. After a power failure it may
-   * exist again, which does not matter for temporary files.
+   * Deletes a file, or a directory with its content, if the path exists. After a power failure it
+   * may exist again, which does not matter for temporary files.
    *
    * @return whether the path existed
    */

@@ -94,8 +94,7 @@ public record OptionDefinition(
             + "|True|False|On|Off|Yes|No|Y|N|TRUE|FALSE|ON|OFF|YES|NO"),
     INTEGER("an integer", "[+-]?\\d{1,9}"),
     SCORE(
-        "a score: an integer, INFINITY or -INFINITY",
-        "[+-]?(\\d{1,9}|INFINITY)|red|yellow|green"),
+        "a score: an integer, INFINITY or -INFINITY", "[+-]?(\\d{1,9}|INFINITY)|red|yellow|green"),
     DURATION(
         "a duration such as 30s, 5min or PT1H",
         "\\+?\\d{1,9}(ms|msec|us|usec|s|sec|m|min|h|hr)?|P(?=.)(\\d+[YMWD])*(T(\\d+[HMS])+)?"),

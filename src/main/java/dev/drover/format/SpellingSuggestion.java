@@ -1,10 +1,10 @@
 package dev.drover.format;
 
-import org.jspecify.annotations.Nullable;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the known word that is closest to an unknown one. */
 public final class SpellingSuggestion {

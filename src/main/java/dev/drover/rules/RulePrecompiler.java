@@ -29,8 +29,8 @@ public final class RulePrecompiler {
   /**
    * Compiles the rules, unless their classes are up to date.
    *
-   * @param args the rules directory, which need not exist, and the directory of classes; the directory of
-   *     sources
+   * @param args the rules directory, which need not exist, and the directory of classes; the
+   *     directory of sources
    */
   public static void main(String[] args) throws Exception {
     Path classes = Path.of(args[1]);

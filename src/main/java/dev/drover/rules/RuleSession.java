@@ -201,8 +201,7 @@ public final class RuleSession implements AutoCloseable {
   /** Creates a problem with the most similar name that exists. */
   public RuleProblem createUnknownNameProblem(
       Conclusion conclusion, String found, String expected, Set<String> knownNames) {
-    String suggestion =
-        SpellingSuggestion.hint(found, knownNames);
+    String suggestion = SpellingSuggestion.hint(found, knownNames);
     return createProblem(conclusion, found, expected, suggestion);
   }
 

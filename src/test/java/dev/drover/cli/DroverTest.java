@@ -1,10 +1,5 @@
 package dev.drover.cli;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.stream.Stream;
-import picocli.CommandLine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,8 +16,13 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 class DroverTest {
   private final StringWriter out = new StringWriter();
@@ -33,17 +33,27 @@ class DroverTest {
   @Test
   void helpListsTheCommandsByTask() {
     assertEquals(0, run("--help"));
-    assertTrue(out.toString().matches("(?s).*\nFence nodes:\n  stonith +Manage [^\n]*\n  fence +Confirm .*"), out::toString);
+    assertTrue(
+        out.toString()
+            .matches("(?s).*\nFence nodes:\n  stonith +Manage [^\n]*\n  fence +Confirm .*"),
+        out::toString);
     assertFalse(out.toString().contains("Commands:"), out::toString);
   }
 
   @Test
   void everyCommandIsInExactlyOneGroup() {
     assertEquals(
-        new CommandLine(new Drover()).getSubcommands().values().stream()
-            .filter(command -> !command.getCommandSpec().usageMessage().hidden())
-            .map(CommandLine::getCommandName).distinct().sorted().toList(),
-        Stream.of(CommandGroup.values()).flatMap(group -> group.commands().stream()).sorted().toList());
+        new CommandLine(new Drover())
+            .getSubcommands().values().stream()
+                .filter(command -> !command.getCommandSpec().usageMessage().hidden())
+                .map(CommandLine::getCommandName)
+                .distinct()
+                .sorted()
+                .toList(),
+        Stream.of(CommandGroup.values())
+            .flatMap(group -> group.commands().stream())
+            .sorted()
+            .toList());
   }
 
   @ParameterizedTest
@@ -55,19 +65,22 @@ class DroverTest {
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', value = {
-    "ruls | unknown command `ruls` | did you mean `rules`? | drover",
-    "cluster verfy | unknown command `verfy` | did you mean `verify`? | drover cluster",
-    "status --ful=1 | unknown option `--ful` | did you mean `--full`? | drover status",
-    "help now | unknown subcommand 'now'. | | drover",
-    "status now | unexpected argument `now` | | drover status",
-    "node standby | missing required parameter: 'NODE' | | drover node standby",
-    "status --watch=x | invalid value for option '--watch': 'x' is not an int | | drover status",
-  })
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "ruls | unknown command `ruls` | did you mean `rules`? | drover",
+        "cluster verfy | unknown command `verfy` | did you mean `verify`? | drover cluster",
+        "status --ful=1 | unknown option `--ful` | did you mean `--full`? | drover status",
+        "help now | unknown subcommand 'now'. | | drover",
+        "status now | unexpected argument `now` | | drover status",
+        "node standby | missing required parameter: 'NODE' | | drover node standby",
+        "status --watch=x | invalid value for option '--watch': 'x' is not an int | | drover status",
+      })
   void usageErrorsHaveTheCommonForm(String words, String cause, String hint, String command) {
     assertEquals(64, run(words.split(" ")));
     assertEquals(
-        "error: %s\n%shint: see `%s --help`\n".formatted(cause, hint == null ? "" : "hint: " + hint + "\n", command),
+        "error: %s\n%shint: see `%s --help`\n"
+            .formatted(cause, hint == null ? "" : "hint: " + hint + "\n", command),
         err.toString());
   }
 
@@ -76,7 +89,9 @@ class DroverTest {
     String cluster = "scenarios/guests/needs-nothing.xml";
     assertEquals(65, run("simulate", cluster, "-u", "wm"));
     assertEquals(
-        "error: " + cluster + ": found `wm`, expected a node of this cluster\nhint: did you mean `vm`?\n",
+        "error: "
+            + cluster
+            + ": found `wm`, expected a node of this cluster\nhint: did you mean `vm`?\n",
         err.toString());
   }
 
@@ -143,7 +158,9 @@ class DroverTest {
   void missingRulesFolderIsReportedWithoutStackTrace() {
     assertEquals(65, run("rules", "--rules", temp.resolve("none").toString()));
     assertEquals(
-        "error: " + temp + "/none: found `nothing`, expected a directory with rules\nhint: specify the directory with `--rules`\n",
+        "error: "
+            + temp
+            + "/none: found `nothing`, expected a directory with rules\nhint: specify the directory with `--rules`\n",
         err.toString());
   }
 

@@ -177,7 +177,7 @@ class InputFilesTest {
     Path file = write("c.txt", bytes(text.replace("\\n", "\n").replace("\\\\", "\\")));
     assertEquals(65, simulate(file.toString()));
     assertTrue(err.toString().startsWith("error: " + file + ": found " + format), err::toString);
-    assertTrue(err.toString().contains("hint: `cibadmin --query"), err::toString);
+    assertTrue(err.toString().contains("hint: run `cibadmin --query"), err::toString);
   }
 
   @Test

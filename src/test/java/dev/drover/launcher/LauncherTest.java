@@ -171,7 +171,8 @@ class LauncherTest {
         """
         error: %s/bin/java has no compiler, which is needed to build Drover
         hint: run `apt-get install openjdk-17-jdk-headless maven` (Debian)
-        """.formatted(javaHome),
+        """
+            .formatted(javaHome),
         start("rules"));
   }
 

@@ -145,7 +145,9 @@ public final class ResourceAgentCommands {
   public static final class DescribeCommand implements Callable<Integer> {
     @Mixin private AgentSource source = new AgentSource();
 
-    @Parameters(paramLabel = "AGENT", description = "The agent, such as `ocf:heartbeat:IPaddr2` or `IPaddr2`.")
+    @Parameters(
+        paramLabel = "AGENT",
+        description = "The agent, such as `ocf:heartbeat:IPaddr2` or `IPaddr2`.")
     private String agent = "";
 
     @Mixin private OutputOption output = new OutputOption();

@@ -198,7 +198,8 @@ public final class ResourceDebugCommand implements Callable<Integer> {
     String ending =
         outcome.status() == OperationResult.TIMEOUT
             ? "timed out after " + timeout
-            : "exited with " + outcome.exitCode()
+            : "exited with "
+                + outcome.exitCode()
                 + " ("
                 + OcfExitCode.describe(outcome.exitCode())
                 + ")";

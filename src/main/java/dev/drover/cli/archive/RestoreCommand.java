@@ -41,8 +41,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Option(
       names = "--force",
-      description =
-          "Accept agents that are not installed, and unknown parameters.")
+      description = "Accept agents that are not installed, and unknown parameters.")
   private boolean isForced;
 
   @Parameters(paramLabel = "FILE", description = "An archive that `drover cluster backup` created.")

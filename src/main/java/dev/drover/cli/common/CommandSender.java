@@ -79,7 +79,8 @@ public final class CommandSender {
   public static CommittedChange requireCommitted(CommandResponse response) throws IOException {
     CommittedChange change = FailedCommandException.requireSuccess(response).result().change();
     if (change == null) {
-      throw new IOException("the leader did not confirm the change\nhint: check the result with `drover status`");
+      throw new IOException(
+          "the leader did not confirm the change\nhint: check the result with `drover status`");
     }
     return change;
   }
@@ -110,6 +111,4 @@ public final class CommandSender {
   public void warn(String text) {
     Diagnostics.warning(err, text);
   }
-
-
 }

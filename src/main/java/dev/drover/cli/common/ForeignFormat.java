@@ -18,7 +18,10 @@ enum ForeignFormat {
   private final String suggestion;
 
   ForeignFormat(String description, String mark) {
-    this(description, mark, "run `cibadmin --query >cib.xml` on a node of that cluster to get its CIB");
+    this(
+        description,
+        mark,
+        "run `cibadmin --query >cib.xml` on a node of that cluster to get its CIB");
   }
 
   ForeignFormat(String description, String mark, String suggestion) {

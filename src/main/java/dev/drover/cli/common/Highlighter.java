@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 public enum Highlighter {
   DIAGNOSTICS("^error:", "^warning:", "^hint:", Colors.CYAN),
   TEST_RESULTS(
-      "^ *(?:FAILED|SAFETY VIOLATION|ERROR):|(?<=scenario|scenarios) failed\\b",
+      "^ *(?:FAILED|SAFETY VIOLATION|ERROR):|(?<=scenario |scenarios |expectations )failed\\b",
       "could not be read",
-      "^ *passed:|(?<=scenario|scenarios) passed\\b",
+      "^ *passed:|(?<=scenario |scenarios |expectations )passed\\b",
       Colors.GREEN),
   STATUS(
       "^(?:One problem|\\d+ problems):|^Failed .*:$|(?<=[ (])(?:FAILED|UNCLEAN|OFFLINE|WITHOUT)\\b",

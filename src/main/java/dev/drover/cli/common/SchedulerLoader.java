@@ -1,6 +1,5 @@
 package dev.drover.cli.common;
 
-import java.io.PrintWriter;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.rules.PlannerLoader.RuleLoader;
 import dev.drover.format.DaemonThreads;
@@ -11,6 +10,7 @@ import dev.drover.rules.RuleCoverage;
 import dev.drover.rules.RuleEngine;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.scheduler.facts.OptionDefaults;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -64,11 +64,10 @@ public final class SchedulerLoader {
    *
    * @param err receives a warning if the rules use names of an earlier release
    */
-  public static Scheduler createWithCoverage(
-      Path rules, RuleCoverage coverage, PrintWriter err) {
+  public static Scheduler createWithCoverage(Path rules, RuleCoverage coverage, PrintWriter err) {
     RuleEngine engine = RuleEngine.loadWithCoverage(rules, coverage);
     renamedWords(engine, rules).ifPresent(notice -> Diagnostics.warning(err, notice));
- return new Scheduler(engine, DefaultScheduler.optionDefaults());
+    return new Scheduler(engine, DefaultScheduler.optionDefaults());
   }
 
   /**
@@ -105,7 +104,8 @@ public final class SchedulerLoader {
         Stream.of(args)
             .anyMatch(
                 arg ->
-                    arg.startsWith("--rules") || Set.of("--coverage", "--steps", "--sentences").contains(arg));
+                    arg.startsWith("--rules")
+                        || Set.of("--coverage", "--steps", "--sentences").contains(arg));
     if (simulates && !usesOtherRules) {
       RuleClassPreloader.start();
       preloadedRules = startLoading(DefaultScheduler.installationFolder().resolve("rules"));
@@ -119,8 +119,7 @@ public final class SchedulerLoader {
    * @param err receives a warning if the rules use names of an earlier release
    * @return a supplier that waits for the scheduler, and throws if the rules are invalid
    */
-  public static Supplier<Scheduler> loadInBackground(
-      @Nullable Path folder, PrintWriter err) {
+  public static Supplier<Scheduler> loadInBackground(@Nullable Path folder, PrintWriter err) {
     FutureTask<RuleEngine> preloaded = folder == null ? preloadedRules : null;
     FutureTask<RuleEngine> loading =
         preloaded != null

@@ -74,9 +74,9 @@ public final class SiteOption {
   }
 
   /**
-   * Reads the site file of an operator: the selected one, or the one in the directory {@code operator}
-   * beside it. A node's certificate is never used, because members would take the sender for that
-   * node's daemon.
+   * Reads the site file of an operator: the selected one, or the one in the directory {@code
+   * operator} beside it. A node's certificate is never used, because members would take the sender
+   * for that node's daemon.
    */
   public SiteConfiguration readOperatorSite() throws InputException {
     Path selected = file();

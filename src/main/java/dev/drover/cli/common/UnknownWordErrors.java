@@ -16,8 +16,7 @@ public final class UnknownWordErrors {
    */
   public static ParameterException create(
       CommandSpec spec, String word, String expected, Collection<String> known) {
-    String suggestion =
-        SpellingSuggestion.hintLine(word, known);
+    String suggestion = SpellingSuggestion.hintLine(word, known);
     return new ParameterException(
         spec.commandLine(), "found `" + word + "`, expected " + expected + suggestion);
   }

@@ -193,8 +193,7 @@ public final class AlertCommand implements Runnable {
         @Parameters(
                 index = "0",
                 paramLabel = "RECIPIENT",
-                description =
-                    "The recipient, or its ID, such as `chat-recipient-1`.")
+                description = "The recipient, or its ID, such as `chat-recipient-1`.")
             String recipient,
         @Parameters(
                 index = "1..*",
@@ -218,8 +217,7 @@ public final class AlertCommand implements Runnable {
         @Parameters(
                 arity = "1..*",
                 paramLabel = "RECIPIENT",
-                description =
-                    "The recipients, or their IDs, such as `chat-recipient-1`.")
+                description = "The recipients, or their IDs, such as `chat-recipient-1`.")
             List<String> recipients)
         throws IOException, InputException {
       return change.apply(document -> new AlertChanges(document).deleteRecipients(recipients));

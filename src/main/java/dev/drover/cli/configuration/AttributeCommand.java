@@ -21,9 +21,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Implements {@code drover attribute}, which shows and changes node attributes. */
-@Command(
-    name = "attribute",
-    description = "Show or set node attributes in a running cluster.")
+@Command(name = "attribute", description = "Show or set node attributes in a running cluster.")
 public final class AttributeCommand implements Runnable {
   @Spec private CommandSpec spec;
 
@@ -110,8 +108,7 @@ public final class AttributeCommand implements Runnable {
                         spec.commandLine(),
                         "found `" + dampening + "`, expected a time such as `5s`"));
     if (!isTransient && dampeningMs > 0) {
-      throw new ParameterException(
-          spec.commandLine(), "`--dampening` requires `--transient`");
+      throw new ParameterException(spec.commandLine(), "`--dampening` requires `--transient`");
     }
     if (isTransient) {
       return site.createSender()

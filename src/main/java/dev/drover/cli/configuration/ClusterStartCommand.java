@@ -1,6 +1,5 @@
 package dev.drover.cli.configuration;
 
-import java.util.stream.Collectors;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SiteOption;
@@ -12,7 +11,6 @@ import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import dev.drover.format.InputException;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.SiteConfiguration;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -98,8 +97,12 @@ public final class ClusterStartCommand implements Callable<Integer> {
     if (others.isEmpty()) {
       return ExitCode.OK.number();
     }
-    Diagnostics.error(spec.commandLine().getErr(), "cannot start Drover on other machines\nhint: start it there:"
- + others.stream().map(node -> "\n  ssh root@" + host(own, node) + " systemctl start drover").collect(Collectors.joining()));
+    Diagnostics.error(
+        spec.commandLine().getErr(),
+        "cannot start Drover on other machines\nhint: start it there:"
+            + others.stream()
+                .map(node -> "\n  ssh root@" + host(own, node) + " systemctl start drover")
+                .collect(Collectors.joining()));
     return ExitCode.EXPECTATION_FAILED.number();
   }
 
@@ -120,7 +123,10 @@ public final class ClusterStartCommand implements Callable<Integer> {
       spec.commandLine().getOut().flush();
       return true;
     }
-    Diagnostics.error(spec.commandLine().getErr(), "systemd failed to start `drover.service`: %s%nhint: see `journalctl -u drover` for the reason; without systemd, run `drover daemon`".formatted(result.errorOutput().strip()));
+    Diagnostics.error(
+        spec.commandLine().getErr(),
+        "systemd failed to start `drover.service`: %s%nhint: see `journalctl -u drover` for the reason; without systemd, run `drover daemon`"
+            .formatted(result.errorOutput().strip()));
     return false;
   }
 }

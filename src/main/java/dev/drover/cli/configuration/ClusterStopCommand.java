@@ -12,7 +12,6 @@ import dev.drover.format.yaml.YamlNodes;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.peer.SiteConfiguration.Member;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -43,7 +42,8 @@ public final class ClusterStopCommand implements Callable<Integer> {
 
   @Option(
       names = "--all",
-      description = "Stop all members and worker nodes, and so all resources. A witness keeps running.")
+      description =
+          "Stop all members and worker nodes, and so all resources. A witness keeps running.")
   private boolean isAll;
 
   @Option(names = "--force", description = "Stop the nodes even if the others lose their quorum.")
@@ -60,8 +60,7 @@ public final class ClusterStopCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InputException {
     if (isAll && !nodes.isEmpty()) {
-      throw new ParameterException(
-          spec.commandLine(), "`--all` cannot be used with node names");
+      throw new ParameterException(spec.commandLine(), "`--all` cannot be used with node names");
     }
     Duration timeout = wait.timeout(spec);
     SiteConfiguration operatorSite = site.readOperatorSite();
@@ -108,7 +107,10 @@ public final class ClusterStopCommand implements Callable<Integer> {
     long end = System.nanoTime() + timeout.toNanos();
     while (!haveStopped(stopping, operatorSite, stopsAllMembers)) {
       if (System.nanoTime() - end > 0) {
-        Diagnostics.error(spec.commandLine().getErr(), "timed out waiting for %s to stop%nhint: see `drover status` for the reason".formatted(describe(stopping)));
+        Diagnostics.error(
+            spec.commandLine().getErr(),
+            "timed out waiting for %s to stop%nhint: see `drover status` for the reason"
+                .formatted(describe(stopping)));
         return ExitCode.TIMED_OUT.number();
       }
       try {

@@ -1,8 +1,8 @@
 package dev.drover.cli.configuration;
 
-import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.FailedCommandException;
+import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.configuration.ConfigurationStore.ConfigurationText;
 import dev.drover.controller.protocol.ResponseData.ChangePreview;

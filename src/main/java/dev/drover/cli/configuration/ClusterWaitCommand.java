@@ -47,7 +47,9 @@ public final class ClusterWaitCommand implements Callable<Integer> {
       if (new ClusterWait(store).awaitCompletion(store.read(), timeout)) {
         return ExitCode.OK.number();
       }
-      Diagnostics.error(spec.commandLine().getErr(), "timed out: the cluster is still busy\nhint: see `drover status` for the reason");
+      Diagnostics.error(
+          spec.commandLine().getErr(),
+          "timed out: the cluster is still busy\nhint: see `drover status` for the reason");
       return ExitCode.TIMED_OUT.number();
     }
   }

@@ -1,9 +1,9 @@
 package dev.drover.cli.configuration;
 
-import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.ConfigurationCheckpoints;
 import dev.drover.cli.common.ConfigurationCheckpoints.Checkpoint;
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ShownConfiguration;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.SiteOption;
@@ -197,8 +197,7 @@ public final class ConfigCommand implements Runnable {
 
   @Command(
       name = "checkpoint",
-      description =
-          "List or print earlier configurations. The last ten are kept on this machine.",
+      description = "List or print earlier configurations. The last ten are kept on this machine.",
       footerHeading = "%nExample:%n",
       footer = "  drover config checkpoint")
   int checkpoint(
@@ -244,8 +243,7 @@ public final class ConfigCommand implements Runnable {
       @Option(names = "--dry-run", description = "Only print what would change.") boolean dryRun,
       @Option(
               names = "--force",
-              description =
-                  "Accept agents that are not installed, and unknown parameters.")
+              description = "Accept agents that are not installed, and unknown parameters.")
           boolean force,
       @Parameters(
               paramLabel = "NAME",

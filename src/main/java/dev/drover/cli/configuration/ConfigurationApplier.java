@@ -75,7 +75,9 @@ final class ConfigurationApplier {
       return exitCode;
     }
     if (!applied.text().equals(ShownConfiguration.withoutMark(markedText))) {
-      sender.warn(name + " does not contain the merged changes of others\nhint: run `drover config show --mark` again before you edit it");
+      sender.warn(
+          name
+              + " does not contain the merged changes of others\nhint: run `drover config show --mark` again before you edit it");
     } else if (YamlTreeReader.load(path, new ProblemCollector(name)).equals(markedText)) {
       String text = markedText.replace(" state " + mark, " state " + applied.mark());
       DurableFiles.replaceContent(path, text.getBytes(StandardCharsets.UTF_8));
@@ -95,7 +97,8 @@ final class ConfigurationApplier {
     String mark = ShownConfiguration.markIn(markedText).orElse(null);
     if (mode.isMerged() && mark == null) {
       return reject(
-          name + " has no mark, so it cannot be merged\nhint: start from the output of `drover config show --mark`");
+          name
+              + " has no mark, so it cannot be merged\nhint: start from the output of `drover config show --mark`");
     }
     if (mark != null && !present.hasSameText(mark) && (mode.isMerged() || !mode.isForced())) {
       Optional<Checkpoint> base = client.checkpoints().find(mark);

@@ -106,7 +106,9 @@ final class ConfigurationChange {
       return result(CommandResponse.ok(SIMULATED), false, effect, edited);
     }
     CommandResponse response =
-        isTextChanged ? store.replace(after) : CommandResponse.ok("removed the override of this value");
+        isTextChanged
+            ? store.replace(after)
+            : CommandResponse.ok("removed the override of this value");
     if (response.exitCode() == 0) {
       store.removeOverrides(overrides);
     }

@@ -140,7 +140,8 @@ final class FileStore implements ConfigurationStore {
   public CommandResponse replace(ConfigurationText configuration)
       throws IOException, InputException {
     if (isOutdated()) {
-      return CommandResponse.rejected(file + " was changed concurrently\nhint: run the command again");
+      return CommandResponse.rejected(
+          file + " was changed concurrently\nhint: run the command again");
     }
     LocalParameterCheck.Outcome check = checkParameters(configuration);
     if (!check.error().isEmpty()) {

@@ -15,9 +15,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Implements {@code drover group} and {@code drover resource group}. */
-@Command(
-    name = "group",
-    description = "Manage groups: resources that run together, in order.")
+@Command(name = "group", description = "Manage groups: resources that run together, in order.")
 public final class GroupCommand implements Runnable {
   @Spec private CommandSpec spec;
 
@@ -47,7 +45,8 @@ public final class GroupCommand implements Runnable {
 
   @Command(
       name = "add",
-      description = "Add resources to a group in this order. The group is created if it does not exist.",
+      description =
+          "Add resources to a group in this order. The group is created if it does not exist.",
       footerHeading = "%nExample:%n",
       footer = "  drover group add site web cache")
   int add(

@@ -48,8 +48,7 @@ final class LocalParameterCheck {
       try {
         metadata.put(name, Set.of(agents.readMetadata(agent)));
       } catch (InvalidMetadataException invalid) {
-        warnings.add(
-            "`%s` has no usable metadata: %s".formatted(name, invalid.getMessage()));
+        warnings.add("`%s` has no usable metadata: %s".formatted(name, invalid.getMessage()));
       }
     }
     List<ParameterProblem> problems = changed.findProblems(metadata);

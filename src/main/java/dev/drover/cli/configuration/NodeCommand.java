@@ -16,9 +16,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Implements {@code drover node}, which sets standby and maintenance mode. */
-@Command(
-    name = "node",
-    description = "Manage standby, maintenance and attributes of nodes.")
+@Command(name = "node", description = "Manage standby, maintenance and attributes of nodes.")
 public final class NodeCommand extends NodeConfigurationCommands implements Runnable {
   @Spec private CommandSpec spec;
 

@@ -26,8 +26,7 @@ public final class OperationCommand implements Runnable {
 
   @Command(
       name = "defaults",
-      description =
-          "Set or list the default options of operations. `NAME=` removes an option.",
+      description = "Set or list the default options of operations. `NAME=` removes an option.",
       footerHeading = "%nExamples:%n",
       footer = {
         "  drover op defaults timeout=30s",

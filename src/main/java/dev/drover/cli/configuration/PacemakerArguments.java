@@ -42,7 +42,8 @@ public final class PacemakerArguments {
           Map.entry("cluster disable", "`systemctl disable drover` on each node"),
           Map.entry("cluster cib", "`drover config show`"),
           Map.entry("cluster cib-push", "`drover config apply`"),
-          Map.entry("cluster edit", "`drover config show`, edit the file, and run `drover config apply`"),
+          Map.entry(
+              "cluster edit", "`drover config show`, edit the file, and run `drover config apply`"),
           Map.entry("resource debug-start", "`drover resource debug start`"),
           Map.entry("resource debug-stop", "`drover resource debug stop`"),
           Map.entry("resource debug-monitor", "`drover resource debug monitor`"),
@@ -109,7 +110,8 @@ public final class PacemakerArguments {
       String words = String.join(" ", List.of(arguments).subList(0, length));
       String equivalent = EQUIVALENTS.get(words);
       if (equivalent != null) {
-        return Optional.of("`%s` is a command of `pcs`, not of Drover%nhint: use %s".formatted(words, equivalent));
+        return Optional.of(
+            "`%s` is a command of `pcs`, not of Drover%nhint: use %s".formatted(words, equivalent));
       }
     }
     return Optional.empty();

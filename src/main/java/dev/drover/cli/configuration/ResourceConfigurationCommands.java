@@ -261,7 +261,8 @@ public abstract class ResourceConfigurationCommands {
   /** Removes a clone. */
   @Command(
       name = "unclone",
-      description = "Turn a clone back into a single resource. Constraints on the clone stay in effect.",
+      description =
+          "Turn a clone back into a single resource. Constraints on the clone stay in effect.",
       footerHeading = "%nExample:%n",
       footer = "  drover resource unclone storage-clone")
   public int removeClone(

@@ -1,8 +1,8 @@
 package dev.drover.cli.configuration;
 
-import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.configuration.ConfigurationChange.Result;
 import dev.drover.format.DurationFormat;
 import dev.drover.format.InputException;
@@ -80,8 +80,6 @@ final class ResultPrinter {
     Diagnostics.error(err, message);
     return ExitCode.TIMED_OUT.number();
   }
-
-
 
   private int print(Result result, List<String> outcome) {
     if (result.exitCode() != ExitCode.OK.number()) {

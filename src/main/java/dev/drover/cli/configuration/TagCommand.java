@@ -98,7 +98,9 @@ public final class TagCommand implements Runnable {
               .forEach(resources::add);
           if (resources.isEmpty()) {
             throw document.problem(
-                tag, "a tag that keeps at least one resource", "use `drover tag delete " + tag + "` to delete the tag");
+                tag,
+                "a tag that keeps at least one resource",
+                "use `drover tag delete " + tag + "` to delete the tag");
           }
           setTag(document, tag, resources);
         });

@@ -12,9 +12,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Implements {@code drover ticket}, which gives tickets to a cluster and takes them away. */
-@Command(
-    name = "ticket",
-    description = "Grant or revoke tickets that resources depend on.")
+@Command(name = "ticket", description = "Grant or revoke tickets that resources depend on.")
 public final class TicketCommand implements Runnable {
   private static final String SECTION = "tickets";
 
@@ -52,7 +50,8 @@ public final class TicketCommand implements Runnable {
 
   @Command(
       name = "standby",
-      description = "Stop the resources of a ticket, but keep the ticket. `grant` activates it again.",
+      description =
+          "Stop the resources of a ticket, but keep the ticket. `grant` activates it again.",
       footerHeading = "%nExample:%n",
       footer = "  drover ticket standby siteA")
   int standby(

@@ -183,7 +183,7 @@ public final class DemoCluster implements AutoCloseable {
         "unstandby", MEMBERS, node -> prompt.forwardToCluster(List.of("node", "unstandby", node)));
     prompt.addCommand("break-fencing", unused -> setFencingWorks(false));
     prompt.addCommand("fix-fencing", unused -> setFencingWorks(true));
-prompt.addCommand("mend-fencing", unused -> setFencingWorks(true)); // the former name
+    prompt.addCommand("mend-fencing", unused -> setFencingWorks(true)); // the former name
     prompt.addCommand("help", unused -> terminal.print(DemoPrompt.help()));
     prompt.run();
   }

@@ -13,8 +13,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
 /**
- * The directory with all files of a demo cluster: {@code nodes/NAME} for each node and the operator,
- * {@code bin} for programs, and the cluster file.
+ * The directory with all files of a demo cluster: {@code nodes/NAME} for each node and the
+ * operator, {@code bin} for programs, and the cluster file.
  *
  * @param root an absolute path without symbolic links
  */

@@ -1,7 +1,7 @@
 package dev.drover.cli.demo;
 
-import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.Diagnostics;
+import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.demo.DemoCluster.CommandRunner;
 import dev.drover.format.SpellingSuggestion;
 import java.io.BufferedReader;
@@ -107,14 +107,15 @@ final class DemoPrompt {
         List<String> known = new ArrayList<>(commands.keySet());
         known.addAll(FORWARDED_COMMANDS);
         throw new IOException(
-            "found `" + name + "`, expected a command that `help` lists" + SpellingSuggestion.hintLine(name, known));
+            "found `"
+                + name
+                + "`, expected a command that `help` lists"
+                + SpellingSuggestion.hintLine(name, known));
       }
     } catch (IOException failed) {
       terminal.printError(failed);
     }
   }
-
-
 
   /** Sends a {@code drover} command to the cluster, and prints the response. */
   void forwardToCluster(List<String> words) {
@@ -194,12 +195,12 @@ final class DemoPrompt {
       }
       out.flush();
     }
+
     void printError(IOException failure) {
       StringWriter text = new StringWriter();
       Diagnostics.error(new PrintWriter(text), failure);
       print(text.toString());
     }
-
 
     /** Prints the prompt. */
     synchronized void showPrompt() {

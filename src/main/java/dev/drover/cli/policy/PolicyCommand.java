@@ -49,7 +49,9 @@ public final class PolicyCommand implements Runnable {
       footer = {"  drover policy apply my-rules", "  drover policy apply --built-in"})
   int apply(
       @Mixin SiteOption site,
-      @Option(names = {"--built-in", "--shipped"}, description = "Restore the built-in rules.")
+      @Option(
+              names = {"--built-in", "--shipped"},
+              description = "Restore the built-in rules.")
           boolean shipped,
       @Option(
               names = "--skip-missing",

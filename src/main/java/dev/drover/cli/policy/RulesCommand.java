@@ -1,7 +1,7 @@
 package dev.drover.cli.policy;
 
-import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.DefaultScheduler;
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.RuleWarnings;
 import dev.drover.cli.common.UnknownWordErrors;

@@ -69,8 +69,8 @@ final class CertificateRenewal {
   }
 
   /**
-   * Renews the certificates in some directories, those of operators in the directories of nodes included.
-   * All are issued before the first file changes.
+   * Renews the certificates in some directories, those of operators in the directories of nodes
+   * included. All are issued before the first file changes.
    *
    * @param hosts the new host names and addresses of the nodes; empty to keep the previous ones
    * @throws IOException if a file is missing or cannot be written

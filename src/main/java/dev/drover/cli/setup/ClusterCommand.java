@@ -31,8 +31,7 @@ import picocli.CommandLine.Spec;
 /** Implements {@code drover cluster}, the parent of commands about a cluster as a whole. */
 @Command(
     name = "cluster",
-    description =
-        "Create, start, stop, verify, back up or restore a cluster.",
+    description = "Create, start, stop, verify or back up a cluster.",
     subcommands = {
       ClusterCommand.InitCommand.class,
       ClusterRenewCommand.class,

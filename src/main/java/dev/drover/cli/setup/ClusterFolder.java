@@ -33,7 +33,8 @@ import java.util.Set;
 
 /**
  * Creates the directory with a new cluster's certificates and site files, and adds operators to it.
- * The directory contains the certificate authority, and a directory for each node and for each operator.
+ * The directory contains the certificate authority, and a directory for each node and for each
+ * operator.
  */
 public record ClusterFolder(Path path) {
   /** The name, without extension, of the files with a node's certificate and key. */

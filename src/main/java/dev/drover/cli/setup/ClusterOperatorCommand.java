@@ -136,10 +136,7 @@ final class ClusterOperatorCommand implements Runnable {
     if (!known.contains(name)) {
       sender.warn(
           "%s has no operator `%s`%s"
-              .formatted(
-                  folderPath,
-                  name,
-                  SpellingSuggestion.hintLine(name, known)));
+              .formatted(folderPath, name, SpellingSuggestion.hintLine(name, known)));
     }
   }
 

@@ -64,8 +64,7 @@ final class ClusterRenewCommand implements Callable<Integer> {
     ClusterFolder clusterFolder = new ClusterFolder(folderPath);
     String onlyNode = node;
     if (onlyNode == null && !addresses.isEmpty()) {
-      throw new ParameterException(
-          spec.commandLine(), "`--address` requires `--node`");
+      throw new ParameterException(spec.commandLine(), "`--address` requires `--node`");
     }
     List<RenewedFolder> renewed =
         renew(

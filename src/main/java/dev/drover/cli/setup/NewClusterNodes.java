@@ -169,9 +169,9 @@ public final class NewClusterNodes {
   }
 
   /**
-   * Creates the site configurations, by directory. The directories of members and witnesses also contain
-   * an operator, so that commands can be sent from there. Worker nodes have none, because operators
-   * have more rights than they.
+   * Creates the site configurations, by directory. The directories of members and witnesses also
+   * contain an operator, so that commands can be sent from there. Worker nodes have none, because
+   * operators have more rights than they.
    */
   Map<String, SiteConfiguration> createSiteConfigurations(Path dataFolder) {
     List<SiteConfiguration.Member> members = createMembers();

@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Copies the directories of new nodes to their machines, and starts Drover there. Other machines than
- * this one are reached by SSH.
+ * Copies the directories of new nodes to their machines, and starts Drover there. Other machines
+ * than this one are reached by SSH.
  */
 final class NodeInstaller {
   /** Runs a program and waits for its result. */

@@ -1,7 +1,7 @@
 package dev.drover.cli.simulation;
 
-import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.Diagnostics;
+import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.format.InputException;
 import dev.drover.format.report.transition.GraphvizReport;
@@ -96,7 +96,9 @@ final class BatchSimulation {
     return outputFolder.resolve(outputNames.computeIfAbsent(file, this::findFreeName) + extension);
   }
 
-  /** Returns the name of the input without extension, and with its directory if the name is taken. */
+  /**
+   * Returns the name of the input without extension, and with its directory if the name is taken.
+   */
   private String findFreeName(Path file) {
     String name = SimulationInput.baseName(file);
     for (Path folder = file.toAbsolutePath().getParent();

@@ -76,7 +76,8 @@ final class InjectionOptions {
       names = {"-F", "--op-fail"},
       paramLabel = "OPERATION",
       converter = ResultConverter.class,
-      description = "Make this operation fail during the simulation: " + InjectedResult.SYNTAX + ".")
+      description =
+          "Make this operation fail during the simulation: " + InjectedResult.SYNTAX + ".")
   private List<InjectedResult> failingOperations = new ArrayList<>();
 
   @Option(

@@ -1,8 +1,8 @@
 package dev.drover.cli.simulation;
 
-import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.format.InputException;
@@ -129,15 +129,13 @@ public final class SimulateCommand implements Callable<Integer> {
       names = {"-N", "--repeat"},
       paramLabel = "COUNT",
       description =
-          "The number of runs per input for --profile, which shows the median (default:"
-              + " 1).")
+          "The number of runs per input for --profile, which shows the median (default:" + " 1).")
   private int repeat = 1;
 
   @Option(
       names = "--warm-up",
       paramLabel = "SECONDS",
-      description =
-          "The warm-up time for --profile, with at least one run per input (default: 0).")
+      description = "The warm-up time for --profile, with at least one run per input (default: 0).")
   private int warmUpSeconds = 0;
 
   @Option(
@@ -229,8 +227,7 @@ public final class SimulateCommand implements Callable<Integer> {
               .run(files, out);
     } else if (outputFolder != null) {
       Files.createDirectories(outputFolder);
-      exitCode =
-          new BatchSimulation(runner, outputFolder).run(files, out);
+      exitCode = new BatchSimulation(runner, outputFolder).run(files, out);
     } else {
       exitCode = simulateEach(files, runner, scheduler, out, archives);
     }
@@ -267,12 +264,15 @@ public final class SimulateCommand implements Callable<Integer> {
           throw failure;
         }
         out.flush();
-        for (String message : Diagnostics.messages(failure)) { Diagnostics.error(spec.commandLine().getErr(), archives.withArchiveNames(message)); }
+        for (String message : Diagnostics.messages(failure)) {
+          Diagnostics.error(spec.commandLine().getErr(), archives.withArchiveNames(message));
+        }
         exitCode = ExitCode.forFailure(failure);
         continue;
       }
       String text = PrintableText.of(result.text());
-out.print(outputFormat == SimulationFormat.TEXT ? Highlighter.TEST_RESULTS.apply(text, out) : text);
+      out.print(
+          outputFormat == SimulationFormat.TEXT ? Highlighter.TEST_RESULTS.apply(text, out) : text);
       String stoppedResources = result.stoppedResources().get();
       if (!stoppedResources.isEmpty()) {
         out.print("\n" + PrintableText.of(stoppedResources));
@@ -317,7 +317,9 @@ out.print(outputFormat == SimulationFormat.TEXT ? Highlighter.TEST_RESULTS.apply
             .flatMap(options -> givenOptions(options).stream())
             .toList();
     if (!ignored.isEmpty()) {
-      Diagnostics.warning(spec.commandLine().getErr(), "`%s` is a scenario, so `%s` has no effect"
+      Diagnostics.warning(
+          spec.commandLine().getErr(),
+          "`%s` is a scenario, so `%s` has no effect"
               .formatted(scenario, String.join("`, `", ignored)));
     }
   }
@@ -326,8 +328,7 @@ out.print(outputFormat == SimulationFormat.TEXT ? Highlighter.TEST_RESULTS.apply
     List<String> given = givenOptions(others);
     if (!given.isEmpty()) {
       throw usageError(
-          "`%s` cannot be used with `%s`"
-              .formatted(option, String.join("`, `", given)));
+          "`%s` cannot be used with `%s`".formatted(option, String.join("`, `", given)));
     }
   }
 

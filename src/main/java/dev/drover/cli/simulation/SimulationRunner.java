@@ -130,8 +130,7 @@ final class SimulationRunner {
               decisionTime(state, fixedTime),
               outputOptions.carryOut);
     } catch (UnknownNameException error) {
-      String suggestion =
-          SpellingSuggestion.hint(error.name(), error.known());
+      String suggestion = SpellingSuggestion.hint(error.name(), error.known());
       throw new InputException(
           new InputProblem(file.toString(), 0, 0, error.name(), error.expected(), suggestion));
     }

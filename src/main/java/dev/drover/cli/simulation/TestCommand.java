@@ -1,9 +1,9 @@
 package dev.drover.cli.simulation;
 
-import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.DefaultScheduler;
-import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.Diagnostics;
+import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.InputException;
 import dev.drover.format.PrintableText;
@@ -76,7 +76,9 @@ public final class TestCommand implements Callable<Integer> {
           "Also list rules that never fired, conditions that were never true, and facts that are never read.")
   private boolean showCoverage;
 
-  @Option(names = {"--steps", "--sentences"}, description = "List the available Gherkin steps, and run nothing.")
+  @Option(
+      names = {"--steps", "--sentences"},
+      description = "List the available Gherkin steps, and run nothing.")
   private boolean listSentences;
 
   @Spec private CommandSpec spec;
@@ -97,9 +99,7 @@ public final class TestCommand implements Callable<Integer> {
     RuleCoverage coverage = new RuleCoverage();
     Supplier<Scheduler> scheduler =
         showCoverage
-            ? () ->
-                SchedulerLoader.createWithCoverage(
-                    rules, coverage, spec.commandLine().getErr())
+            ? () -> SchedulerLoader.createWithCoverage(rules, coverage, spec.commandLine().getErr())
             : SchedulerLoader.loadInBackground(rulesFolder, spec.commandLine().getErr());
     Map<String, String> unreadableFiles = new LinkedHashMap<>();
     List<Test> tests =
@@ -142,7 +142,7 @@ public final class TestCommand implements Callable<Integer> {
             .forEach(scenario -> tests.add(new Test(file, scenario)));
       } catch (InputException | IOException failure) {
         unreadableFiles.put(file.toString(), String.join("\n", Diagnostics.messages(failure)));
-Diagnostics.error(err, failure);
+        Diagnostics.error(err, failure);
       }
     }
     return tests;
@@ -201,10 +201,11 @@ Diagnostics.error(err, failure);
       }
       out.println();
     }
-    out.println(
-        "Instead of one quoted name, most steps accept several: \"a\", \"b\" and \"c\".");
+    out.println("Instead of one quoted name, most steps accept several: \"a\", \"b\" and \"c\".");
     out.flush();
   }
 
-private static void print(String report, PrintWriter out) { out.println(Highlighter.TEST_RESULTS.apply(PrintableText.of(report), out)); }
+  private static void print(String report, PrintWriter out) {
+    out.println(Highlighter.TEST_RESULTS.apply(PrintableText.of(report), out));
+  }
 }

@@ -28,8 +28,8 @@ final class TestFiles {
   private TestFiles() {}
 
   /**
-   * Replaces each directory by the features and scenarios below it, sorted by path. Other files there
-   * are ignored.
+   * Replaces each directory by the features and scenarios below it, sorted by path. Other files
+   * there are ignored.
    *
    * @throws InputException if a directory contains no such file
    */

@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
     name = "why",
     description = {
       "Explain the state of a resource or node.",
-"For a resource: why it runs where it does, or not at all, and what would change that. For a node: why it is fenced, unavailable or empty.",
+      "For a resource: why it runs where it does, or not at all, and what would change that. For a node: why it is fenced, unavailable or empty.",
       "Without a file, the command asks the running cluster. It also explains anything that `drover simulate` reads, such as a CIB, a cluster file, a scenario or a report."
     },
     footerHeading = "%nExamples:%n",
@@ -69,7 +69,8 @@ public final class WhyCommand implements Callable<Integer> {
   @Option(
       names = "--at",
       paramLabel = "STEP",
-      description = "Explain the state after this step of a scenario, counted from 1 (default: the last one).")
+      description =
+          "Explain the state after this step of a scenario, counted from 1 (default: the last one).")
   private @Nullable Integer stepNumber;
 
   @Option(
@@ -97,8 +98,7 @@ public final class WhyCommand implements Callable<Integer> {
       }
     }
     if (stepNumber != null || rulesFolder != null) {
-      throw new ParameterException(
-          spec.commandLine(), "`--at` and `--rules` require a file");
+      throw new ParameterException(spec.commandLine(), "`--at` and `--rules` require a file");
     }
     return site.createSender().sendAndPrint(new ExplainSubject(subject, output.isJson()));
   }

@@ -1,7 +1,7 @@
 package dev.drover.cli.status;
 
-import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.CommandSender;
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SiteOption;
@@ -72,7 +72,9 @@ public final class EventsCommand implements Callable<Integer> {
     try (CommandSession session = sender.openSession()) {
       int exitCode = printEvents(sender, session, selection);
       if (exitCode == ExitCode.OK.number() && !hasPrinted && !names.isEmpty()) {
-        Diagnostics.warning(spec.commandLine().getErr(), "no matching event mentions `" + String.join("` or `", names) + "`");
+        Diagnostics.warning(
+            spec.commandLine().getErr(),
+            "no matching event mentions `" + String.join("` or `", names) + "`");
       }
       return exitCode;
     }

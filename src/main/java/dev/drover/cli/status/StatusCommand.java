@@ -1,7 +1,7 @@
 package dev.drover.cli.status;
 
-import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.CommandSender;
+import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
@@ -25,9 +25,10 @@ import picocli.CommandLine.Spec;
 /** Implements {@code drover status}, which prints the state of a running cluster. */
 @Command(
     name = "status",
-    description =
-        "Show the problems, nodes and resources of a cluster.",
-"Problems come first, with the commands that fix them.",
+    description = {
+      "Show the problems, nodes and resources of a cluster.",
+      "Problems come first, with the commands that fix them."
+    },
     footerHeading = "%nExamples:%n",
     footer = {"  drover status", "  drover status --full"})
 public final class StatusCommand implements Callable<Integer> {
@@ -43,8 +44,7 @@ public final class StatusCommand implements Callable<Integer> {
 
   @Option(
       names = "--check",
-      description =
-          "Print only problems. The exit code is 1 if there are any, and 0 otherwise.")
+      description = "Print only problems. The exit code is 1 if there are any, and 0 otherwise.")
   private boolean check;
 
   @Option(
@@ -96,7 +96,8 @@ public final class StatusCommand implements Callable<Integer> {
       return sender.print(response);
     }
     String text = PrintableText.of(response.text());
-    sender.print(output.isJson() ? text : Highlighter.STATUS.apply(text, spec.commandLine().getOut()));
+    sender.print(
+        output.isJson() ? text : Highlighter.STATUS.apply(text, spec.commandLine().getOut()));
     return response.exitCode();
   }
 

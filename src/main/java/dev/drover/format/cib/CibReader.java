@@ -110,8 +110,7 @@ public final class CibReader {
       throws InputException {
     XmlElement cib = document.root();
     if (!cib.is("cib")) {
-      document.addUnknownWord(
-          cib, cib.toString(), "<cib> as the root element", List.of("<cib>"));
+      document.addUnknownWord(cib, cib.toString(), "<cib> as the root element", List.of("<cib>"));
       document.throwIfInvalid();
     }
     ConditionReader rules = new ConditionReader(document);

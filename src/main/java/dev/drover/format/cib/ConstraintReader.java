@@ -108,7 +108,8 @@ final class ConstraintReader {
   }
 
   /**
-   * Reads {@code influence}. The schema allows any text; text that is not a boolean counts as missing.
+   * Reads {@code influence}. The schema allows any text; text that is not a boolean counts as
+   * missing.
    */
   private static @Nullable Boolean influence(XmlElement element) {
     return Optional.ofNullable(element.get("influence"))

@@ -40,9 +40,7 @@ public record OptionMistake(String found, String expected, @Nullable String sugg
     Optional<OptionDefinition> renamed = OptionCatalogue.load().findByFormerName(name, scopes);
     if (renamed.isPresent()) {
       return new OptionMistake(
-          name,
-          "a current option name",
-          "use its current name, `" + renamed.get().name() + "`");
+          name, "a current option name", "use its current name, `" + renamed.get().name() + "`");
     }
     List<String> known =
         OptionCatalogue.load().inScopes(scopes).stream().map(OptionDefinition::name).toList();

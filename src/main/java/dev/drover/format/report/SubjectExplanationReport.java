@@ -57,8 +57,7 @@ public final class SubjectExplanationReport {
     assessment.resources().stream()
         .flatMap(ResourceAssessment::selfAndDescendants)
         .forEach(resource -> known.add(resource.baseName()));
-    String suggestion =
-        SpellingSuggestion.hintLine(name, known);
+    String suggestion = SpellingSuggestion.hintLine(name, known);
     return "found `%s`, expected the name of a resource or node%s".formatted(name, suggestion);
   }
 
@@ -87,7 +86,8 @@ public final class SubjectExplanationReport {
       return;
     }
     text.append(
-        "\nIt would %s%s:\n".formatted(effect, changes.size() == 1 ? "" : " in any of these cases"));
+        "\nIt would %s%s:\n"
+            .formatted(effect, changes.size() == 1 ? "" : " in any of these cases"));
     for (List<StateReference> together : changes) {
       writeLine(
           1,

@@ -317,11 +317,7 @@ public final class ConstraintReader {
             problems);
     String ticket = mapReader.newName("ticket");
     if (mapReader.hasKey("resource") == mapReader.hasKey("sets")) {
-      problems.add(
-          mapReader.valuePosition("ticket"),
-          ticket,
-          "either `resource` or `sets`",
-          null);
+      problems.add(mapReader.valuePosition("ticket"), ticket, "either `resource` or `sets`", null);
     }
     String resource = mapReader.hasKey("resource") ? readResource(mapReader, "resource") : null;
     String id = readId(mapReader, DefaultConstraintNames.ticket(resource, ticket));

@@ -1,7 +1,7 @@
 package dev.drover.format.yaml;
 
-import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.OptionDefinition.OptionType;
+import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.DurationParser;
 import dev.drover.model.Role;
@@ -71,7 +71,8 @@ public final class MapReader {
             String expected = "one of " + String.join(", ", knownKeys) + " in " + description;
             String translated = WORDS_OF_PACEMAKER.get(key);
             if (translated != null && knownKeys.contains(translated)) {
-              problems.add(field.keyPosition(), key, expected, SpellingSuggestion.didYouMean(translated));
+              problems.add(
+                  field.keyPosition(), key, expected, SpellingSuggestion.didYouMean(translated));
             } else {
               problems.addUnknownWord(field.keyPosition(), key, expected, knownKeys);
             }
@@ -85,19 +86,26 @@ public final class MapReader {
    *
    * @param currentKeys the current key by the former one
    */
-  public static YamlNode withCurrentKeys(YamlNode node, Map<String, String> currentKeys, ProblemCollector problems) {
+  public static YamlNode withCurrentKeys(
+      YamlNode node, Map<String, String> currentKeys, ProblemCollector problems) {
     if (!(node instanceof YamlNode.Mapping map)) {
       return node;
     }
     Map<String, YamlNode.Entry> entries = new LinkedHashMap<>();
-    map.entries().forEach((key, field) -> {
-      String current = currentKeys.getOrDefault(key, key);
-      if (!current.equals(key) && map.entries().containsKey(current)) {
-        problems.add(field.keyPosition(), key, "only its current name `" + current + "`", "merge the two into `" + current + "`");
-      } else {
-        entries.put(current, field);
-      }
-    });
+    map.entries()
+        .forEach(
+            (key, field) -> {
+              String current = currentKeys.getOrDefault(key, key);
+              if (!current.equals(key) && map.entries().containsKey(current)) {
+                problems.add(
+                    field.keyPosition(),
+                    key,
+                    "only its current name `" + current + "`",
+                    "merge the two into `" + current + "`");
+              } else {
+                entries.put(current, field);
+              }
+            });
     return new YamlNode.Mapping(entries, map.position());
   }
 
@@ -309,7 +317,8 @@ public final class MapReader {
     if (value != null && node(key) instanceof YamlNode.Scalar text) {
       String formerWord = text.value().toLowerCase(Locale.ROOT);
       if (!formerWord.equals(text.value())) {
-        problems.addRecentWord(text.position(), text.value(), SpellingSuggestion.didYouMean(formerWord));
+        problems.addRecentWord(
+            text.position(), text.value(), SpellingSuggestion.didYouMean(formerWord));
       }
     }
     return value;

@@ -77,11 +77,7 @@ public final class ProblemCollector {
   /** Adds a problem for a word that is not among the known ones. */
   public void addUnknownWord(
       TextPosition position, String word, String expected, Collection<String> known) {
-    add(
-        position,
-        word,
-        expected,
-        SpellingSuggestion.hint(word, known));
+    add(position, word, expected, SpellingSuggestion.hint(word, known));
   }
 
   /** Adds a last problem, and returns an exception with all of them. */

@@ -313,7 +313,8 @@ final class ResourceReader {
         return null;
       }
       if (words[0].equals("ocf")) {
-        return SpellingSuggestion.didYouMean("ocf:" + (words.length == 4 ? words[2] : "heartbeat") + ":" + last);
+        return SpellingSuggestion.didYouMean(
+            "ocf:" + (words.length == 4 ? words[2] : "heartbeat") + ":" + last);
       }
       if (words.length == 1) {
         return "did you mean `ocf:heartbeat:" + last + "` or `systemd:" + last + "`?";

@@ -1,9 +1,9 @@
 package dev.drover.format.yaml;
 
-import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition;
 import dev.drover.format.OptionDefinition.OptionScope;
+import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.configuration.OptionMistake;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.Score;

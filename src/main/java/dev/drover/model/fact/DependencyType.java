@@ -62,7 +62,9 @@ public enum DependencyType {
    */
   @FormerName("ASYMMETRIC")
   FIRST_MUST_RUN_UNLESS_DONE,
-  /** The order only applies if both actions are on the same node, or first migrates to that node. */
+  /**
+   * The order only applies if both actions are on the same node, or first migrates to that node.
+   */
   SAME_NODE_OR_TARGET,
   /** Then is runnable if enough instances of first are. */
   @FormerName("MIN_RUNNABLE")
@@ -91,8 +93,8 @@ public enum DependencyType {
   @FormerName("NOT_LIVE_IN_LOOP")
   NO_MIGRATION_IN_CYCLE,
   /**
-   * The order only applies if first is runnable, whatever its other types are. A clone is runnable if
-   * any of its instances is. If two orders have the same actions, both need this type.
+   * The order only applies if first is runnable, whatever its other types are. A clone is runnable
+   * if any of its instances is. If two orders have the same actions, both need this type.
    */
   UNLESS_FIRST_BLOCKED
 }

@@ -5,8 +5,8 @@ import dev.drover.model.FormerName;
 /**
  * Describes the last recorded result of one operation on one node.
  *
- * <p>There is no such fact if a {@link RoleAfterOutcome} covers every result of the history and
- * the resource has no incident on any node.
+ * <p>There is no such fact if a {@link RoleAfterOutcome} covers every result of the history and the
+ * resource has no incident on any node.
  *
  * @param number the position among all results, from 0
  * @param historyId the id of the history, such as {@code web@node1}

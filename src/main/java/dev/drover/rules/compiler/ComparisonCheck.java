@@ -1,7 +1,7 @@
 package dev.drover.rules.compiler;
 
-import dev.drover.format.SpellingSuggestion;
 import com.github.javaparser.ast.expr.Expression;
+import dev.drover.format.SpellingSuggestion;
 import dev.drover.rules.compiler.ExpressionTypes.ValueKind;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleFolder.RuleFile;

@@ -45,10 +45,10 @@ final class CompetingRulesCheck {
                   "the weakest pull wins, or both colocations apply if only one has influence")),
           Map.entry("FencingDelay", new SingleValue(List.of("node"), "the longest delay wins")),
           Map.entry("FencingTimeout", new SingleValue(List.of(), "the longest timeout wins")),
+          Map.entry("GroupColocation", new SingleValue(List.of("group"), "the lowest score wins")),
           Map.entry(
-              "GroupColocation", new SingleValue(List.of("group"), "the lowest score wins")),
-          Map.entry(
-              "HealthColour", new SingleValue(List.of("node"), "`red` takes precedence over `yellow`")),
+              "HealthColour",
+              new SingleValue(List.of("node"), "`red` takes precedence over `yellow`")),
           Map.entry(
               "NodeCapacity", new SingleValue(List.of("node", "name"), "the lowest amount wins")),
           Map.entry(
@@ -56,20 +56,16 @@ final class CompetingRulesCheck {
               new SingleValue(List.of("node"), "a ban wins, or else the highest score")),
           Map.entry(
               "PlacementStrategy", new SingleValue(List.of(), "the settings of all of them apply")),
+          Map.entry("Priority", new SingleValue(List.of("resource"), "the highest priority wins")),
           Map.entry(
-              "Priority", new SingleValue(List.of("resource"), "the highest priority wins")),
-          Map.entry(
-              "QuorumLossGracePeriod",
-              new SingleValue(List.of("node"), "the shortest time wins")),
+              "QuorumLossGracePeriod", new SingleValue(List.of("node"), "the shortest time wins")),
           Map.entry("RecheckInterval", new SingleValue(List.of(), "the shortest interval wins")),
           Map.entry(
               "RequiredCapacity",
               new SingleValue(List.of("resource", "name"), "the highest amount wins")),
           Map.entry(
-              "SkippableFencingDelay",
-              new SingleValue(List.of("node"), "the longest delay wins")),
-          Map.entry(
-              "StartDelay", new SingleValue(List.of("operation"), "the longest delay wins")),
+              "SkippableFencingDelay", new SingleValue(List.of("node"), "the longest delay wins")),
+          Map.entry("StartDelay", new SingleValue(List.of("operation"), "the longest delay wins")),
           Map.entry(
               "Stickiness", new SingleValue(List.of("resource"), "the highest stickiness wins")),
           Map.entry("TargetRole", new SingleValue(List.of("resource"), "the lowest role wins")),

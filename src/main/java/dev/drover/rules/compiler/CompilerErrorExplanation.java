@@ -140,7 +140,10 @@ record CompilerErrorExplanation(
   private static CompilerErrorExplanation unknownMember(String name, String type, Context context) {
     String simpleName = type.substring(type.lastIndexOf('.') + 1);
     return withClosestName(
-        1, name, "a field or method of `" + simpleName + "`", context.vocabulary().memberNames(type));
+        1,
+        name,
+        "a field or method of `" + simpleName + "`",
+        context.vocabulary().memberNames(type));
   }
 
   private static CompilerErrorExplanation wrongConstructor(MatchResult match, Context context) {
@@ -157,8 +160,7 @@ record CompilerErrorExplanation(
 
   private static CompilerErrorExplanation withClosestName(
       int rank, String found, String expected, Collection<String> candidates) {
-    String suggestion =
-        SpellingSuggestion.hint(found, candidates);
+    String suggestion = SpellingSuggestion.hint(found, candidates);
     return new CompilerErrorExplanation(rank, found, expected, suggestion);
   }
 }

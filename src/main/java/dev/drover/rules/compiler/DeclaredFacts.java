@@ -65,7 +65,9 @@ final class DeclaredFacts {
     return facts.classes;
   }
 
-  /** Returns the directory with spaces in place of the declarations, so that only rules are left. */
+  /**
+   * Returns the directory with spaces in place of the declarations, so that only rules are left.
+   */
   static RuleFolder removeFrom(RuleFolder folder) {
     return new RuleFolder(
         folder.path(), folder.files().stream().map(DeclaredFacts::removeFrom).toList());

@@ -202,7 +202,9 @@ final class ExpressionTypes {
           : null;
     }
 
-    /** Returns the element type of a collection; null if the type is not a collection or has none. */
+    /**
+     * Returns the element type of a collection; null if the type is not a collection or has none.
+     */
     static @Nullable Type elementType(@Nullable Type type) {
       Class<?> raw = rawClass(type);
       return type instanceof ParameterizedType collection

@@ -58,8 +58,8 @@ public final class RuleCompiler {
   }
 
   /**
-   * Compiles only the files of a directory that differ from the built-in ones. A rule never refers to
-   * another rule, so the result can be loaded together with the precompiled rules.
+   * Compiles only the files of a directory that differ from the built-in ones. A rule never refers
+   * to another rule, so the result can be loaded together with the precompiled rules.
    *
    * @throws InvalidRulesException with all problems that were found
    */

@@ -40,10 +40,7 @@ public final class TestReport {
   public static String summary(List<TestResult> results, int unreadableFiles, Duration duration) {
     long failed = results.stream().filter(result -> !result.holds()).count();
     String scenarios = count(results.size(), "scenario");
-    String outcome =
-        failed == 0
-            ? scenarios + " passed"
-            : failed + " of " + scenarios + " failed";
+    String outcome = failed == 0 ? scenarios + " passed" : failed + " of " + scenarios + " failed";
     String unread =
         unreadableFiles == 0 ? "" : ", " + count(unreadableFiles, "file") + " could not be read";
     return String.format(

@@ -1,8 +1,7 @@
 package dev.drover.transport.peer;
 
-import java.util.Map;
-import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.InputException;
+import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.yaml.MapReader;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
@@ -10,6 +9,7 @@ import dev.drover.format.yaml.YamlTreeReader;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -81,7 +81,12 @@ public final class SiteFileReader {
       throws InputException {
     ProblemCollector problemCollector = ProblemCollector.forStoredText(source);
     MapReader mapReader =
-        MapReader.open(MapReader.withCurrentKeys(YamlTreeReader.parse(text, problemCollector), FORMER_KEYS, problemCollector), "a site", KEYS, problemCollector);
+        MapReader.open(
+            MapReader.withCurrentKeys(
+                YamlTreeReader.parse(text, problemCollector), FORMER_KEYS, problemCollector),
+            "a site",
+            KEYS,
+            problemCollector);
     return new SiteFileReader(problemCollector, mapReader, folder).readSite();
   }
 
@@ -104,7 +109,8 @@ public final class SiteFileReader {
         settingsReader.readHeartbeat(mapReader.node("heartbeat"));
     SiteConfiguration.ElectionTimeout electionTimeout =
         settingsReader.readElectionTimeout(mapReader.node("election"));
-    SiteConfiguration.Timeouts timeouts = settingsReader.readTimeouts(mapReader.node("grace-periods"));
+    SiteConfiguration.Timeouts timeouts =
+        settingsReader.readTimeouts(mapReader.node("grace-periods"));
     SiteConfiguration.ResourceAgents resourceAgents =
         settingsReader.readResourceAgents(mapReader.node("resource-agents"));
     List<Address> networkCheckAddresses =

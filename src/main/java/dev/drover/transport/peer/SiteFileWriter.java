@@ -48,12 +48,15 @@ public final class SiteFileWriter {
                     entry("min", DurationFormat.format(site.electionTimeout().min())),
                     entry("max", DurationFormat.format(site.electionTimeout().max())))),
             entry("resource-agents", fields(site.resourceAgents())));
-    // Renamed keys are omitted while they have their defaults, so that release 0.2.0 can read the file.
+    // Renamed keys are omitted while they have their defaults, so that release 0.2.0 can read the
+    // file.
     if (!site.timeouts().equals(SiteConfiguration.Timeouts.DEFAULT)) {
-      fields.put("grace-periods", orderedMap(
-          entry("restart", DurationFormat.format(site.timeouts().restart())),
-          entry("hang", DurationFormat.format(site.timeouts().unresponsive())),
-          entry("boot", DurationFormat.format(site.timeouts().boot()))));
+      fields.put(
+          "grace-periods",
+          orderedMap(
+              entry("restart", DurationFormat.format(site.timeouts().restart())),
+              entry("hang", DurationFormat.format(site.timeouts().unresponsive())),
+              entry("boot", DurationFormat.format(site.timeouts().boot()))));
     }
     putUnlessEmpty(fields, "reach", site.networkCheckAddresses());
     if (site.watchdogDevice() != null) {
@@ -85,7 +88,9 @@ public final class SiteFileWriter {
             entry("ocf", agents.ocfFolder().toString()),
             entry("init-scripts", agents.initScriptFolder().toString()));
     putUnlessEmpty(fields, "fence", agents.fenceAgentFolders());
-    if (agents.maxConcurrent() != SiteConfiguration.ResourceAgents.DEFAULT.maxConcurrent()) { fields.put("max-concurrent", agents.maxConcurrent()); }
+    if (agents.maxConcurrent() != SiteConfiguration.ResourceAgents.DEFAULT.maxConcurrent()) {
+      fields.put("max-concurrent", agents.maxConcurrent());
+    }
     fields.put("watch", DurationFormat.format(agents.processCheckInterval()));
     return fields;
   }

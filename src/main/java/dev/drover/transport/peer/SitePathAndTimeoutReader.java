@@ -73,7 +73,10 @@ final class SitePathAndTimeoutReader {
 
   SiteConfiguration.ResourceAgents readResourceAgents(@Nullable YamlNode node) {
     MapReader mapReader =
-        open(node, "resource-agents", List.of("ocf", "init-scripts", "fence", "max-concurrent", "watch"));
+        open(
+            node,
+            "resource-agents",
+            List.of("ocf", "init-scripts", "fence", "max-concurrent", "watch"));
     SiteConfiguration.ResourceAgents defaults = SiteConfiguration.ResourceAgents.DEFAULT;
     List<Path> fenceAgentFolders =
         mapReader.texts("fence").stream().map(text -> readPath(text, folder)).toList();
@@ -160,6 +163,10 @@ final class SitePathAndTimeoutReader {
 
   private MapReader open(@Nullable YamlNode node, String what, List<String> known) {
     YamlNode presentNode = node == null ? new YamlNode.Mapping(Map.of(), TextPosition.START) : node;
-    return MapReader.open(MapReader.withCurrentKeys(presentNode, SiteFileReader.FORMER_KEYS, problemCollector), what, known, problemCollector);
+    return MapReader.open(
+        MapReader.withCurrentKeys(presentNode, SiteFileReader.FORMER_KEYS, problemCollector),
+        what,
+        known,
+        problemCollector);
   }
 }

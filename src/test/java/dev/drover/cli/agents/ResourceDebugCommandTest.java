@@ -41,7 +41,7 @@ class ResourceDebugCommandTest {
   void reportsThePathOfAMissingAgent() {
     assertEquals(1, run("resource", "debug", "monitor", "web", file), err::toString);
     assertTrue(
-        out.toString().startsWith("monitor of web ended with 5 (Not installed)"), allOutput());
+        out.toString().startsWith("monitor of web exited with 5 (Not installed)"), allOutput());
     assertTrue(out.toString().contains("resource.d/nobody/web"), allOutput());
   }
 
@@ -66,14 +66,17 @@ class ResourceDebugCommandTest {
         """,
         err.toString());
     assertEquals(1, run("resource", "debug", "start", "web", file, "--force"));
-    assertTrue(out.toString().startsWith("start of web ended with 5 (Not installed)"), allOutput());
+    assertTrue(
+        out.toString().startsWith("start of web exited with 5 (Not installed)"), allOutput());
   }
 
   @Test
   void suggestsAResourceForAMisspelledOne() {
     assertEquals(64, run("resource", "debug", "monitor", "wep", file));
     assertEquals(
-        "error: found `wep`, expected a primitive of " + file + "\nhint: did you mean `web`?\nhint: see `drover resource debug --help`\n",
+        "error: found `wep`, expected a primitive of "
+            + file
+            + "\nhint: did you mean `web`?\nhint: see `drover resource debug --help`\n",
         err.toString());
   }
 

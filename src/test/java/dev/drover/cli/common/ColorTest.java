@@ -33,7 +33,9 @@ class ColorTest {
     "/dev/null, xterm, '', false",
     "/var/log/out, xterm, '', false",
   })
-  void onlyTerminalsGetColours(String target, String term, String noColor, boolean expected, @TempDir Path directory) throws IOException {
+  void onlyTerminalsGetColours(
+      String target, String term, String noColor, boolean expected, @TempDir Path directory)
+      throws IOException {
     Path link = Files.createSymbolicLink(directory.resolve("1"), Path.of(target));
     PrintWriter writer = ColorWriter.open(bytes, link, Map.of("TERM", term, "NO_COLOR", noColor));
     assertEquals(expected, writer instanceof ColorWriter);
@@ -71,7 +73,9 @@ class ColorTest {
   void coloursTestResults() {
     Drover.run(terminal, terminal, "test", "scenarios/validator-pair/active-node-loses-power.yaml");
     assertTrue(printed().startsWith("1 scenario <32>passed<0> ("), this::printed);
-    assertHighlights(Highlighter.TEST_RESULTS, "<1;31>FAILED:<0> a stop failed\n1 of 2 scenarios <1;31>failed<0>");
+    assertHighlights(
+        Highlighter.TEST_RESULTS,
+        "<1;31>FAILED:<0> a stop failed\n1 of 2 scenarios <1;31>failed<0>");
   }
 
   @Test

@@ -125,7 +125,8 @@ class ConfigurationApplierTest {
 
     String merged = apply(other, MERGED);
     assertTrue(merged.startsWith("0 "), merged);
-    assertTrue(merged.contains("warning: c.yaml does not contain the merged changes of others"), merged);
+    assertTrue(
+        merged.contains("warning: c.yaml does not contain the merged changes of others"), merged);
     String present = show().text();
     assertTrue(present.contains("score: 60") && present.contains("monitor: 2s"), present);
 

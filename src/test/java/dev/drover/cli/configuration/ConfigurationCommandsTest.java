@@ -484,6 +484,8 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
   void commandOfPcsIsExplained() {
     PrintWriter writer = new PrintWriter(out);
     assertEquals(64, Drover.run(writer, writer, "cluster", "setup", "--name", "c", "n1"));
-    assertEquals("error: `cluster setup` is a command of `pcs`, not of Drover\nhint: use `drover cluster init`\n", out.toString());
+    assertEquals(
+        "error: `cluster setup` is a command of `pcs`, not of Drover\nhint: use `drover cluster init`\n",
+        out.toString());
   }
 }

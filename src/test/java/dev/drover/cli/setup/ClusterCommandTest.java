@@ -155,7 +155,8 @@ class ClusterCommandTest extends ClusterCommandTestBase {
       err.getBuffer().setLength(0);
       assertEquals(65, run("status", "--site", shop.resolve(file).toString()), this::allOutput);
       assertTrue(
-          err.toString().startsWith("error: " + operatorSite + ":"), "the operator's is read: " + allOutput());
+          err.toString().startsWith("error: " + operatorSite + ":"),
+          "the operator's is read: " + allOutput());
     }
     Files.copy(box, operatorSite, StandardCopyOption.REPLACE_EXISTING);
     err.getBuffer().setLength(0);

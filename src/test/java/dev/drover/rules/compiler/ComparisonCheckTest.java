@@ -57,7 +57,8 @@ class ComparisonCheckTest {
     assertEquals(1, problems.size(), problems.toString());
     RuleProblem problem = problems.get(0);
     assertEquals(place, "%d:%d `%s`".formatted(problem.line(), problem.column(), problem.found()));
-    assertEquals(suggestion == null ? null : "did you mean `" + suggestion + "`?", problem.suggestion());
+    assertEquals(
+        suggestion == null ? null : "did you mean `" + suggestion + "`?", problem.suggestion());
     assertEquals("A rule", problem.rule());
   }
 

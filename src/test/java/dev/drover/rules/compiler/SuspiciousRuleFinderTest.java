@@ -112,8 +112,7 @@ class SuspiciousRuleFinderTest {
     String declaration = "declare Hot\n  node : String\nend\n";
     String reading = RuleFolderWriter.ruleText("Own", "  Hot(node == \"n1\")", "");
     assertEquals(
-        "add a rule that concludes it",
-        find("3-score", declaration + reading).get(0).suggestion());
+        "add a rule that concludes it", find("3-score", declaration + reading).get(0).suggestion());
     String concluding =
         RuleFolderWriter.ruleText("Other", "  Node($n : id)", "  insertLogical(new Hot($n));");
     assertEquals(List.of(), find("3-score", declaration + reading + concluding));

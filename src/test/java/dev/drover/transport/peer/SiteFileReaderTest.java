@@ -87,17 +87,25 @@ class SiteFileReaderTest {
 
   @Test
   void renamedKeysMeanTheSameAsTheFormerOnes() throws InputException {
-    String renamed = FULL.replace("patience", "grace-periods").replace("standstill", "hang").replace("at-once", "max-concurrent");
+    String renamed =
+        FULL.replace("patience", "grace-periods")
+            .replace("standstill", "hang")
+            .replace("at-once", "max-concurrent");
     assertEquals(SITE, SiteFileReader.read(renamed, "site.yaml", ETC));
     assertProblems(
         FULL + "grace-periods: {}",
-        "site.yaml:%d:1: found `patience`, expected only its current name `grace-periods`\nhint: merge the two into `grace-periods`".formatted(FULL.substring(0, FULL.indexOf("patience")).lines().count() + 1));
+        "site.yaml:%d:1: found `patience`, expected only its current name `grace-periods`\nhint: merge the two into `grace-periods`"
+            .formatted(FULL.substring(0, FULL.indexOf("patience")).lines().count() + 1));
   }
 
   @Test
   void writesNoRenamedKeyForDefaults() throws InputException {
-    String text = SiteFileWriter.write(SiteFileReader.read("cluster: c\nnode: a\nrole: member\nmembers: {a: a}", "site.yaml", ETC));
-    assertEquals(List.of(), SiteFileReader.FORMER_KEYS.values().stream().filter(text::contains).toList());
+    String text =
+        SiteFileWriter.write(
+            SiteFileReader.read(
+                "cluster: c\nnode: a\nrole: member\nmembers: {a: a}", "site.yaml", ETC));
+    assertEquals(
+        List.of(), SiteFileReader.FORMER_KEYS.values().stream().filter(text::contains).toList());
   }
 
   @Test

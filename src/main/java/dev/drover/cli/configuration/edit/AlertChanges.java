@@ -39,7 +39,8 @@ public final class AlertChanges {
    */
   public void create(String name, String program, WordSections words) throws InputException {
     if (names().contains(name)) {
-      throw document.problem(name, "a new name", "use `drover alert update " + name + "` to change the alert");
+      throw document.problem(
+          name, "a new name", "use `drover alert update " + name + "` to change the alert");
     }
     YamlNode.Mapping alert = YamlNodes.with(YamlNodes.map(), NAME, YamlNodes.text(name));
     alert = YamlNodes.with(alert, PATH, YamlNodes.text(program));

@@ -42,7 +42,9 @@ public final class ClusterDocument {
     return root;
   }
 
-  /** Returns what the user should know about the change, in addition to what the command asked for. */
+  /**
+   * Returns what the user should know about the change, in addition to what the command asked for.
+   */
   public List<String> notes() {
     return notes;
   }
@@ -192,10 +194,7 @@ public final class ClusterDocument {
   }
 
   public InputException unknownName(String found, String expected, Collection<String> known) {
-    return problem(
-        found,
-        expected,
-        SpellingSuggestion.hint(found, known));
+    return problem(found, expected, SpellingSuggestion.hint(found, known));
   }
 
   public InputException problem(String found, String expected, @Nullable String suggestion) {

@@ -209,7 +209,8 @@ public final class ConstraintChanges {
   public void deleteMatching(String description, Predicate<YamlNode.Mapping> isMeant)
       throws InputException {
     if (!removeIf(isMeant)) {
-      throw document.problem("no such constraint", description, "run `drover constraint` to list them");
+      throw document.problem(
+          "no such constraint", description, "run `drover constraint` to list them");
     }
   }
 

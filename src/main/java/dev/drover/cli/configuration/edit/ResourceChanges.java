@@ -1,10 +1,10 @@
 package dev.drover.cli.configuration.edit;
 
-import dev.drover.format.SpellingSuggestion;
 import dev.drover.cli.configuration.edit.OperationChanges.NamedOperation;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.InputException;
 import dev.drover.format.OptionDefinition.OptionScope;
+import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.AgentId;
