@@ -203,11 +203,6 @@ public record ConfigurationOverride(
       return List.copyOf(changed);
     }
 
-    /** Returns whether a constraint was made by a command. */
-    public static boolean isOverride(LocationConstraint constraint) {
-      return constraint.id().startsWith(ID + "-");
-    }
-
     /** Returns the configuration with all overrides applied. */
     public Configuration apply(Configuration configuration) {
       if (overrides.isEmpty()) {

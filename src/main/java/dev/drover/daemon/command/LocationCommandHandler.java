@@ -12,13 +12,15 @@ import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Overrides;
 import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
-import dev.drover.daemon.command.check.UnmovedResourceExplainer;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.cib.PacemakerMoves;
+import dev.drover.format.report.StateReferenceCommands;
+import dev.drover.model.Role;
+import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.Decision;
@@ -98,11 +100,17 @@ final class LocationCommandHandler {
     Configuration configuration = request.state().configuration();
     NameCheck.checkResource(configuration, override.target());
     NameCheck.checkNode(configuration, override.name());
-    Configuration next = withChanges(List.of(override));
-    append(
-        List.of(override),
-        request,
-        new UnmovedResourceExplainer(next, decide(next, request)).explain(override).orElse(""));
+    String explanation =
+        decide(withChanges(List.of(override)), request)
+            .explanation()
+            .explainMove(
+                override.target(),
+                override.name(),
+                Score.parse(String.valueOf(override.value()), Score.ZERO),
+                override.role() == Role.PROMOTED)
+            .map(StateReferenceCommands::describe)
+            .orElse("");
+    append(List.of(override), request, explanation);
   }
 
   /** Returns the effective configuration after changes of its overrides. */

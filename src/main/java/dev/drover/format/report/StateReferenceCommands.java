@@ -2,6 +2,7 @@ package dev.drover.format.report;
 
 import dev.drover.format.ShellCommand;
 import dev.drover.model.config.LocationConstraint;
+import dev.drover.model.plan.DecisionExplanation.IneffectiveMove;
 import dev.drover.model.plan.StateReference;
 import java.util.Optional;
 
@@ -10,7 +11,7 @@ import java.util.Optional;
  * Whoever wants to remove a constraint from the configuration should look at it first, so that
  * there is no command for that.
  */
-final class StateReferenceCommands {
+public final class StateReferenceCommands {
   private StateReferenceCommands() {}
 
   /** Returns a command, ready to be copied; empty if no command can do that. */
@@ -42,5 +43,15 @@ final class StateReferenceCommands {
               case NODE, QUORUM -> null;
             })
         .map(command -> "drover " + command);
+  }
+
+  /** Describes why a move has no effect, with the first command that removes the obstacle. */
+  public static String describe(IneffectiveMove move) {
+    return move.sentence()
+        + move.references().stream()
+            .flatMap(reference -> of(reference).stream())
+            .findFirst()
+            .map("%nhint: `%s` removes this obstacle"::formatted)
+            .orElse("");
   }
 }

@@ -1,7 +1,9 @@
 package dev.drover.model.plan;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Describes how the rules judge the cluster before any action.
@@ -32,6 +34,26 @@ public record ClusterAssessment(
   /** Returns this assessment with other problems of nodes. */
   public ClusterAssessment withNodeProblems(List<NodeProblem> problems) {
     return new ClusterAssessment(quorate, management, nodes, resources, problems);
+  }
+
+  /** Returns the node with a name. */
+  public Optional<NodeAssessment> findNode(String name) {
+    return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
+  }
+
+  /** Returns all resources with their descendants, parents first. */
+  public Stream<ResourceAssessment> allResources() {
+    return resources.stream().flatMap(ResourceAssessment::selfAndDescendants);
+  }
+
+  /** Returns the resource with a name, or all its instances. */
+  public Stream<ResourceAssessment> resourcesNamed(String name) {
+    return allResources().filter(each -> each.id().equals(name) || each.baseName().equals(name));
+  }
+
+  /** Returns all primitives that a name in a constraint or command refers to. */
+  public List<ResourceAssessment> primitivesNamed(String name) {
+    return resourcesNamed(name).flatMap(ResourceAssessment::primitives).distinct().toList();
   }
 
   /** Returns the problems that need attention, one line each. */

@@ -1,5 +1,6 @@
 package dev.drover.model.plan;
 
+import dev.drover.model.Score;
 import java.util.List;
 import java.util.Optional;
 
@@ -52,4 +53,18 @@ public interface DecisionExplanation {
 
   /** Explains the same in much less time. The result contains neither changes nor causes. */
   Optional<SubjectExplanation> explainBriefly(String name);
+
+  /**
+   * Explains why a move or ban has no effect.
+   *
+   * @param isPromotion whether the score applies only to the promoted role
+   * @return empty if it has the intended effect
+   */
+  default Optional<IneffectiveMove> explainMove(
+      String resource, String node, Score score, boolean isPromotion) {
+    return Optional.empty();
+  }
+
+  /** The reason why a move or ban has no effect, and the parts of the cluster state behind it. */
+  record IneffectiveMove(String sentence, List<StateReference> references) {}
 }

@@ -204,12 +204,7 @@ final class ExplanationContext {
 
   /** Returns all primitives that a name in a constraint or command refers to. */
   List<ResourceAssessment> primitivesNamed(String name) {
-    return decision.assessment().resources().stream()
-        .flatMap(ResourceAssessment::selfAndDescendants)
-        .filter(resource -> resource.id().equals(name) || resource.baseName().equals(name))
-        .flatMap(ResourceAssessment::primitives)
-        .distinct()
-        .toList();
+    return decision.assessment().primitivesNamed(name);
   }
 
   /** Returns the name of the node on which a primitive is placed; empty if it is to be stopped. */

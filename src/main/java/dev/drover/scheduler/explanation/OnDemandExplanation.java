@@ -1,5 +1,6 @@
 package dev.drover.scheduler.explanation;
 
+import dev.drover.model.Score;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.ResourceAssessment;
@@ -82,15 +83,21 @@ public final class OnDemandExplanation implements DecisionExplanation {
     return explain(name, false);
   }
 
+  @Override
+  public Optional<IneffectiveMove> explainMove(
+      String resource, String node, Score score, boolean isPromotion) {
+    return new MoveExplainer(decision, this::context, resource, node).explain(score, isPromotion);
+  }
+
   private Optional<SubjectExplanation> explain(String name, boolean withTrials) {
     ExplanationContext known = context();
     List<ResourceAssessment> primitives = known.primitivesNamed(name);
     if (!primitives.isEmpty()) {
       return Optional.of(new ResourceExplainer(known).explain(name, primitives, withTrials));
     }
-    return decision.assessment().nodes().stream()
-        .filter(node -> node.name().equals(name))
-        .findFirst()
+    return decision
+        .assessment()
+        .findNode(name)
         .map(node -> new NodeExplainer(known).explain(node, withTrials));
   }
 

@@ -51,11 +51,9 @@ final class PlacementExplainer {
    */
   private Reason explain(ResourceAssessment primitive, String nodeName, Set<String> explained) {
     explained.add(primitive.id());
-    Optional<Stays> stays =
-        context.conclusions.factsAbout(primitive.id(), Stays.class, Stays::resource).stream()
-            .findFirst();
-    if (stays.isPresent()) {
-      return Reason.of(context.wording.describe(stays.get()), stays.get());
+    Optional<Reason> stay = findStay(primitive);
+    if (stay.isPresent()) {
+      return stay.get();
     }
     NodeAssessment node =
         nodes().stream().filter(each -> each.name().equals(nodeName)).findFirst().orElseThrow();
@@ -97,6 +95,13 @@ final class PlacementExplainer {
                 ? "there is no other node"
                 : "it was there before, and no other node has a higher score")
         : Reason.ofNodes(bans, context.citations);
+  }
+
+  /** Returns why the cluster leaves a primitive where it is; empty if it may move. */
+  Optional<Reason> findStay(ResourceAssessment primitive) {
+    return context.conclusions.factsAbout(primitive.id(), Stays.class, Stays::resource).stream()
+        .findFirst()
+        .map(stays -> Reason.of(context.wording.describe(stays), stays));
   }
 
   /** Returns the resource that keeps a primitive on a node, and away from all others. */

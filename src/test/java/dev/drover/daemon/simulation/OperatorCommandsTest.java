@@ -165,7 +165,7 @@ class OperatorCommandsTest {
       String answer = cluster.succeed("amend", MOVE_TO_N2);
       assertTrue(
           answer.endsWith(
-              "\n`web` does not move to `n2` now: the constraint `cli-prefer-web` ties `web` to `n1`; `drover resource clear web` ends that"),
+              "\n`web` does not move to `n2` for now: the constraint `cli-prefer-web` ties `web` to `n1`\nhint: `drover resource clear web` removes this obstacle"),
           answer);
       cluster.awaitStatus("web is tied to n1 by `cli-prefer-web`");
 

@@ -1,4 +1,4 @@
-package dev.drover.daemon.command.check;
+package dev.drover.scheduler.explanation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -7,8 +7,11 @@ import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.controller.state.ConfigurationOverride.Overrides;
 import dev.drover.format.InputException;
+import dev.drover.format.report.StateReferenceCommands;
 import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.status.ClusterState;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.preview.TransitionPreview;
@@ -19,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Moves resources that cannot move, and reads why. */
-class UnmovedResourceExplainerTest {
+class MoveExplainerTest {
   private static final Instant NOW = Instant.parse("2026-03-01T03:00:00Z");
   private static final String CONFIGURATION =
       """
@@ -54,12 +57,11 @@ class UnmovedResourceExplainerTest {
     Configuration next =
         new Overrides(Overrides.change(List.of(earlier), List.of(override), 0))
             .apply(state.configuration());
-    UnmovedResourceExplainer explainer =
-        new UnmovedResourceExplainer(
-            next, scheduler.decide(new ClusterState(next, state.status()), NOW));
-    return (score.startsWith("-")
-            ? explainer.explainBan("site", node)
-            : explainer.explainMove("site", node))
+    DecisionExplanation explanation =
+        scheduler.decide(new ClusterState(next, state.status()), NOW).explanation();
+    return explanation
+        .explainMove("site", node, Score.parse(score, Score.ZERO), false)
+        .map(StateReferenceCommands::describe)
         .orElse("");
   }
 
@@ -73,29 +75,29 @@ class UnmovedResourceExplainerTest {
   @Test
   void nodeThatIsNotAvailable() throws InputException {
     assertEquals(
-        "`site` does not move to `c` now: that node is offline",
+        "`site` does not move to `c` for now: c is offline",
         explain(CONFIGURATION, "c", "INFINITY"));
     assertEquals(
-        "`site` does not move to `d` now: that node is in standby, which `drover node unstandby d` ends",
+        "`site` does not move to `d` for now: d is in standby\nhint: `drover node unstandby d` removes this obstacle",
         explain(CONFIGURATION, "d", "INFINITY"));
   }
 
   @Test
   void constraintThatIsStronger() throws InputException {
     assertEquals(
-        "`site` does not move to `b` now: the constraint `cli-prefer-web` ties `web` to `a`; `drover resource clear web` ends that",
+        "`site` does not move to `b` for now: the constraint `cli-prefer-web` ties `web` to `a`\nhint: `drover resource clear web` removes this obstacle",
         explain(
             CONFIGURATION + "  - {id: cli-prefer-web, locate: web, on: a, score: INFINITY}\n",
             "b",
             "INFINITY"));
     assertEquals(
-        "`site` does not move to `b` now: the constraint `never` bans `ip` from `b`",
+        "`site` does not move to `b` for now: the constraint `never` keeps it away from b",
         explain(
             CONFIGURATION + "  - {id: never, locate: ip, on: b, score: -INFINITY}\n",
             "b",
             "INFINITY"));
     assertEquals(
-        "`site` does not move to `b` now: another command bans `ip` from `b`; `drover resource clear ip` ends that",
+        "`site` does not move to `b` for now: it is banned from b by hand\nhint: `drover resource clear ip` removes this obstacle",
         explain(
             CONFIGURATION,
             "b",
@@ -108,7 +110,32 @@ class UnmovedResourceExplainerTest {
     String unmanaged =
         CONFIGURATION.replace("- group: site", "- group: site\n    options: {is-managed: false}");
     assertEquals(
-        "`site` does not move to `b` now: the cluster does not manage it at present",
+        "`site` does not move to `b` for now: the cluster does not manage it (is-managed=false)\nhint: `drover resource meta site is-managed=` removes this obstacle",
         explain(unmanaged, "b", "INFINITY"));
+    assertEquals(
+        "`site` stays on `a` for now: the cluster does not manage it (is-managed=false)\nhint: `drover resource meta site is-managed=` removes this obstacle",
+        explain(
+            CONFIGURATION,
+            "a",
+            "-INFINITY",
+            new ConfigurationOverride(Kind.RESOURCE_OPTION, "site", "is-managed", "false")));
+  }
+
+  @Test
+  void reasonIsThatOfWhy() throws InputException {
+    String full = CONFIGURATION.replace("a: , b: ,", "a: , b: {attributes: {maintenance: true}},");
+    String obstacle =
+        scheduler
+            .decide(ClusterFileReader.read(full, "cluster.yaml"), NOW)
+            .explanation()
+            .explain("site")
+            .orElseThrow()
+            .nodes()
+            .get(1)
+            .obstacle();
+
+    assertEquals(
+        "`site` does not move to `b` for now: " + obstacle,
+        explain(full, "b", "INFINITY").lines().findFirst().orElseThrow());
   }
 }
