@@ -102,6 +102,16 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
     return findPosition(reference).map(position -> name + ":" + position.line());
   }
 
+  /** Returns the position of a parameter, or of its primitive if the parameter is not set there. */
+  public Optional<TextPosition> findParameter(String primitive, String parameter) {
+    return findResource(root, List.of("primitive"), primitive)
+        .map(
+            found ->
+                entry(found, "parameters")
+                    .flatMap(values -> findKey(values, parameter))
+                    .orElseGet(found::position));
+  }
+
   private Optional<TextPosition> findPosition(StateReference reference) {
     String owner = reference.owner();
     return switch (reference.kind()) {
@@ -110,7 +120,7 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
       case RESOURCE_OPTION ->
           owner.isEmpty()
               ? entry(root, "defaults").flatMap(defaults -> findKey(defaults, reference.name()))
-              : findResource(root, owner)
+              : findResource(root, RESOURCE_KEYS, owner)
                   .flatMap(resource -> findResourceOption(resource, reference.name()));
       case NODE_ATTRIBUTE ->
           entry(root, "nodes")
@@ -138,16 +148,19 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
                     .flatMap(
                         template ->
                             entry(root, "templates")
-                                .flatMap(all -> findResource(all, template.displayText())))
+                                .flatMap(
+                                    all ->
+                                        findResource(all, RESOURCE_KEYS, template.displayText())))
                     .flatMap(template -> entry(template, "options"))
                     .flatMap(options -> findKey(options, option)));
   }
 
-  private static Optional<YamlNode> findResource(YamlNode part, String resource) {
+  private static Optional<YamlNode> findResource(
+      YamlNode part, List<String> kinds, String resource) {
     return mappings(part)
         .filter(
             map ->
-                RESOURCE_KEYS.stream()
+                kinds.stream()
                     .anyMatch(
                         key ->
                             entry(map, key)

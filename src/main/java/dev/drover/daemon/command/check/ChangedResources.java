@@ -2,8 +2,9 @@ package dev.drover.daemon.command.check;
 
 import dev.drover.daemon.command.check.ParameterProblemFinder.ParameterProblem;
 import dev.drover.executor.AgentMetadata;
+import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
-import dev.drover.format.yaml.ParameterPositionFinder;
+import dev.drover.format.yaml.ClusterFilePositionFinder;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -107,13 +109,14 @@ public final class ChangedResources {
    * @param text the content of the file, for positions; empty if the user has not seen it
    */
   public static String describe(String file, String text, List<ParameterProblem> problems) {
-    ParameterPositionFinder positions = new ParameterPositionFinder(text);
+    Optional<ClusterFilePositionFinder> positions = readPositions(file, text);
     return problems.stream()
         .map(
             problem -> {
               TextPosition position =
                   positions
-                      .find(problem.resource(), problem.parameter())
+                      .flatMap(
+                          finder -> finder.findParameter(problem.resource(), problem.parameter()))
                       .orElseGet(() -> new TextPosition(0, 0));
               return new InputProblem(
                       file,
@@ -125,5 +128,13 @@ public final class ChangedResources {
                   .toString();
             })
         .collect(Collectors.joining("\n"));
+  }
+
+  private static Optional<ClusterFilePositionFinder> readPositions(String file, String text) {
+    try {
+      return Optional.of(new ClusterFilePositionFinder(text, file));
+    } catch (InputException noClusterFile) {
+      return Optional.empty();
+    }
   }
 }
