@@ -6,7 +6,6 @@ import dev.drover.cli.simulation.WhyCommand;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.daemon.core.ConfigurationTextReader;
-import dev.drover.daemon.execution.FencingService;
 import dev.drover.format.InputException;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
@@ -66,9 +65,7 @@ final class CompletionNamesCommand implements Callable<Integer> {
   private static Stream<String> names(Configuration configuration, String label) {
     Stream<String> resources =
         label.contains("RESOURCE")
-            ? configuration.resources().stream()
-                .flatMap(FencingService::withDescendants)
-                .map(ResourceConfig::id)
+            ? configuration.allResources().map(ResourceConfig::id)
             : Stream.empty();
     Stream<String> nodes =
         label.contains("NODE")

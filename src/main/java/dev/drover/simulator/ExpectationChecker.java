@@ -162,7 +162,7 @@ final class ExpectationChecker {
   }
 
   private static Optional<NodeAssessment> findNode(StepReport.PartitionView view, String name) {
-    return view.assessment().nodes().stream().filter(node -> node.name().equals(name)).findFirst();
+    return view.assessment().findNode(name);
   }
 
   private static boolean hasCondition(NodeAssessment node, Expectation.NodeCondition condition) {
@@ -188,10 +188,7 @@ final class ExpectationChecker {
 
   private static Stream<ResourceAssessment> findPrimitives(
       StepReport.PartitionView view, String resource) {
-    return view.assessment().resources().stream()
-        .flatMap(ResourceAssessment::selfAndDescendants)
-        .filter(each -> each.id().equals(resource) || each.baseName().equals(resource))
-        .flatMap(ResourceAssessment::primitives);
+    return view.assessment().resourcesNamed(resource).flatMap(ResourceAssessment::primitives);
   }
 
   private static Optional<String> checkResourceCondition(

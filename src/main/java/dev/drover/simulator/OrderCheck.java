@@ -53,8 +53,10 @@ final class OrderCheck {
       return;
     }
     Map<String, ResourceAssessment> resources = new HashMap<>();
-    round.decision().assessment().resources().stream()
-        .flatMap(ResourceAssessment::selfAndDescendants)
+    round
+        .decision()
+        .assessment()
+        .allResources()
         .forEach(resource -> resources.put(resource.id(), resource));
     for (PerformedAction performed : round.performedActions()) {
       Action action = performed.executed().action();

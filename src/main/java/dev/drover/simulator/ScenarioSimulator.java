@@ -69,9 +69,7 @@ public final class ScenarioSimulator {
       }
     }
     RecordedResourceNames names = new RecordedResourceNames(assessment);
-    assessment.resources().stream()
-        .flatMap(ResourceAssessment::primitives)
-        .forEach(resource -> startServices(names, resource));
+    assessment.primitives().forEach(resource -> startServices(names, resource));
     machines.takeStateChanges();
   }
 

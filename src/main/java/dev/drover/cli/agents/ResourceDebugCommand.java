@@ -28,7 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -119,10 +118,7 @@ public final class ResourceDebugCommand implements Callable<Integer> {
 
   private AgentCall createAgentCall(ClusterState cluster, Duration limit) {
     List<ResourceConfig> primitives =
-        cluster.configuration().resources().stream()
-            .flatMap(ResourceDebugCommand::withMembers)
-            .filter(config -> config.agent() != null)
-            .toList();
+        cluster.configuration().allResources().filter(config -> config.agent() != null).toList();
     ResourceConfig selected =
         primitives.stream()
             .filter(config -> config.id().equals(resource))
@@ -146,11 +142,6 @@ public final class ResourceDebugCommand implements Callable<Integer> {
         limit,
         SettingResolver.resolve(selected.parameters(), context),
         SettingResolver.resolve(selected.meta(), context));
-  }
-
-  private static Stream<ResourceConfig> withMembers(ResourceConfig config) {
-    return Stream.concat(
-        Stream.of(config), config.members().stream().flatMap(ResourceDebugCommand::withMembers));
   }
 
   private Map<String, String> nodeAttributes(ClusterState cluster) {

@@ -1,7 +1,6 @@
 package dev.drover.cli.archive;
 
 import dev.drover.cli.common.ShownConfiguration;
-import dev.drover.controller.protocol.NameCheck;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.OperatorRevocation;
 import dev.drover.format.InputException;
@@ -46,9 +45,9 @@ record RestorePlan(
     return switch (override.kind()) {
       case CLUSTER_OPTION -> true;
       case NODE_ATTRIBUTE -> hasNode(configuration, override.target());
-      case RESOURCE_OPTION -> NameCheck.findResource(configuration, override.target()).isPresent();
+      case RESOURCE_OPTION -> configuration.findResource(override.target()).isPresent();
       case LOCATION ->
-          NameCheck.findResource(configuration, override.target()).isPresent()
+          configuration.findResource(override.target()).isPresent()
               && hasNode(configuration, override.name());
     };
   }

@@ -3,7 +3,6 @@ package dev.drover.cli.configuration;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.NameCheck;
 import dev.drover.controller.protocol.ResponseData.ChangePreview;
-import dev.drover.daemon.execution.FencingService;
 import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceSet;
@@ -157,8 +156,8 @@ record DisturbanceCheck(Set<String> subjects) {
   /** Returns the names that each resource, tag, colocation and order links. */
   private static Stream<List<String>> links(Configuration configuration) {
     return Stream.of(
-            configuration.resources().stream()
-                .flatMap(FencingService::withDescendants)
+            configuration
+                .allResources()
                 .map(
                     each -> link(each.id(), each.template(), NameCheck.namesWithin(each).stream())),
             configuration.tags().entrySet().stream()

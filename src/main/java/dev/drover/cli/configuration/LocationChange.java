@@ -77,8 +77,9 @@ record LocationChange(LocationRequest request) {
 
   /** Returns the resource with its members. */
   Set<String> subjects(ConfigurationText configuration) throws IOException, InputException {
-    return NameCheck.findResource(
-            FileStore.readState(configuration).configuration(), request.resource())
+    return FileStore.readState(configuration)
+        .configuration()
+        .findResource(request.resource())
         .map(NameCheck::namesWithin)
         .orElse(Set.of());
   }

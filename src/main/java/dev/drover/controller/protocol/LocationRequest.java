@@ -115,9 +115,7 @@ public record LocationRequest(
   }
 
   private Stream<ResourceAssessment> named(ClusterAssessment assessment) {
-    return assessment.resources().stream()
-        .flatMap(ResourceAssessment::selfAndDescendants)
-        .filter(this::isNamed);
+    return assessment.allResources().filter(this::isNamed);
   }
 
   private boolean isNamed(ResourceAssessment part) {

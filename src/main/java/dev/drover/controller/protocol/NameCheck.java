@@ -8,7 +8,6 @@ import dev.drover.model.plan.ResourceAssessment;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -31,7 +30,7 @@ public final class NameCheck {
    * @throws IllegalArgumentException if there is no such resource
    */
   public static void checkResource(Configuration configuration, String name) {
-    check("resource", name, allResources(configuration).map(ResourceConfig::id).toList());
+    check("resource", name, configuration.allResources().map(ResourceConfig::id).toList());
   }
 
   /**
@@ -40,9 +39,8 @@ public final class NameCheck {
    */
   public static Set<String> historyNames(ClusterAssessment assessment, String name) {
     Set<String> names = new LinkedHashSet<>();
-    assessment.resources().stream()
-        .flatMap(ResourceAssessment::selfAndDescendants)
-        .filter(resource -> resource.id().equals(name) || resource.baseName().equals(name))
+    assessment
+        .resourcesNamed(name)
         .flatMap(ResourceAssessment::selfAndDescendants)
         .forEach(
             resource ->
@@ -52,23 +50,9 @@ public final class NameCheck {
     return names;
   }
 
-  /** Finds a configured resource, which may be a member of another one. */
-  public static Optional<ResourceConfig> findResource(Configuration configuration, String name) {
-    return allResources(configuration).filter(resource -> resource.id().equals(name)).findFirst();
-  }
-
   /** Returns the names of a resource and of all that it contains. */
   public static Set<String> namesWithin(ResourceConfig resource) {
-    return Set.copyOf(withDescendants(resource).map(ResourceConfig::id).toList());
-  }
-
-  private static Stream<ResourceConfig> allResources(Configuration configuration) {
-    return configuration.resources().stream().flatMap(NameCheck::withDescendants);
-  }
-
-  private static Stream<ResourceConfig> withDescendants(ResourceConfig config) {
-    return Stream.concat(
-        Stream.of(config), config.members().stream().flatMap(NameCheck::withDescendants));
+    return Set.copyOf(resource.selfAndDescendants().map(ResourceConfig::id).toList());
   }
 
   /**

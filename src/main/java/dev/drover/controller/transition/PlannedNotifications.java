@@ -5,7 +5,6 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Notification;
-import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.NotificationRound;
 import dev.drover.model.status.NotificationRound.Instance;
 import java.util.ArrayList;
@@ -35,8 +34,9 @@ public final class PlannedNotifications {
    */
   public PlannedNotifications(Decision decision, RecordedResourceNames names, String decisionId) {
     this.names = names;
-    decision.assessment().resources().stream()
-        .flatMap(ResourceAssessment::selfAndDescendants)
+    decision
+        .assessment()
+        .allResources()
         .filter(resource -> resource.kind() == ResourceKind.CLONE)
         .forEach(
             clone -> clone.selfAndDescendants().forEach(part -> clones.put(part.id(), clone.id())));

@@ -108,17 +108,12 @@ final class AgentAttributeHandler {
   private @Nullable String findInheritedOption(
       List<ResourceConfig> candidates, String resource, String name) {
     for (ResourceConfig candidate : candidates) {
-      if (contains(candidate, resource)) {
+      if (candidate.selfAndDescendants().anyMatch(each -> each.id().equals(resource))) {
         String inner = findInheritedOption(candidate.members(), resource, name);
         return inner == null ? resolve(candidate.meta(), name) : inner;
       }
     }
     return null;
-  }
-
-  private static boolean contains(ResourceConfig outer, String resource) {
-    return outer.id().equals(resource)
-        || outer.members().stream().anyMatch(member -> contains(member, resource));
   }
 
   private static void respondWithValue(String name, @Nullable String value, AgentQuery request) {
@@ -281,10 +276,10 @@ final class AgentAttributeHandler {
    * @throws IllegalArgumentException if there is none
    */
   private static ResourceConfig findResource(Configuration configuration, String name) {
-    Optional<ResourceConfig> found = NameCheck.findResource(configuration, name);
+    Optional<ResourceConfig> found = configuration.findResource(name);
     String resource = found.isPresent() ? name : ResourceHistory.withoutInstanceNumber(name);
     NameCheck.checkResource(configuration, resource);
-    return NameCheck.findResource(configuration, resource).orElseThrow();
+    return configuration.findResource(resource).orElseThrow();
   }
 
   private static ConfigurationOverride toOverride(ChangeAttribute command, ClusterState state) {

@@ -3,7 +3,6 @@ package dev.drover.daemon.command;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.NodeSurvey.Question;
-import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.execution.InstalledAgentInventory;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
@@ -94,8 +93,8 @@ final class AgentAvailabilityCheck {
 
   private static Map<String, AgentId> agentsByResource(Configuration configuration) {
     Map<String, AgentId> agents = new TreeMap<>();
-    configuration.resources().stream()
-        .flatMap(FencingService::withDescendants)
+    configuration
+        .allResources()
         .forEach(
             resource -> {
               AgentId agent = resource.agent();

@@ -21,7 +21,6 @@ import dev.drover.daemon.command.check.NewSettingsCheck;
 import dev.drover.daemon.command.check.OperatingSettings;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
-import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.format.yaml.ClusterFileWriter;
 import dev.drover.model.AgentId;
@@ -306,8 +305,8 @@ final class ConfigurationCommandHandler {
         .filter(node -> node.kind() != NodeKind.MEMBER)
         .map(NodeConfig::name)
         .forEach(name -> remoteNodes.add("`%s` is a remote node".formatted(name)));
-    configuration.resources().stream()
-        .flatMap(FencingService::withDescendants)
+    configuration
+        .allResources()
         .forEach(
             resource -> {
               AgentId agent = resource.agent();

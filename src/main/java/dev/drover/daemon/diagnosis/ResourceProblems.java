@@ -271,8 +271,9 @@ final class ResourceProblems {
   }
 
   private Stream<ResourceAssessment> primitivesNamed(String name) {
-    return decision.assessment().resources().stream()
-        .flatMap(ResourceAssessment::primitives)
+    return decision
+        .assessment()
+        .primitives()
         .filter(primitive -> primitive.baseName().equals(name));
   }
 }

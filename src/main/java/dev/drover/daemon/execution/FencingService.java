@@ -27,7 +27,6 @@ import dev.drover.fencing.device.FencingDeviceResourceAgent;
 import dev.drover.fencing.device.TargetCheck;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
-import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.status.ClusterState;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
@@ -89,16 +88,10 @@ public final class FencingService implements AutoCloseable {
         new FencingConfiguration(devices, FencingTopologyBuilder.build(state, clock.instant())));
   }
 
-  /** Returns a resource and all resources below it. */
-  public static Stream<ResourceConfig> withDescendants(ResourceConfig config) {
-    return Stream.concat(
-        Stream.of(config), config.members().stream().flatMap(FencingService::withDescendants));
-  }
-
   /** Returns the fencing devices of a configuration. */
   public static Stream<ParsedDevice> devices(Configuration configuration, Instant now) {
-    return configuration.resources().stream()
-        .flatMap(FencingService::withDescendants)
+    return configuration
+        .allResources()
         .flatMap(
             config -> {
               AgentId agent = config.agent();

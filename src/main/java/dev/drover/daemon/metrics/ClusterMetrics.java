@@ -380,8 +380,10 @@ final class ClusterMetrics {
 
   private void setProblems(ClusterObservation observation) {
     Set<String> resources =
-        observation.decision().assessment().resources().stream()
-            .flatMap(ResourceAssessment::selfAndDescendants)
+        observation
+            .decision()
+            .assessment()
+            .allResources()
             .map(ResourceAssessment::baseName)
             .collect(Collectors.toSet());
     Map<Tags, Double> problems = new LinkedHashMap<>();

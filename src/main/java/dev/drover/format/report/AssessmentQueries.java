@@ -27,8 +27,8 @@ record AssessmentQueries(
     Map<String, NodeAssessment> nodes = new LinkedHashMap<>();
     assessment.nodes().forEach(node -> nodes.put(node.name(), node));
     Set<String> nodesWithResources =
-        assessment.resources().stream()
-            .flatMap(ResourceAssessment::primitives)
+        assessment
+            .primitives()
             .map(ResourceAssessment::activeOn)
             .flatMap(Collection::stream)
             .collect(Collectors.toUnmodifiableSet());

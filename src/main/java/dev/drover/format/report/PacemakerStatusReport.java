@@ -57,9 +57,8 @@ public final class PacemakerStatusReport {
    */
   public static String locations(ClusterAssessment assessment, String resource) {
     List<String> lines =
-        assessment.resources().stream()
-            .flatMap(ResourceAssessment::selfAndDescendants)
-            .filter(each -> each.id().equals(resource) || each.baseName().equals(resource))
+        assessment
+            .resourcesNamed(resource)
             .flatMap(ResourceAssessment::primitives)
             .flatMap(
                 primitive ->
@@ -79,8 +78,8 @@ public final class PacemakerStatusReport {
   /** Writes the recorded operations of a node, like {@code crm_resource --list-operations}. */
   public static String operations(NodeState node, ClusterAssessment assessment) {
     Map<String, Role> roles = new HashMap<>();
-    assessment.resources().stream()
-        .flatMap(ResourceAssessment::primitives)
+    assessment
+        .primitives()
         .filter(primitive -> primitive.activeOn().contains(node.name()))
         .forEach(
             primitive -> {

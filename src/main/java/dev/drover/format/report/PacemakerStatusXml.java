@@ -67,8 +67,8 @@ public final class PacemakerStatusXml {
 
   private void writeNode(NodeAssessment node) {
     long resources =
-        assessment.resources().stream()
-            .flatMap(ResourceAssessment::primitives)
+        assessment
+            .primitives()
             .filter(resource -> resource.activeOn().contains(node.name()))
             .count();
     xml.writeEmptyElement(

@@ -3,7 +3,6 @@ package dev.drover.format.report;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.StatePositionFinder;
 import dev.drover.model.plan.ClusterAssessment;
-import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.model.plan.SubjectExplanation.Cause;
@@ -54,9 +53,7 @@ public final class SubjectExplanationReport {
   public static String unknownSubject(String name, ClusterAssessment assessment) {
     Set<String> known = new TreeSet<>();
     assessment.nodes().forEach(node -> known.add(node.name()));
-    assessment.resources().stream()
-        .flatMap(ResourceAssessment::selfAndDescendants)
-        .forEach(resource -> known.add(resource.baseName()));
+    assessment.allResources().forEach(resource -> known.add(resource.baseName()));
     String suggestion = SpellingSuggestion.hintLine(name, known);
     return "found `%s`, expected the name of a resource or node%s".formatted(name, suggestion);
   }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.Node;
 
@@ -40,17 +41,16 @@ final class ResourceWriter {
     this.resources = resources;
     this.omissions = omissions;
     this.settingWriter = new SettingWriter(omissions);
-    Map<String, List<ResourceConfig>> users = new LinkedHashMap<>();
-    resources.forEach(resource -> addTemplateUsers(resource, users));
+    Map<String, List<ResourceConfig>> users =
+        resources.stream()
+            .flatMap(ResourceConfig::selfAndDescendants)
+            .filter(resource -> resource.template() != null)
+            .collect(
+                Collectors.groupingBy(
+                    resource -> String.valueOf(resource.template()),
+                    LinkedHashMap::new,
+                    Collectors.toList()));
     users.forEach((template, primitives) -> templates.put(template, common(template, primitives)));
-  }
-
-  private static void addTemplateUsers(
-      ResourceConfig resource, Map<String, List<ResourceConfig>> users) {
-    if (resource.template() != null) {
-      users.computeIfAbsent(resource.template(), template -> new ArrayList<>()).add(resource);
-    }
-    resource.members().forEach(member -> addTemplateUsers(member, users));
   }
 
   /** Reconstructs a template, because readers merge it into its primitives. */

@@ -2,6 +2,7 @@ package dev.drover.model.config;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,16 @@ public record Configuration(
 
   /** The option with the name of the cluster. */
   public static final String CLUSTER_NAME = "cluster-name";
+
+  /** Returns all resources with their descendants, parents first. */
+  public Stream<ResourceConfig> allResources() {
+    return resources.stream().flatMap(ResourceConfig::selfAndDescendants);
+  }
+
+  /** Finds a resource, which may be a member of another one. */
+  public Optional<ResourceConfig> findResource(String id) {
+    return allResources().filter(resource -> resource.id().equals(id)).findFirst();
+  }
 
   /** Returns a copy with other location constraints. */
   public Configuration withLocations(List<LocationConstraint> newLocations) {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,13 +30,11 @@ public record FencingTargetOptions(
 
   /** Reads the options of all fencing devices, in the order of the configuration. */
   public static List<FencingTargetOptions> allOf(Configuration configuration) {
-    return configuration.resources().stream().flatMap(FencingTargetOptions::within).toList();
-  }
-
-  private static Stream<FencingTargetOptions> within(ResourceConfig resource) {
-    return resource.agent() != null && resource.agent().isFenceDevice()
-        ? Stream.of(of(resource))
-        : resource.members().stream().flatMap(FencingTargetOptions::within);
+    return configuration
+        .allResources()
+        .filter(each -> each.agent() != null && each.agent().isFenceDevice())
+        .map(FencingTargetOptions::of)
+        .toList();
   }
 
   /**

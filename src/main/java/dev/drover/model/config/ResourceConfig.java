@@ -5,6 +5,7 @@ import dev.drover.model.ResourceKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,11 @@ public record ResourceConfig(
     List<OperationConfig> operations,
     List<ResourceConfig> members,
     @Nullable ContainerConfig container) {
+  /** Returns this resource and all of its descendants, parents first. */
+  public Stream<ResourceConfig> selfAndDescendants() {
+    return Stream.concat(
+        Stream.of(this), members.stream().flatMap(ResourceConfig::selfAndDescendants));
+  }
 
   /**
    * Describes a configured operation of a resource.

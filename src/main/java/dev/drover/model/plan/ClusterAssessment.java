@@ -46,6 +46,11 @@ public record ClusterAssessment(
     return resources.stream().flatMap(ResourceAssessment::selfAndDescendants);
   }
 
+  /** Returns all primitives, in order. */
+  public Stream<ResourceAssessment> primitives() {
+    return resources.stream().flatMap(ResourceAssessment::primitives);
+  }
+
   /** Returns the resource with a name, or all its instances. */
   public Stream<ResourceAssessment> resourcesNamed(String name) {
     return allResources().filter(each -> each.id().equals(name) || each.baseName().equals(name));

@@ -67,8 +67,7 @@ public final class PlannedAgentCallBuilder {
       return Map.of();
     }
     Map<Instance, PlannedAgentCall> calls = new HashMap<>();
-    for (ResourceAssessment primitive :
-        assessment.resources().stream().flatMap(ResourceAssessment::primitives).toList()) {
+    for (ResourceAssessment primitive : assessment.primitives().toList()) {
       for (String node : primitive.activeOn()) {
         Instance numbered = new Instance(primitive.id(), node);
         Instance instance =

@@ -106,8 +106,10 @@ final class NodeExplainer {
   private Reason explainEmptyNode(NodeAssessment node) {
     StoppedResourceExplainer explainer = new StoppedResourceExplainer(context);
     List<Reason> reasons =
-        context.decision.assessment().resources().stream()
-            .flatMap(ResourceAssessment::primitives)
+        context
+            .decision
+            .assessment()
+            .primitives()
             .filter(primitive -> !primitive.removed())
             .limit(MAX_RESOURCES)
             .map(primitive -> explainAbsence(primitive, node, explainer))
@@ -151,8 +153,10 @@ final class NodeExplainer {
   }
 
   private Stream<ResourceAssessment> placedOn(NodeAssessment node) {
-    return context.decision.assessment().resources().stream()
-        .flatMap(ResourceAssessment::primitives)
+    return context
+        .decision
+        .assessment()
+        .primitives()
         .filter(
             primitive ->
                 context.placedNode(primitive.id()).filter(node.name()::equals).isPresent());

@@ -60,8 +60,9 @@ final class StoppedResourceExplainer {
     this.starts = new StartExplainer(context);
     this.onlineNodes = findOnlineNodes(decision);
     this.activeNames =
-        decision.assessment().resources().stream()
-            .flatMap(ResourceAssessment::primitives)
+        decision
+            .assessment()
+            .primitives()
             .filter(this::isActive)
             .map(ResourceAssessment::baseName)
             .collect(Collectors.toSet());

@@ -3,8 +3,6 @@ package dev.drover.simulator.cluster;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
-import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Maps configured resources to the names of their services. */
@@ -17,28 +15,18 @@ public final class ServiceNames {
    * unchanged.
    */
   public static Stream<String> primitivesOf(Configuration configuration, String resource) {
-    return findResource(configuration.resources(), resource)
+    return configuration
+        .findResource(resource)
         .map(ServiceNames::primitives)
         .orElseGet(() -> Stream.of(resource));
-  }
-
-  private static Optional<ResourceConfig> findResource(List<ResourceConfig> resources, String id) {
-    return resources.stream()
-        .flatMap(ServiceNames::withMembers)
-        .filter(resource -> resource.id().equals(id))
-        .findFirst();
-  }
-
-  private static Stream<ResourceConfig> withMembers(ResourceConfig resource) {
-    return Stream.concat(
-        Stream.of(resource), resource.members().stream().flatMap(ServiceNames::withMembers));
   }
 
   private static Stream<String> primitives(ResourceConfig resource) {
     if (resource.container() != null) {
       return Stream.of(resource.id() + "-" + resource.container().engine());
     }
-    return withMembers(resource)
+    return resource
+        .selfAndDescendants()
         .filter(each -> each.kind() == ResourceKind.PRIMITIVE)
         .map(ResourceConfig::id);
   }

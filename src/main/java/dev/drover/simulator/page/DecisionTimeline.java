@@ -7,7 +7,6 @@ import dev.drover.model.plan.Action.ExecutedAction;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.Decision;
-import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.simulator.page.Timeline.Occurrence;
 import dev.drover.simulator.page.Timeline.Period;
 import dev.drover.simulator.page.Timeline.View;
@@ -81,8 +80,8 @@ final class DecisionTimeline {
               recorder.setNodeState(0, node, state);
               running.put(node, new LinkedHashMap<>());
             });
-    assessment.resources().stream()
-        .flatMap(ResourceAssessment::primitives)
+    assessment
+        .primitives()
         .forEach(
             primitive ->
                 primitive

@@ -1,7 +1,6 @@
 package dev.drover.simulator.page;
 
 import dev.drover.model.plan.Decision;
-import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.SubjectExplanation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -47,10 +46,7 @@ final class ExplanationList {
    */
   Optional<Integer> add(Decision decision, String subject) {
     // The node of a remote connection has its name, and is explained as a resource.
-    boolean isResource =
-        decision.assessment().resources().stream()
-            .flatMap(ResourceAssessment::selfAndDescendants)
-            .anyMatch(part -> part.id().equals(subject) || part.baseName().equals(subject));
+    boolean isResource = decision.assessment().resourcesNamed(subject).findAny().isPresent();
     boolean isNode =
         !isResource
             && decision.assessment().nodes().stream().anyMatch(node -> node.name().equals(subject));

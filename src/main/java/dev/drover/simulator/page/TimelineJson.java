@@ -4,7 +4,6 @@ import dev.drover.controller.transition.RecordedResourceNames;
 import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.format.report.SubjectExplanationReport;
 import dev.drover.model.plan.ClusterAssessment;
-import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.simulator.StepReport.ExpectationResult;
 import dev.drover.simulator.page.SimulationPage.PageSource;
 import dev.drover.simulator.page.Timeline.NodeRow;
@@ -103,8 +102,8 @@ final class TimelineJson {
   private static Map<String, Map<String, String>> findInstances(ClusterAssessment assessment) {
     RecordedResourceNames names = new RecordedResourceNames(assessment);
     Map<String, Map<String, String>> instances = new LinkedHashMap<>();
-    assessment.resources().stream()
-        .flatMap(ResourceAssessment::primitives)
+    assessment
+        .primitives()
         .filter(primitive -> !names.agentName(primitive.id()).equals(primitive.id()))
         .forEach(
             primitive ->

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.drover.cli.configuration.ConfigurationStore.ConfigurationText;
-import dev.drover.daemon.execution.FencingService;
 import dev.drover.format.yaml.OperationReader;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.ResourceConfig;
@@ -76,9 +75,7 @@ class PcsAgreementTest extends FileCommandTestBase {
     ResourceConfig resource =
         FileStore.readState(new ConfigurationText(file.toString(), Files.readString(file)))
             .configuration()
-            .resources()
-            .stream()
-            .flatMap(FencingService::withDescendants)
+            .allResources()
             .filter(each -> each.id().equals("r"))
             .findFirst()
             .orElseThrow();

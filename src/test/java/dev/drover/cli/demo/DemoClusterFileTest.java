@@ -54,11 +54,6 @@ class DemoClusterFileTest {
   }
 
   private static Stream<ResourceConfig> resources(Configuration configuration) {
-    return configuration.resources().stream().flatMap(DemoClusterFileTest::withMembers);
-  }
-
-  private static Stream<ResourceConfig> withMembers(ResourceConfig config) {
-    return Stream.concat(
-        Stream.of(config), config.members().stream().flatMap(DemoClusterFileTest::withMembers));
+    return configuration.allResources();
   }
 }

@@ -1,7 +1,6 @@
 package dev.drover.daemon.command.check;
 
 import dev.drover.controller.state.ClusterStateSnapshot;
-import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
@@ -181,9 +180,7 @@ public final class ClusterFileCompatibilityCheck {
                             : Stream.of(node.name() + " has a score"),
                         emptyValues(node.name(), node.attributes(), node.utilization())));
     Stream<String> resources =
-        configuration.resources().stream()
-            .flatMap(FencingService::withDescendants)
-            .flatMap(ClusterFileCompatibilityCheck::newParts);
+        configuration.allResources().flatMap(ClusterFileCompatibilityCheck::newParts);
     Stream<String> alerts =
         configuration.alerts().stream().map(alert -> "there is the alert " + alert.id());
     return Stream.of(nodes, resources, alerts).flatMap(parts -> parts).findFirst();

@@ -186,8 +186,9 @@ public final class TransitionGraphXml {
 
   private boolean isHostedOn(NodeAssessment guest, String host) {
     return guest.container() != null
-        && decision.assessment().resources().stream()
-            .flatMap(ResourceAssessment::primitives)
+        && decision
+            .assessment()
+            .primitives()
             .anyMatch(
                 resource ->
                     resource.id().equals(guest.container()) && host.equals(resource.currentNode()));
