@@ -124,14 +124,7 @@ record DisturbanceCheck(Set<String> subjects) {
     ReportedClusterStatus status = settled.status();
     return new ClusterState(
         edited.configuration(),
-        new ReportedClusterStatus(
-            status.quorate(),
-            status.leader(),
-            status.executionDate(),
-            status.nodes(),
-            edited.status().tickets(),
-            status.fenceWithoutQuorum(),
-            status.notifications()));
+        status.with(status.quorate(), status.nodes(), edited.status().tickets()));
   }
 
   /**

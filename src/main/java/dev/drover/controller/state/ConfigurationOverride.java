@@ -4,9 +4,9 @@ import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.StoredName;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.ConfigurationSettings;
+import dev.drover.model.config.ConfigurationSettings.Section;
 import dev.drover.model.config.LocationConstraint;
-import dev.drover.model.config.NodeConfig;
-import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.config.SettingSet;
 import java.time.Instant;
@@ -213,43 +213,19 @@ public record ConfigurationOverride(
           .filter(override -> override.kind() == ConfigurationOverride.Kind.LOCATION)
           .map(Overrides::location)
           .forEach(locations::add);
-      return new Configuration(
-          withOverrides(configuration.options(), Kind.CLUSTER_OPTION, "", false),
-          configuration.nodes().stream().map(this::node).toList(),
-          configuration.resources().stream().map(this::resource).toList(),
-          locations,
-          configuration.colocations(),
-          configuration.orders(),
-          configuration.tickets(),
-          configuration.resourceDefaults(),
-          configuration.operationDefaults(),
-          configuration.fencingLevels(),
-          configuration.tags(),
-          configuration.alerts());
+      return ConfigurationSettings.replaceSets(configuration, this::withOverrides)
+          .withLocations(locations);
     }
 
-    private NodeConfig node(NodeConfig node) {
-      return new NodeConfig(
-          node.id(),
-          node.name(),
-          node.kind(),
-          withOverrides(node.attributes(), Kind.NODE_ATTRIBUTE, node.name(), false),
-          withOverrides(node.utilization(), Kind.NODE_ATTRIBUTE, node.name(), true),
-          node.score());
-    }
-
-    private ResourceConfig resource(ResourceConfig resource) {
-      return new ResourceConfig(
-          resource.id(),
-          resource.kind(),
-          resource.agent(),
-          resource.template(),
-          withOverrides(resource.meta(), Kind.RESOURCE_OPTION, resource.id(), false),
-          resource.parameters(),
-          withOverrides(resource.utilization(), Kind.RESOURCE_OPTION, resource.id(), true),
-          resource.operations(),
-          resource.members().stream().map(this::resource).toList(),
-          resource.container());
+    private List<SettingSet> withOverrides(Section section, String owner, List<SettingSet> sets) {
+      return switch (section) {
+        case CLUSTER_OPTIONS -> withOverrides(sets, Kind.CLUSTER_OPTION, "", false);
+        case NODE_ATTRIBUTES -> withOverrides(sets, Kind.NODE_ATTRIBUTE, owner, false);
+        case NODE_UTILIZATION -> withOverrides(sets, Kind.NODE_ATTRIBUTE, owner, true);
+        case RESOURCE_OPTIONS -> withOverrides(sets, Kind.RESOURCE_OPTION, owner, false);
+        case RESOURCE_UTILIZATION -> withOverrides(sets, Kind.RESOURCE_OPTION, owner, true);
+        case RESOURCE_DEFAULTS, OPERATION_DEFAULTS -> sets;
+      };
     }
 
     /**

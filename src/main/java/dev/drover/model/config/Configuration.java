@@ -49,14 +49,19 @@ public record Configuration(
 
   /** Returns a copy with other location constraints. */
   public Configuration withLocations(List<LocationConstraint> newLocations) {
+    return withConstraints(new ConstraintsByType(newLocations, colocations, orders, tickets));
+  }
+
+  /** Returns a copy with other constraints. */
+  public Configuration withConstraints(ConstraintsByType all) {
     return new Configuration(
         options,
         nodes,
         resources,
-        newLocations,
-        colocations,
-        orders,
-        tickets,
+        all.locations,
+        all.colocations,
+        all.orders,
+        all.tickets,
         resourceDefaults,
         operationDefaults,
         fencingLevels,

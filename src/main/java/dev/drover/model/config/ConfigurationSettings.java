@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Lists or replaces the values of a configuration's options, parameters and attributes. */
@@ -25,6 +26,27 @@ public final class ConfigurationSettings {
 
   /** A value with its name and place. */
   public record Setting(Owner owner, String name, String value) {}
+
+  /** What a list of setting sets configures. */
+  public enum Section {
+    CLUSTER_OPTIONS,
+    RESOURCE_DEFAULTS,
+    OPERATION_DEFAULTS,
+    NODE_ATTRIBUTES,
+    NODE_UTILIZATION,
+    RESOURCE_OPTIONS,
+    RESOURCE_UTILIZATION
+  }
+
+  /** Computes the new sets of a section. */
+  @FunctionalInterface
+  public interface SetReplacer {
+    /**
+     * Returns the new sets. The owner is a node or resource, or else {@code options} or {@code
+     * defaults}.
+     */
+    List<SettingSet> replace(Section section, String owner, List<SettingSet> sets);
+  }
 
   private final Function<Setting, String> newValue;
 
@@ -44,56 +66,81 @@ public final class ConfigurationSettings {
     return settings;
   }
 
+  /** Returns a configuration with new sets in each section. */
+  public static Configuration replaceSets(Configuration old, SetReplacer sets) {
+    return rebuild(old, sets, UnaryOperator.identity(), old.alerts());
+  }
+
   /** Returns a configuration with a new value for each setting. */
   static Configuration replace(Configuration old, Function<Setting, String> newValue) {
     ConfigurationSettings replacer = new ConfigurationSettings(newValue);
+    return rebuild(
+        old,
+        (section, owner, sets) ->
+            section == Section.NODE_UTILIZATION || section == Section.RESOURCE_UTILIZATION
+                ? sets
+                : replacer.sets(Owner.named(owner), sets),
+        replacer::agentSettings,
+        old.alerts().stream().map(replacer::alert).toList());
+  }
+
+  private static Configuration rebuild(
+      Configuration old,
+      SetReplacer sets,
+      UnaryOperator<ResourceConfig> change,
+      List<AlertConfig> alerts) {
     return new Configuration(
-        replacer.sets(Owner.named("options"), old.options()),
-        old.nodes().stream().map(replacer::node).toList(),
-        old.resources().stream().map(replacer::resource).toList(),
+        sets.replace(Section.CLUSTER_OPTIONS, "options", old.options()),
+        old.nodes().stream().map(node -> node(node, sets)).toList(),
+        old.resources().stream().map(resource -> resource(resource, sets, change)).toList(),
         old.locations(),
         old.colocations(),
         old.orders(),
         old.tickets(),
-        replacer.sets(Owner.named("defaults"), old.resourceDefaults()),
-        replacer.sets(Owner.named("defaults"), old.operationDefaults()),
+        sets.replace(Section.RESOURCE_DEFAULTS, "defaults", old.resourceDefaults()),
+        sets.replace(Section.OPERATION_DEFAULTS, "defaults", old.operationDefaults()),
         old.fencingLevels(),
         old.tags(),
-        old.alerts().stream().map(replacer::alert).toList());
+        alerts);
   }
 
-  private NodeConfig node(NodeConfig old) {
+  private static NodeConfig node(NodeConfig old, SetReplacer sets) {
     return new NodeConfig(
         old.id(),
         old.name(),
         old.kind(),
-        sets(Owner.named(old.name()), old.attributes()),
-        old.utilization(),
+        sets.replace(Section.NODE_ATTRIBUTES, old.name(), old.attributes()),
+        sets.replace(Section.NODE_UTILIZATION, old.name(), old.utilization()),
         old.score());
   }
 
-  private ResourceConfig resource(ResourceConfig old) {
+  private static ResourceConfig resource(
+      ResourceConfig old, SetReplacer sets, UnaryOperator<ResourceConfig> change) {
+    return change.apply(
+        old.with(
+            sets.replace(Section.RESOURCE_OPTIONS, old.id(), old.meta()),
+            sets.replace(Section.RESOURCE_UTILIZATION, old.id(), old.utilization()),
+            old.members().stream().map(member -> resource(member, sets, change)).toList()));
+  }
+
+  private ResourceConfig agentSettings(ResourceConfig old) {
     Owner owner = Owner.named(old.id());
-    Owner agents = new Owner(old.id(), agentsOf(old).toList(), false);
+    // Members inherit the parameters of their group or clone.
+    List<AgentId> receivers =
+        old.selfAndDescendants().flatMap(each -> Stream.ofNullable(each.agent())).toList();
+    Owner agents = new Owner(old.id(), receivers, false);
     ContainerConfig container = old.container();
     return new ResourceConfig(
         old.id(),
         old.kind(),
         old.agent(),
         old.template(),
-        sets(owner, old.meta()),
+        old.meta(),
         sets(agents, old.parameters()),
         old.utilization(),
         old.operations().stream().map(each -> operation(owner, agents, each)).toList(),
-        old.members().stream().map(this::resource).toList(),
+        old.members(),
         container == null ? null : container(owner, container));
-  }
-
-  /** Members inherit the parameters of their group or clone. */
-  private static Stream<AgentId> agentsOf(ResourceConfig resource) {
-    return Stream.concat(
-        Stream.ofNullable(resource.agent()),
-        resource.members().stream().flatMap(ConfigurationSettings::agentsOf));
   }
 
   private OperationConfig operation(Owner owner, Owner agents, OperationConfig old) {
@@ -134,11 +181,7 @@ public final class ConfigurationSettings {
   }
 
   private List<SettingSet> sets(Owner owner, List<SettingSet> sets) {
-    return sets.stream()
-        .map(
-            set ->
-                new SettingSet(set.id(), set.score(), set.condition(), values(owner, set.values())))
-        .toList();
+    return sets.stream().map(set -> set.withValues(values(owner, set.values()))).toList();
   }
 
   private Map<String, String> values(Owner owner, Map<String, String> old) {

@@ -32,6 +32,22 @@ public record ResourceConfig(
     List<OperationConfig> operations,
     List<ResourceConfig> members,
     @Nullable ContainerConfig container) {
+  /** Returns a copy with other options, utilization and members. */
+  public ResourceConfig with(
+      List<SettingSet> newMeta, List<SettingSet> newUtilization, List<ResourceConfig> newMembers) {
+    return new ResourceConfig(
+        id,
+        kind,
+        agent,
+        template,
+        newMeta,
+        parameters,
+        newUtilization,
+        operations,
+        newMembers,
+        container);
+  }
+
   /** Returns this resource and all of its descendants, parents first. */
   public Stream<ResourceConfig> selfAndDescendants() {
     return Stream.concat(

@@ -1,10 +1,13 @@
 package dev.drover.model.config;
 
 import dev.drover.model.Score;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +23,24 @@ public record SettingSet(
   /** Creates a set that always applies, with a score of 0. */
   public static SettingSet unconditional(String id, Map<String, String> values) {
     return new SettingSet(id, Score.ZERO, null, values);
+  }
+
+  /** Returns a copy with other values. */
+  public SettingSet withValues(Map<String, String> newValues) {
+    return new SettingSet(id, score, condition, newValues);
+  }
+
+  /** Returns sets without some names. Sets that become empty are removed. */
+  public static List<SettingSet> without(List<SettingSet> sets, Predicate<String> isRemoved) {
+    List<SettingSet> remaining = new ArrayList<>();
+    for (SettingSet set : sets) {
+      Map<String, String> values = new LinkedHashMap<>(set.values);
+      values.keySet().removeIf(isRemoved);
+      if (!values.isEmpty()) {
+        remaining.add(set.withValues(values));
+      }
+    }
+    return remaining;
   }
 
   /** Returns the value of each name in the sets, as if all conditions were true. */

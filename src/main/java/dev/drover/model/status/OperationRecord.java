@@ -90,6 +90,11 @@ public record OperationRecord(
   public OperationRecord followedBy(@Nullable String task) {
     Map<String, String> changed = new LinkedHashMap<>(attributes);
     changed.compute(FOLLOWED_BY, (name, previous) -> task);
+    return withAttributes(changed);
+  }
+
+  /** Returns a copy with other attributes. */
+  public OperationRecord withAttributes(Map<String, String> changed) {
     return new OperationRecord(
         id,
         key,

@@ -53,6 +53,13 @@ public record ReportedClusterStatus(
     this(quorate, leader, executionDate, nodes, tickets, false);
   }
 
+  /** Returns a copy with another quorum, nodes and tickets. */
+  public ReportedClusterStatus with(
+      boolean hasQuorum, List<NodeState> newNodes, List<TicketState> newTickets) {
+    return new ReportedClusterStatus(
+        hasQuorum, leader, executionDate, newNodes, newTickets, fenceWithoutQuorum, notifications);
+  }
+
   /** Returns the unfinished notification rounds, oldest first. */
   public List<NotificationRound> notificationRounds() {
     return notifications == null ? List.of() : notifications;

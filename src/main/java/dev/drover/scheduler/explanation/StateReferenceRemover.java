@@ -2,9 +2,10 @@ package dev.drover.scheduler.explanation;
 
 import dev.drover.model.config.ColocationConstraint;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.Configuration.ConstraintsByType;
+import dev.drover.model.config.ConfigurationSettings;
+import dev.drover.model.config.ConfigurationSettings.Section;
 import dev.drover.model.config.LocationConstraint;
-import dev.drover.model.config.NodeConfig;
-import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.ResourceSet;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.plan.StateReference;
@@ -39,13 +40,10 @@ final class StateReferenceRemover {
     String owner = reference.owner();
     String name = reference.name();
     return switch (reference.kind()) {
-      case CLUSTER_OPTION ->
-          remover.withConfiguration(
-              without(state.configuration().options(), name),
-              state.configuration().nodes(),
-              state.configuration().resources(),
-              state.configuration().resourceDefaults());
-      case RESOURCE_OPTION -> remover.withoutResourceOption(owner, name);
+      case CLUSTER_OPTION -> remover.withoutSetting(Section.CLUSTER_OPTIONS, "", name);
+      case RESOURCE_OPTION ->
+          remover.withoutSetting(
+              owner.isEmpty() ? Section.RESOURCE_DEFAULTS : Section.RESOURCE_OPTIONS, owner, name);
       case NODE_ATTRIBUTE -> remover.withoutNodeAttribute(owner, name);
       case CONSTRAINT -> remover.withoutConstraint(name);
       case TICKET -> remover.withTicket(name);
@@ -55,70 +53,26 @@ final class StateReferenceRemover {
     };
   }
 
-  private static List<SettingSet> without(List<SettingSet> sets, String name) {
-    return sets.stream()
-        .map(
-            set ->
-                new SettingSet(
-                    set.id(), set.score(), set.condition(), without(set.values(), name::equals)))
-        .toList();
-  }
-
   private static Map<String, String> without(Map<String, String> values, Predicate<String> name) {
     Map<String, String> remaining = new LinkedHashMap<>(values);
     remaining.keySet().removeIf(name);
     return remaining;
   }
 
-  private ClusterState withoutResourceOption(String owner, String option) {
-    return withConfiguration(
-        configuration.options(),
-        configuration.nodes(),
-        configuration.resources().stream()
-            .map(resource -> withoutOption(resource, owner, option))
-            .toList(),
-        owner.isEmpty()
-            ? without(configuration.resourceDefaults(), option)
-            : configuration.resourceDefaults());
-  }
-
-  private static ResourceConfig withoutOption(
-      ResourceConfig resource, String owner, String option) {
-    return new ResourceConfig(
-        resource.id(),
-        resource.kind(),
-        resource.agent(),
-        resource.template(),
-        resource.id().equals(owner) ? without(resource.meta(), option) : resource.meta(),
-        resource.parameters(),
-        resource.utilization(),
-        resource.operations(),
-        resource.members().stream().map(member -> withoutOption(member, owner, option)).toList(),
-        resource.container());
+  /** Removes a setting of a node or resource; of the cluster if the owner is empty. */
+  private ClusterState withoutSetting(Section section, String owner, String name) {
+    return new ClusterState(
+        ConfigurationSettings.replaceSets(
+            configuration,
+            (found, foundOwner, sets) ->
+                found == section && (owner.isEmpty() || owner.equals(foundOwner))
+                    ? SettingSet.without(sets, name::equals)
+                    : sets),
+        status);
   }
 
   private ClusterState withoutNodeAttribute(String owner, String attribute) {
-    List<NodeConfig> nodes =
-        configuration.nodes().stream()
-            .map(
-                node ->
-                    node.name().equals(owner)
-                        ? new NodeConfig(
-                            node.id(),
-                            node.name(),
-                            node.kind(),
-                            without(node.attributes(), attribute),
-                            node.utilization(),
-                            node.score())
-                        : node)
-            .toList();
-    ClusterState changed =
-        withConfiguration(
-            configuration.options(),
-            nodes,
-            configuration.resources(),
-            configuration.resourceDefaults());
-    return new StateReferenceRemover(changed)
+    return new StateReferenceRemover(withoutSetting(Section.NODE_ATTRIBUTES, owner, attribute))
         .withStatus(
             status.quorate(),
             status.nodes().stream()
@@ -217,23 +171,16 @@ final class StateReferenceRemover {
             .filter(constraint -> !isNamed(constraint.id(), constraint.sets(), id))
             .toList();
     return new ClusterState(
-        new Configuration(
-            configuration.options(),
-            configuration.nodes(),
-            configuration.resources(),
-            locations,
-            colocations,
-            configuration.orders().stream()
-                .filter(constraint -> !isNamed(constraint.id(), constraint.sets(), id))
-                .toList(),
-            configuration.tickets().stream()
-                .filter(constraint -> !isNamed(constraint.id(), constraint.sets(), id))
-                .toList(),
-            configuration.resourceDefaults(),
-            configuration.operationDefaults(),
-            configuration.fencingLevels(),
-            configuration.tags(),
-            configuration.alerts()),
+        configuration.withConstraints(
+            new ConstraintsByType(
+                locations,
+                colocations,
+                configuration.orders().stream()
+                    .filter(constraint -> !isNamed(constraint.id(), constraint.sets(), id))
+                    .toList(),
+                configuration.tickets().stream()
+                    .filter(constraint -> !isNamed(constraint.id(), constraint.sets(), id))
+                    .toList())),
         status);
   }
 
@@ -241,38 +188,8 @@ final class StateReferenceRemover {
     return constraint.equals(id) || sets.stream().anyMatch(set -> set.id().equals(id));
   }
 
-  private ClusterState withConfiguration(
-      List<SettingSet> options,
-      List<NodeConfig> nodes,
-      List<ResourceConfig> resources,
-      List<SettingSet> resourceDefaults) {
-    return new ClusterState(
-        new Configuration(
-            options,
-            nodes,
-            resources,
-            configuration.locations(),
-            configuration.colocations(),
-            configuration.orders(),
-            configuration.tickets(),
-            resourceDefaults,
-            configuration.operationDefaults(),
-            configuration.fencingLevels(),
-            configuration.tags(),
-            configuration.alerts()),
-        status);
-  }
-
   private ClusterState withStatus(
       boolean quorate, List<NodeState> nodes, List<TicketState> tickets) {
-    return new ClusterState(
-        configuration,
-        new ReportedClusterStatus(
-            quorate,
-            status.leader(),
-            status.executionDate(),
-            nodes,
-            tickets,
-            status.fenceWithoutQuorum()));
+    return new ClusterState(configuration, status.with(quorate, nodes, tickets));
   }
 }

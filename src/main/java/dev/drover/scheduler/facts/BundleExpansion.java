@@ -211,17 +211,7 @@ final class BundleExpansion {
         ImpliedResourceOptions.forClone(replicaCount, replicasPerHost, replicasPerHost > 1));
     meta.putAll(ImpliedResourceOptions.forBundledClone(bundledResource, promotedMax));
     ResourceConfig member =
-        new ResourceConfig(
-            bundledResource.id(),
-            bundledResource.kind(),
-            bundledResource.agent(),
-            bundledResource.template(),
-            bundledResource.meta(),
-            bundledResource.parameters(),
-            List.of(),
-            bundledResource.operations(),
-            bundledResource.members(),
-            null);
+        bundledResource.with(bundledResource.meta(), List.of(), bundledResource.members());
     String id = container.cloneName(bundle.id());
     return new ResourceConfig(
         id,

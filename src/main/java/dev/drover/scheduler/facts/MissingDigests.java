@@ -29,13 +29,10 @@ public final class MissingDigests {
     ReportedClusterStatus status = state.status();
     return new ClusterState(
         state.configuration(),
-        new ReportedClusterStatus(
+        status.with(
             status.quorate(),
-            status.leader(),
-            status.executionDate(),
             status.nodes().stream().map(missingDigests::add).toList(),
-            status.tickets(),
-            status.fenceWithoutQuorum()));
+            status.tickets()));
   }
 
   private NodeState add(NodeState node) {
@@ -73,21 +70,6 @@ public final class MissingDigests {
         ParameterDigests.digest(
             parameters.digestInput(primitive, record.operation(), record.intervalMs(), nodeId),
             record.intervalMs()));
-    return new OperationRecord(
-        record.id(),
-        record.key(),
-        record.operation(),
-        record.intervalMs(),
-        record.callId(),
-        record.status(),
-        record.exitCode(),
-        record.expectedExitCode(),
-        record.transitionKey(),
-        record.lastRun(),
-        record.lastChange(),
-        record.exitReason(),
-        record.migrateSource(),
-        record.migrateTarget(),
-        attributes);
+    return record.withAttributes(attributes);
   }
 }

@@ -3,7 +3,8 @@ package dev.drover.simulator.scenario;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.Configuration.ConstraintsByType;
-import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.ConfigurationSettings;
+import dev.drover.model.config.ConfigurationSettings.Section;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
 import java.util.ArrayList;
@@ -22,7 +23,12 @@ public sealed interface ConfigurationChange extends ScenarioEvent {
   record ClusterOptions(Map<String, String> values) implements ConfigurationChange {
     @Override
     public Configuration applyTo(Configuration before) {
-      return withOptions(before, setValues(before.options(), "cib-bootstrap-options", values));
+      return ConfigurationSettings.replaceSets(
+          before,
+          (section, owner, sets) ->
+              section == Section.CLUSTER_OPTIONS
+                  ? setValues(sets, "cib-bootstrap-options", values)
+                  : sets);
     }
 
     @Override
@@ -36,7 +42,12 @@ public sealed interface ConfigurationChange extends ScenarioEvent {
       implements ConfigurationChange {
     @Override
     public Configuration applyTo(Configuration before) {
-      return withResources(before, setResourceOptions(before.resources(), resource, values));
+      return ConfigurationSettings.replaceSets(
+          before,
+          (section, owner, sets) ->
+              section == Section.RESOURCE_OPTIONS && owner.equals(resource)
+                  ? setValues(sets, resource + "-options", values)
+                  : sets);
     }
 
     @Override
@@ -49,7 +60,12 @@ public sealed interface ConfigurationChange extends ScenarioEvent {
   record NodeAttributes(String node, Map<String, String> values) implements ConfigurationChange {
     @Override
     public Configuration applyTo(Configuration before) {
-      return withNodes(before, setNodeAttributes(before.nodes(), node, values));
+      return ConfigurationSettings.replaceSets(
+          before,
+          (section, owner, sets) ->
+              section == Section.NODE_ATTRIBUTES && owner.equals(node)
+                  ? setValues(sets, node + "-attributes", values)
+                  : sets);
     }
 
     @Override
@@ -91,7 +107,7 @@ public sealed interface ConfigurationChange extends ScenarioEvent {
   record ResourceRemoved(String resource) implements ConfigurationChange {
     @Override
     public Configuration applyTo(Configuration before) {
-      return withResources(before, withoutResource(before.resources(), resource));
+      return before.withResources(withoutResource(before.resources(), resource));
     }
 
     @Override
@@ -135,86 +151,21 @@ public sealed interface ConfigurationChange extends ScenarioEvent {
             merged.put(name, value);
           }
         });
-    result.set(index, new SettingSet(old.id(), old.score(), old.condition(), merged));
+    result.set(index, old.withValues(merged));
     return List.copyOf(result);
-  }
-
-  private static List<ResourceConfig> setResourceOptions(
-      List<ResourceConfig> resources, String id, Map<String, String> values) {
-    return resources.stream()
-        .map(
-            each ->
-                new ResourceConfig(
-                    each.id(),
-                    each.kind(),
-                    each.agent(),
-                    each.template(),
-                    each.id().equals(id)
-                        ? setValues(each.meta(), id + "-options", values)
-                        : each.meta(),
-                    each.parameters(),
-                    each.utilization(),
-                    each.operations(),
-                    setResourceOptions(each.members(), id, values),
-                    each.container()))
-        .toList();
   }
 
   private static List<ResourceConfig> withoutResource(List<ResourceConfig> resources, String id) {
     return resources.stream()
         .filter(each -> !each.id().equals(id))
-        .map(each -> withMembers(each, withoutResource(each.members(), id)))
+        .map(
+            each -> each.with(each.meta(), each.utilization(), withoutResource(each.members(), id)))
         .filter(
             each ->
                 each.kind() == ResourceKind.PRIMITIVE
                     || each.container() != null
                     || !each.members().isEmpty())
         .toList();
-  }
-
-  private static ResourceConfig withMembers(ResourceConfig resource, List<ResourceConfig> members) {
-    return members.equals(resource.members())
-        ? resource
-        : new ResourceConfig(
-            resource.id(),
-            resource.kind(),
-            resource.agent(),
-            resource.template(),
-            resource.meta(),
-            resource.parameters(),
-            resource.utilization(),
-            resource.operations(),
-            members,
-            resource.container());
-  }
-
-  private static List<NodeConfig> setNodeAttributes(
-      List<NodeConfig> nodes, String name, Map<String, String> values) {
-    return nodes.stream()
-        .map(
-            each ->
-                each.name().equals(name)
-                    ? new NodeConfig(
-                        each.id(),
-                        each.name(),
-                        each.kind(),
-                        setValues(each.attributes(), name + "-attributes", values),
-                        each.utilization(),
-                        each.score())
-                    : each)
-        .toList();
-  }
-
-  private static Configuration withOptions(Configuration old, List<SettingSet> options) {
-    return copy(old, options, old.nodes(), old.resources(), constraintsOf(old));
-  }
-
-  private static Configuration withNodes(Configuration old, List<NodeConfig> nodes) {
-    return copy(old, old.options(), nodes, old.resources(), constraintsOf(old));
-  }
-
-  private static Configuration withResources(Configuration old, List<ResourceConfig> resources) {
-    return copy(old, old.options(), old.nodes(), resources, constraintsOf(old));
   }
 
   private static Configuration withConstraints(Configuration old, ConstraintsByType added) {
@@ -224,7 +175,7 @@ public sealed interface ConfigurationChange extends ScenarioEvent {
             Stream.concat(old.colocations().stream(), added.colocations().stream()).toList(),
             Stream.concat(old.orders().stream(), added.orders().stream()).toList(),
             Stream.concat(old.tickets().stream(), added.tickets().stream()).toList());
-    return copy(old, old.options(), old.nodes(), old.resources(), all);
+    return old.withConstraints(all);
   }
 
   private static Configuration withoutConstraint(Configuration old, String id) {
@@ -234,31 +185,6 @@ public sealed interface ConfigurationChange extends ScenarioEvent {
             old.colocations().stream().filter(each -> !each.id().equals(id)).toList(),
             old.orders().stream().filter(each -> !each.id().equals(id)).toList(),
             old.tickets().stream().filter(each -> !each.id().equals(id)).toList());
-    return copy(old, old.options(), old.nodes(), old.resources(), remaining);
-  }
-
-  private static ConstraintsByType constraintsOf(Configuration old) {
-    return new ConstraintsByType(old.locations(), old.colocations(), old.orders(), old.tickets());
-  }
-
-  private static Configuration copy(
-      Configuration old,
-      List<SettingSet> options,
-      List<NodeConfig> nodes,
-      List<ResourceConfig> resources,
-      ConstraintsByType constraints) {
-    return new Configuration(
-        options,
-        nodes,
-        resources,
-        constraints.locations(),
-        constraints.colocations(),
-        constraints.orders(),
-        constraints.tickets(),
-        old.resourceDefaults(),
-        old.operationDefaults(),
-        old.fencingLevels(),
-        old.tags(),
-        old.alerts());
+    return old.withConstraints(remaining);
   }
 }

@@ -1,14 +1,9 @@
 package dev.drover.daemon.command.check;
 
 import dev.drover.model.config.Configuration;
-import dev.drover.model.config.NodeConfig;
-import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.SettingSet;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * The settings that the role {@code operate} may change: the options that stop and start resources,
@@ -40,54 +35,13 @@ public final class OperatingSettings {
   }
 
   private static Configuration otherSettings(Configuration configuration) {
-    return new Configuration(
-        configuration.options(),
-        configuration.nodes().stream().map(OperatingSettings::withoutAttributes).toList(),
-        configuration.resources().stream().map(OperatingSettings::withoutState).toList(),
-        configuration.locations(),
-        configuration.colocations(),
-        configuration.orders(),
-        configuration.tickets(),
-        configuration.resourceDefaults(),
-        configuration.operationDefaults(),
-        configuration.fencingLevels(),
-        configuration.tags(),
-        configuration.alerts());
-  }
-
-  private static NodeConfig withoutAttributes(NodeConfig node) {
-    return new NodeConfig(
-        node.id(),
-        node.name(),
-        node.kind(),
-        without(node.attributes(), name -> !isAboutFencing(name)),
-        node.utilization(),
-        node.score());
-  }
-
-  private static ResourceConfig withoutState(ResourceConfig resource) {
-    return new ResourceConfig(
-        resource.id(),
-        resource.kind(),
-        resource.agent(),
-        resource.template(),
-        without(resource.meta(), OperatingSettings::isStateOption),
-        resource.parameters(),
-        resource.utilization(),
-        resource.operations(),
-        resource.members().stream().map(OperatingSettings::withoutState).toList(),
-        resource.container());
-  }
-
-  private static List<SettingSet> without(List<SettingSet> sets, Predicate<String> isRemoved) {
-    return sets.stream()
-        .map(
-            set -> {
-              Map<String, String> values = new LinkedHashMap<>(set.values());
-              values.keySet().removeIf(isRemoved);
-              return new SettingSet(set.id(), set.score(), set.condition(), values);
-            })
-        .filter(set -> !set.values().isEmpty())
-        .toList();
+    return ConfigurationSettings.replaceSets(
+        configuration,
+        (section, owner, sets) ->
+            switch (section) {
+              case NODE_ATTRIBUTES -> SettingSet.without(sets, name -> !isAboutFencing(name));
+              case RESOURCE_OPTIONS -> SettingSet.without(sets, OperatingSettings::isStateOption);
+              default -> sets;
+            });
   }
 }
