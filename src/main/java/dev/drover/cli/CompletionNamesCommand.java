@@ -1,11 +1,11 @@
 package dev.drover.cli;
 
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.ShownConfiguration;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.simulation.WhyCommand;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
-import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.format.InputException;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
@@ -54,9 +54,7 @@ final class CompletionNamesCommand implements Callable<Integer> {
       if (response.exitCode() != ExitCode.OK.number()) {
         return response.exitCode();
       }
-      String text = response.text();
-      Configuration configuration =
-          ConfigurationTextReader.read(text.startsWith("<") ? "cib.xml" : "cluster.yaml", text);
+      Configuration configuration = new ShownConfiguration(0, response.text()).configuration();
       names(configuration, label).forEach(spec.commandLine().getOut()::println);
     }
     return ExitCode.OK.number();

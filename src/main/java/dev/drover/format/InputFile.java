@@ -29,12 +29,13 @@ public record InputFile(String name, InputStream content, boolean isXml) impleme
   private static final Path STANDARD_INPUT_DEVICE = Path.of("/dev/stdin");
 
   /** The number of bytes that tell the format, enough for the mark of a tar archive. */
-  public static final int BEGINNING = 512;
+  private static final int BEGINNING = 512;
 
   private static final int TAR_MARK = 257;
 
-  /** Bytes before the first letter: spaces, and the marks and zeros of UTF-8 and UTF-16. */
-  private static final Pattern NO_LETTER = Pattern.compile("^[\\s\\x00\\xef\\xbb\\xbf\\xfe\\xff]+");
+  /** Matches the start of XML, after spaces and the marks and zeros of UTF-8 and UTF-16. */
+  private static final Pattern XML_START =
+      Pattern.compile("[\\s\\x00\\xef\\xbb\\xbf\\xfe\\xff]*+<");
 
   /**
    * Opens a file.
@@ -84,32 +85,30 @@ public record InputFile(String name, InputStream content, boolean isXml) impleme
     return new BufferedInputStream(new FileInputStream(path.toFile()));
   }
 
-  /** Returns whether a file is a CIB, whatever its name is. */
-  public static boolean isCib(Path path) throws IOException {
-    return isCib(readBeginning(path));
-  }
-
-  /** Returns whether a text with one character for each byte is the beginning of a CIB. */
-  public static boolean isCib(String beginning) {
+  /** Returns whether a content is a CIB, perhaps a compressed one, and closes the stream. */
+  public static boolean isCib(InputStream input) throws IOException {
+    String beginning = readBeginning(input);
     return isXml(beginning) && beginning.replace("\0", "").contains("<cib");
   }
 
   /** Returns whether a file is a tar archive, perhaps a compressed one. */
   public static boolean isTarArchive(Path path) throws IOException {
-    return readBeginning(path).startsWith("ustar", TAR_MARK);
+    return readBeginning(openStream(path)).startsWith("ustar", TAR_MARK);
   }
 
   /** Returns the beginning of a file's content; an empty text if it is damaged. */
-  private static String readBeginning(Path path) throws IOException {
-    try (BufferedInputStream content = CompressedInput.unpack(openStream(path))) {
+  private static String readBeginning(InputStream input) throws IOException {
+    try (input;
+        BufferedInputStream content = CompressedInput.unpack(input)) {
       return new String(content.readNBytes(BEGINNING), StandardCharsets.ISO_8859_1);
     } catch (DamagedArchiveException damaged) {
       return "";
     }
   }
 
-  private static boolean isXml(String beginning) {
-    return NO_LETTER.matcher(beginning).replaceFirst("").startsWith("<");
+  /** Returns whether a text is XML. A configuration in XML is a CIB. */
+  public static boolean isXml(String text) {
+    return XML_START.matcher(text).lookingAt();
   }
 
   private static @Nullable String archiveFormat(String beginning) {

@@ -7,14 +7,13 @@ import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.controller.protocol.ResponseData.ConfigurationState;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
+import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.format.InputException;
-import dev.drover.format.cib.CibReader;
+import dev.drover.format.InputFile;
 import dev.drover.format.xml.PrivateParameters;
 import dev.drover.format.yaml.ClusterFileComparison;
-import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.ClusterFileWriter;
 import dev.drover.model.config.Configuration;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -82,11 +81,7 @@ public record ShownConfiguration(long index, String text, List<ConfigurationOver
   }
 
   boolean isCib() {
-    return isCib(text);
-  }
-
-  public static boolean isCib(String text) {
-    return text.stripLeading().startsWith("<");
+    return InputFile.isXml(text);
   }
 
   /**
@@ -94,7 +89,9 @@ public record ShownConfiguration(long index, String text, List<ConfigurationOver
    * user has called it.
    */
   public static String withExtension(String name, String text) {
-    return isCib(text) == name.endsWith(".xml") ? name : name + (isCib(text) ? ".xml" : ".yaml");
+    return InputFile.isXml(text) == ConfigurationTextReader.isCibName(name)
+        ? name
+        : name + (InputFile.isXml(text) ? ".xml" : ".yaml");
   }
 
   /** Returns the name of a file with this text. */
@@ -111,11 +108,8 @@ public record ShownConfiguration(long index, String text, List<ConfigurationOver
     if (text.isBlank()) {
       return Configuration.EMPTY;
     }
-    return isCib()
-        ? CibReader.read(
-                new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), fileName())
-            .configuration()
-        : ClusterFileReader.readStored(text, fileName(), mistake -> {}).configuration();
+    return ConfigurationTextReader.readState(fileName(), text, isCib(), mistake -> {})
+        .configuration();
   }
 
   /** Sends a request to the cluster. */
@@ -159,7 +153,7 @@ public record ShownConfiguration(long index, String text, List<ConfigurationOver
 
   /** Adds a comment with a mark to the end of a text. */
   public static String withMark(String text, String mark) {
-    String comment = isCib(text) ? "<!-- state " + mark + " -->" : "# state " + mark;
+    String comment = InputFile.isXml(text) ? "<!-- state " + mark + " -->" : "# state " + mark;
     return text.stripTrailing() + "\n" + comment + "\n";
   }
 

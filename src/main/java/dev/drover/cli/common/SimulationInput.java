@@ -82,7 +82,8 @@ public sealed interface SimulationInput {
     if (name.startsWith(".")) {
       return false;
     }
-    return !name.equals(baseName(file)) || Files.isReadable(file) && InputFile.isCib(file);
+    return !name.equals(baseName(file))
+        || Files.isReadable(file) && InputFile.isCib(InputFile.openStream(file));
   }
 
   /** Returns the name of a file without directory and extension. */

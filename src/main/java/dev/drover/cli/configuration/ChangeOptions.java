@@ -83,7 +83,7 @@ public final class ChangeOptions {
   int relocate(LocationRequest request) throws IOException, InputException {
     LocationChange change = new LocationChange(request);
     if (!isForCluster()) {
-      return apply(change.toEdit(FileStore.readState(source.read())));
+      return apply(change.toEdit(source.read().readState()));
     }
     Duration timeout = wait.timeout(spec);
     try (ClusterStore store = source.openCluster(true)) {

@@ -23,7 +23,7 @@ final class CibConversion {
    * @throws InputException if the CIB is invalid, or has names that no cluster file can have
    */
   static String toClusterFile(ConfigurationText cib) throws IOException, InputException {
-    String text = ClusterFileWriter.write(FileStore.readState(cib).configuration());
+    String text = ClusterFileWriter.write(cib.readState().configuration());
     ClusterFileReader.readStored(text, nameOfClusterFile(cib), mistake -> {});
     return text;
   }
@@ -49,8 +49,7 @@ final class CibConversion {
     ClusterState state =
         ClusterFileReader.readStored(edited, nameOfClusterFile(cib), mistake -> {});
     StringWriter text = new StringWriter();
-    CibWriter.write(
-        new ClusterState(state.configuration(), FileStore.readState(cib).status()), text);
+    CibWriter.write(new ClusterState(state.configuration(), cib.readState().status()), text);
     return text.toString();
   }
 

@@ -47,7 +47,7 @@ public final class ClusterVerifyCommand implements Callable<Integer> {
       ConfigurationText configuration = store.read();
       List<String> warnings = new ArrayList<>();
       if (selected == null || configuration.isCib()) {
-        FileStore.readState(configuration, mistake -> warnings.add("warning: " + mistake));
+        configuration.readState(mistake -> warnings.add("warning: " + mistake));
       } else {
         ClusterFileReader.read(configuration.text(), configuration.name());
       }
@@ -57,8 +57,7 @@ public final class ClusterVerifyCommand implements Callable<Integer> {
         warnings.addAll(preview.warnings());
       }
       PrintWriter out = spec.commandLine().getOut();
-      warnings.addAll(
-          PromotedMonitorCheck.findWarnings(FileStore.readState(configuration).configuration()));
+      warnings.addAll(PromotedMonitorCheck.findWarnings(configuration.readState().configuration()));
       warnings.forEach(warning -> out.println(Highlighter.DIAGNOSTICS.apply(warning, out)));
       out.println(
           warnings.isEmpty()

@@ -130,7 +130,7 @@ final class ConfigurationChange {
   private static EditedText edit(ConfigurationText before, ConfigurationEdit edit)
       throws IOException, InputException {
     // Problems of the old text are reported with their positions in it.
-    Configuration former = FileStore.readState(before).configuration();
+    Configuration former = before.readState().configuration();
     ClusterDocument[] document = new ClusterDocument[1];
     YamlEditor.Change change =
         root -> {
@@ -157,7 +157,7 @@ final class ConfigurationChange {
   private static Configuration checkEdited(ConfigurationText before, ConfigurationText edited)
       throws IOException, InputException {
     try {
-      Configuration configuration = FileStore.readState(edited).configuration();
+      Configuration configuration = edited.readState().configuration();
       if (!edited.isCib()) {
         ClusterFileReader.rejectNewMistakes(before.text(), edited.text(), edited.name());
       }

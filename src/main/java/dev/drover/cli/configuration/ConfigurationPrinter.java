@@ -83,7 +83,7 @@ final class ConfigurationPrinter {
           new FailCountListing(
               selection,
               configuration.toDocument(),
-              FailCountEntry.of(FileStore.readState(configuration).status()));
+              FailCountEntry.of(configuration.readState().status()));
     }
     PrintWriter out = command.getOut();
     out.print(source.isJson() ? listing.json() : listing.text());

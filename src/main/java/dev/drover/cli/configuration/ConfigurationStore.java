@@ -1,17 +1,21 @@
 package dev.drover.cli.configuration;
 
-import dev.drover.cli.common.ShownConfiguration;
 import dev.drover.cli.configuration.edit.ClusterDocument;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.format.InputException;
+import dev.drover.format.InputException.InputProblem;
+import dev.drover.format.InputFile;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlTreeReader;
+import dev.drover.model.status.ClusterState;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Port: reads, tries and replaces a configuration. */
 interface ConfigurationStore extends AutoCloseable {
@@ -22,7 +26,16 @@ interface ConfigurationStore extends AutoCloseable {
    */
   record ConfigurationText(String name, String text) {
     boolean isCib() {
-      return ShownConfiguration.isCib(text);
+      return InputFile.isXml(text);
+    }
+
+    ClusterState readState() throws IOException, InputException {
+      return readState(mistake -> {});
+    }
+
+    /** Reads the configuration and the state of the nodes, and reports parts without effect. */
+    ClusterState readState(Consumer<InputProblem> onWarning) throws IOException, InputException {
+      return ConfigurationTextReader.readState(name, text, isCib(), onWarning);
     }
 
     /** Returns the content as a cluster file, also that of a CIB. */

@@ -156,7 +156,7 @@ public final class FencingLevelCommand implements Runnable {
       footer = "  drover stonith level verify")
   int verify(@Mixin ListOptions options) throws IOException, InputException {
     ConfigurationText text = options.read();
-    Configuration configuration = FileStore.readState(text).configuration();
+    Configuration configuration = text.readState().configuration();
     ProblemCollector problems = new ProblemCollector(text.name());
     KnownNames names = KnownNames.of(configuration, problems);
     TextPosition unknownPosition = new TextPosition(0, 0);

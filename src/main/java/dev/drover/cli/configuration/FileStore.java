@@ -1,22 +1,19 @@
 package dev.drover.cli.configuration;
 
 import dev.drover.cli.common.DefaultScheduler;
-import dev.drover.cli.common.ShownConfiguration;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
-import dev.drover.format.cib.CibReader;
-import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.format.InputFile;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.reader.ScenarioReader;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps a configuration in a file. */
@@ -55,7 +51,7 @@ final class FileStore implements ConfigurationStore {
   @Override
   public ConfigurationText read() throws IOException, InputException {
     text = readText();
-    if (!ShownConfiguration.isCib(text) && ScenarioReader.isScenario(text, file.toString())) {
+    if (!InputFile.isXml(text) && ScenarioReader.isScenario(text, file.toString())) {
       throw new InputException(
           new InputProblem(file.toString(), 0, 0, "a scenario", "a cluster file or a CIB", null));
     }
@@ -80,7 +76,7 @@ final class FileStore implements ConfigurationStore {
     if (!check.error().isEmpty()) {
       return CommandResponse.invalid(check.error());
     }
-    ClusterState state = readState(configuration);
+    ClusterState state = configuration.readState();
     return ChangePreview.responseFor(decide(state, timeOf(state)), List.of());
   }
 
@@ -88,9 +84,9 @@ final class FileStore implements ConfigurationStore {
   public Optional<CommandResponse> checkSafety(
       ConfigurationText configuration, CommandResponse preview, Set<String> subjects)
       throws IOException, InputException {
-    ClusterState before = readState(new ConfigurationText(configuration.name(), text));
+    ClusterState before = new ConfigurationText(configuration.name(), text).readState();
     return new DisturbanceCheck(subjects)
-        .check(this::decide, before, readState(configuration), timeOf(before));
+        .check(this::decide, before, configuration.readState(), timeOf(before));
   }
 
   private Decision decide(ClusterState state, Instant now) {
@@ -111,29 +107,8 @@ final class FileStore implements ConfigurationStore {
         ? new LocalParameterCheck.Outcome("", List.of())
         : parameterCheck.check(
             configuration.name(),
-            readState(new ConfigurationText(configuration.name(), text)).configuration(),
-            readState(configuration).configuration());
-  }
-
-  /** Reads the configuration and the state of the nodes. Accepts what the first release did. */
-  static ClusterState readState(ConfigurationText configuration)
-      throws IOException, InputException {
-    return readState(configuration, mistake -> {});
-  }
-
-  /**
-   * Reads the configuration and the state of the nodes. Accepts what the first release did.
-   *
-   * @param onWarning receives the parts that have no effect
-   */
-  static ClusterState readState(ConfigurationText configuration, Consumer<InputProblem> onWarning)
-      throws IOException, InputException {
-    return configuration.isCib()
-        ? CibReader.read(
-            new ByteArrayInputStream(configuration.text().getBytes(StandardCharsets.UTF_8)),
-            configuration.name(),
-            onWarning)
-        : ClusterFileReader.readStored(configuration.text(), configuration.name(), onWarning);
+            new ConfigurationText(configuration.name(), text).readState().configuration(),
+            configuration.readState().configuration());
   }
 
   @Override

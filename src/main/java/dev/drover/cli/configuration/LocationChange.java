@@ -77,7 +77,8 @@ record LocationChange(LocationRequest request) {
 
   /** Returns the resource with its members. */
   Set<String> subjects(ConfigurationText configuration) throws IOException, InputException {
-    return FileStore.readState(configuration)
+    return configuration
+        .readState()
         .configuration()
         .findResource(request.resource())
         .map(NameCheck::namesWithin)

@@ -8,7 +8,6 @@ import dev.drover.format.InputFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,7 +63,7 @@ final class UnpackedArchives implements AutoCloseable {
           throw problem(archive, "a larger archive", "at most 10000 files and 512 MB");
         }
         byte[] bytes = tar.readNBytes((int) entry.getSize());
-        if (target.endsWith(CLUSTER_FILE) || isCib(bytes)) {
+        if (target.endsWith(CLUSTER_FILE) || InputFile.isCib(new ByteArrayInputStream(bytes))) {
           Files.createDirectories(Objects.requireNonNull(target.getParent()));
           Files.write(target, bytes);
           hasCluster = true;
@@ -102,15 +101,6 @@ final class UnpackedArchives implements AutoCloseable {
                         problem.expected(),
                         problem.suggestion()))
             .toList());
-  }
-
-  private static boolean isCib(byte[] bytes) throws IOException {
-    try (InputStream content = CompressedInput.unpack(new ByteArrayInputStream(bytes))) {
-      return InputFile.isCib(
-          new String(content.readNBytes(InputFile.BEGINNING), StandardCharsets.ISO_8859_1));
-    } catch (CompressedInput.DamagedArchiveException damaged) {
-      return false;
-    }
   }
 
   private static InputException problem(Path file, String found, String expected) {

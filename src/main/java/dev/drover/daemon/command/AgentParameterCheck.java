@@ -6,6 +6,7 @@ import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.NodeSurvey.Question;
 import dev.drover.daemon.command.check.ChangedResources;
 import dev.drover.daemon.command.check.ParameterProblemFinder.ParameterProblem;
+import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.daemon.execution.AgentQuestionHandler;
 import dev.drover.executor.AgentMetadata;
 import dev.drover.executor.InvalidMetadataException;
@@ -128,7 +129,9 @@ final class AgentParameterCheck {
 
   private static String describe(ConfigurationFile file, List<ParameterProblem> problems) {
     return ChangedResources.describe(
-            file.name(), file.name().endsWith(".xml") ? "" : file.text(), problems)
+            file.name(),
+            ConfigurationTextReader.isCibName(file.name()) ? "" : file.text(),
+            problems)
         + "\nWith `--force`, the cluster accepts parameters that no agent knows";
   }
 }

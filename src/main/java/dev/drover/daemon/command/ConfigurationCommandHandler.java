@@ -19,6 +19,7 @@ import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
 import dev.drover.daemon.command.check.NewSettingsCheck;
 import dev.drover.daemon.command.check.OperatingSettings;
+import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.rules.ClusterRules;
@@ -279,7 +280,9 @@ final class ConfigurationCommandHandler {
   private static String comment(ClusterStateSnapshot snapshot) {
     List<String> lines =
         snapshot.overrides().stream().map(ConfigurationOverride::describeWithSecrets).toList();
-    return snapshot.configurationName().endsWith(".xml") ? xmlComment(lines) : yamlComment(lines);
+    return ConfigurationTextReader.isCibName(snapshot.configurationName())
+        ? xmlComment(lines)
+        : yamlComment(lines);
   }
 
   private static String yamlComment(List<String> lines) {

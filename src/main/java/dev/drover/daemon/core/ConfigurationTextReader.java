@@ -9,6 +9,7 @@ import dev.drover.format.cib.CibReader;
 import dev.drover.format.yaml.ClusterFilePositionFinder;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.status.ClusterState;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,6 +20,21 @@ import org.jspecify.annotations.Nullable;
 /** Reads configuration files whose text is replicated. */
 public final class ConfigurationTextReader {
   private ConfigurationTextReader() {}
+
+  /** Returns whether members read a file as a CIB. They all go by its name, not its content. */
+  public static boolean isCibName(String name) {
+    return name.endsWith(".xml");
+  }
+
+  /** Reads a configuration and the state of its nodes. Accepts what the first release did. */
+  public static ClusterState readState(
+      String name, String text, boolean isCib, Consumer<InputProblem> onWarning)
+      throws IOException, InputException {
+    return isCib
+        ? CibReader.read(
+            new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), name, onWarning)
+        : ClusterFileReader.readStored(text, name, onWarning);
+  }
 
   /**
    * Reads a configuration.
@@ -39,11 +55,7 @@ public final class ConfigurationTextReader {
    */
   public static Configuration read(String name, String text, Consumer<InputProblem> onWarning) {
     try {
-      if (name.endsWith(".xml")) {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        return CibReader.read(new ByteArrayInputStream(bytes), name, onWarning).configuration();
-      }
-      return ClusterFileReader.readStored(text, name, onWarning).configuration();
+      return readState(name, text, isCibName(name), onWarning).configuration();
     } catch (InputException invalid) {
       throw new IllegalArgumentException(invalid.getMessage(), invalid);
     } catch (IOException e) {
@@ -59,7 +71,7 @@ public final class ConfigurationTextReader {
    */
   public static StatePositionFinder positions(String name, String text) {
     try {
-      return name.endsWith(".xml")
+      return isCibName(name)
           ? new CibPositionFinder(
               new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), name)
           : new ClusterFilePositionFinder(text, name);

@@ -25,7 +25,7 @@ class LocationCommandsTest extends FileCommandTestBase {
   }
 
   private ClusterState read() throws Exception {
-    return FileStore.readState(new ConfigurationText(file.toString(), Files.readString(file)));
+    return new ConfigurationText(file.toString(), Files.readString(file)).readState();
   }
 
   private void assertConstraints(String command, String... expected) throws Exception {

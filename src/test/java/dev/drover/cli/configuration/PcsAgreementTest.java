@@ -73,7 +73,8 @@ class PcsAgreementTest extends FileCommandTestBase {
   /** Returns the options and operations of the resource, without operations that never run. */
   private static List<String> describe(Path file) throws Exception {
     ResourceConfig resource =
-        FileStore.readState(new ConfigurationText(file.toString(), Files.readString(file)))
+        new ConfigurationText(file.toString(), Files.readString(file))
+            .readState()
             .configuration()
             .allResources()
             .filter(each -> each.id().equals("r"))

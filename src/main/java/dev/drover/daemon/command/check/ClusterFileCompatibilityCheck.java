@@ -1,6 +1,7 @@
 package dev.drover.daemon.command.check;
 
 import dev.drover.controller.state.ClusterStateSnapshot;
+import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
@@ -64,7 +65,7 @@ public final class ClusterFileCompatibilityCheck {
     if (formerMembers.isEmpty()) {
       return;
     }
-    if (name.endsWith(".xml")) {
+    if (ConfigurationTextReader.isCibName(name)) {
       if (CIB_TIME_ZONE.matcher(text).find()) {
         throw new IllegalArgumentException(
             "%s: found a date with a time zone, but %s runs an earlier release that reads every date as UTC, or has not reported its release yet"
@@ -133,7 +134,7 @@ public final class ClusterFileCompatibilityCheck {
 
   private static Optional<TextPosition> findScalarAlias(String name, String text) {
     try {
-      return name.endsWith(".xml") || text.isBlank()
+      return ConfigurationTextReader.isCibName(name) || text.isBlank()
           ? Optional.empty()
           : YamlTreeReader.findScalarAlias(text, name);
     } catch (InputException invalid) {
@@ -142,7 +143,7 @@ public final class ClusterFileCompatibilityCheck {
   }
 
   private static boolean isClusterFileWithPowerCheck(String name, Configuration configuration) {
-    return !name.endsWith(".xml")
+    return !ConfigurationTextReader.isCibName(name)
         && configuration.options().stream().anyMatch(set -> set.values().containsKey(POWER_CHECK));
   }
 
