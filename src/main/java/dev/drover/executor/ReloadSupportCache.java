@@ -5,6 +5,7 @@ import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.process.ProgramRunner.Program;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
+import dev.drover.format.xml.InvalidMetadataException;
 import dev.drover.model.AgentId;
 import dev.drover.model.status.OcfExitCode;
 import java.io.IOException;

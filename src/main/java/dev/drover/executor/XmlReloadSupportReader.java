@@ -2,13 +2,12 @@ package dev.drover.executor;
 
 import dev.drover.executor.ReloadSupportCache.ReloadSupport;
 import dev.drover.executor.ReloadSupportCache.ReloadSupportReader;
-import dev.drover.format.InputException;
+import dev.drover.format.xml.AgentMetadata;
+import dev.drover.format.xml.AgentMetadata.Flag;
 import dev.drover.format.xml.AgentMetadataReader;
-import dev.drover.format.xml.XmlElement;
-import java.io.IOException;
+import dev.drover.format.xml.InvalidMetadataException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,8 +24,17 @@ public final class XmlReloadSupportReader implements ReloadSupportReader {
   @Override
   public Optional<ReloadSupport> read(String agent, String text) throws InvalidMetadataException {
     try {
-      return findReloadSupport(AgentMetadataReader.read(agent, text));
-    } catch (InputException | IOException e) {
+      AgentMetadata metadata = AgentMetadataReader.read(agent, text);
+      boolean isOcf11 = supportsOcf11(metadata);
+      String task = isOcf11 ? ReloadSupport.RELOAD_AGENT : ReloadSupport.RELOAD;
+      List<String> names =
+          isOcf11
+              ? metadata.parameterNames(Flag.RELOADABLE, false)
+              : metadata.parameterNames(Flag.UNIQUE, true);
+      return metadata.hasAction(task)
+          ? Optional.of(new ReloadSupport(task, new NonReloadableParameters(names)))
+          : Optional.empty();
+    } catch (InvalidMetadataException e) {
       throw new InvalidMetadataException(firstLine(e));
     } catch (IllegalArgumentException e) {
       throw new InvalidMetadataException(
@@ -38,45 +46,8 @@ public final class XmlReloadSupportReader implements ReloadSupportReader {
     return String.valueOf(e.getMessage()).lines().findFirst().orElse("");
   }
 
-  private static Optional<ReloadSupport> findReloadSupport(XmlElement root) {
-    if (!supportsOcf11(root)) {
-      return hasAction(root, ReloadSupport.RELOAD)
-          ? Optional.of(
-              new ReloadSupport(
-                  ReloadSupport.RELOAD, findNonReloadable(root, each -> isTrue(each, "unique"))))
-          : Optional.empty();
-    }
-    return hasAction(root, ReloadSupport.RELOAD_AGENT)
-        ? Optional.of(
-            new ReloadSupport(
-                ReloadSupport.RELOAD_AGENT,
-                findNonReloadable(root, each -> !isTrue(each, "reloadable"))))
-        : Optional.empty();
-  }
-
-  private static boolean isTrue(XmlElement parameter, String attribute) {
-    return AgentMetadataReader.isTrue(parameter, attribute);
-  }
-
-  private static boolean hasAction(XmlElement root, String action) {
-    return AgentMetadataReader.actions(root).anyMatch(each -> each.get("name", "").equals(action));
-  }
-
-  private static NonReloadableParameters findNonReloadable(
-      XmlElement root, Predicate<XmlElement> isNonReloadable) {
-    List<String> names =
-        AgentMetadataReader.parameters(root)
-            .filter(each -> each.get("name") != null)
-            .filter(isNonReloadable)
-            .map(each -> each.get("name", ""))
-            .distinct()
-            .toList();
-    return new NonReloadableParameters(names);
-  }
-
-  /** The OCF version is an element. The attribute {@code version} is the version of the agent. */
-  private static boolean supportsOcf11(XmlElement root) {
-    Matcher version = VERSION.matcher(root.child("version").map(XmlElement::text).orElse(""));
+  private static boolean supportsOcf11(AgentMetadata metadata) {
+    Matcher version = VERSION.matcher(metadata.ocfVersion());
     if (!version.matches()) {
       return false;
     }

@@ -10,6 +10,7 @@ import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.process.ProgramRunner.Program;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import dev.drover.executor.process.TestPrograms;
+import dev.drover.format.xml.InvalidMetadataException;
 import dev.drover.model.status.OperationResult;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.executor.ReloadSupportCache.ReloadSupport;
+import dev.drover.format.xml.InvalidMetadataException;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

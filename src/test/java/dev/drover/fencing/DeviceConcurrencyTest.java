@@ -12,12 +12,12 @@ import dev.drover.fencing.agent.FenceAgent;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentCall;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
 import dev.drover.fencing.agent.FenceAgentAction;
-import dev.drover.fencing.agent.FenceAgentMetadata;
 import dev.drover.fencing.agent.FenceAgentMetadataCache;
 import dev.drover.fencing.device.DeviceRunner;
 import dev.drover.fencing.device.FencingDevice;
 import dev.drover.fencing.device.FencingDeviceReader;
 import dev.drover.fencing.device.TargetCheck;
+import dev.drover.format.xml.AgentMetadata;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -45,11 +45,8 @@ class DeviceConcurrencyTest {
           new FenceAgentMetadataCache(
               agents,
               (agent, text) ->
-                  new FenceAgentMetadata(
-                      agent,
-                      "",
-                      List.of(),
-                      List.of(new FenceAgentMetadata.Action("off", false, false))));
+                  new AgentMetadata(
+                      "", "", "", List.of(), List.of(new AgentMetadata.Action("off", Map.of()))));
       DeviceRunner runner = new DeviceRunner(agents, metadataCache, timer);
       FencingExecutor fencingExecutor =
           new FencingExecutor(

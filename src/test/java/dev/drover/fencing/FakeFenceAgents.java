@@ -1,13 +1,12 @@
 package dev.drover.fencing;
 
-import dev.drover.executor.AgentMetadata;
-import dev.drover.executor.InvalidMetadataException;
 import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
 import dev.drover.fencing.agent.FenceAgent;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentCall;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
-import dev.drover.fencing.agent.FenceAgentMetadata;
 import dev.drover.fencing.agent.FenceAgentMetadataCache.FenceAgentMetadataReader;
+import dev.drover.format.xml.AgentMetadata;
+import dev.drover.format.xml.InvalidMetadataException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Fence agents whose behaviour a test sets. They record their calls and use a manual timer. */
@@ -29,7 +29,7 @@ public final class FakeFenceAgents implements FenceAgent, FenceAgentMetadataRead
 
   private final ManualTimer timer;
   private final Map<String, Deque<Answer>> answersByCall = new HashMap<>();
-  private final Map<String, FenceAgentMetadata> metadata = new HashMap<>();
+  private final Map<String, AgentMetadata> metadata = new HashMap<>();
   private final List<String> calls = new ArrayList<>();
   private final List<CompletableFuture<FenceAgentResult>> results = new ArrayList<>();
 
@@ -59,15 +59,19 @@ public final class FakeFenceAgents implements FenceAgent, FenceAgentMetadataRead
   public FakeFenceAgents addAgent(String agent, String parameter, String... actions) {
     metadata.put(
         agent,
-        new FenceAgentMetadata(
-            agent,
+        new AgentMetadata(
             "",
-            List.of(new AgentMetadata.Parameter(parameter, false, "string", null, false)),
+            "",
+            "",
+            List.of(
+                new AgentMetadata.Parameter(
+                    parameter, Set.of(), "string", null, null, List.of(), "")),
             List.of(actions).stream()
                 .map(
                     each ->
-                        new FenceAgentMetadata.Action(
-                            each.replace("*", ""), each.endsWith("*"), false))
+                        new AgentMetadata.Action(
+                            each.replace("*", ""),
+                            Map.of("automatic", String.valueOf(each.endsWith("*")))))
                 .toList()));
     return this;
   }
@@ -123,8 +127,8 @@ public final class FakeFenceAgents implements FenceAgent, FenceAgentMetadataRead
   }
 
   @Override
-  public FenceAgentMetadata read(String agent, String text) throws InvalidMetadataException {
-    FenceAgentMetadata agentMetadata = metadata.get(agent);
+  public AgentMetadata read(String agent, String text) throws InvalidMetadataException {
+    AgentMetadata agentMetadata = metadata.get(agent);
     if (agentMetadata == null) {
       throw new InvalidMetadataException("`" + agent + "` is not installed");
     }

@@ -5,9 +5,9 @@ import dev.drover.executor.process.SystemTimer;
 import dev.drover.fencing.FencingExecutor.FencingConfiguration;
 import dev.drover.fencing.agent.FenceAgentMetadataCache;
 import dev.drover.fencing.agent.FenceAgentProgram;
-import dev.drover.fencing.agent.XmlFenceAgentMetadataReader;
 import dev.drover.fencing.device.DeviceRunner;
 import dev.drover.fencing.device.TargetCheck;
+import dev.drover.format.xml.AgentMetadataReader;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -23,9 +23,7 @@ final class RealFenceAgents implements AutoCloseable {
     FenceAgentProgram programs = new FenceAgentProgram(folders, supervisor);
     deviceRunner =
         new DeviceRunner(
-            programs,
-            new FenceAgentMetadataCache(programs, new XmlFenceAgentMetadataReader()),
-            timer);
+            programs, new FenceAgentMetadataCache(programs, AgentMetadataReader::read), timer);
   }
 
   FencingExecutor createExecutor(FencingConfiguration configuration) {

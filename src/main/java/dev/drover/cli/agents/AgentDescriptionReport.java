@@ -1,17 +1,19 @@
 package dev.drover.cli.agents;
 
 import dev.drover.cli.agents.AgentSource.NamedMetadata;
-import dev.drover.executor.AgentMetadata;
-import dev.drover.executor.AgentMetadata.Parameter;
 import dev.drover.fencing.agent.FenceAgentMetadata;
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.report.JsonObjectWriter;
+import dev.drover.format.xml.AgentMetadata;
+import dev.drover.format.xml.AgentMetadata.Flag;
+import dev.drover.format.xml.AgentMetadata.Parameter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Ansi;
@@ -48,7 +50,7 @@ final class AgentDescriptionReport {
   private static List<Parameter> parameters(NamedMetadata agent) {
     Stream<Parameter> own =
         agent.metadata().parameters().stream()
-            .filter(parameter -> !parameter.isDeprecated())
+            .filter(parameter -> !parameter.is(Flag.DEPRECATED))
             .filter(parameter -> !isSetByCluster(agent, parameter))
             .sorted(
                 Comparator.comparing((Parameter parameter) -> !parameter.mustBeSet())
@@ -70,10 +72,9 @@ final class AgentDescriptionReport {
   private static Parameter parameter(OptionDefinition option) {
     return new Parameter(
         option.name(),
-        false,
+        Set.of(),
         option.type().name().toLowerCase(Locale.ROOT),
         option.defaultValue(),
-        false,
         null,
         option.values(),
         option.meaning());

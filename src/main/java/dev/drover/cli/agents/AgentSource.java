@@ -8,10 +8,10 @@ import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest;
 import dev.drover.controller.protocol.OperatorRequest.ListAgents;
 import dev.drover.controller.protocol.OperatorRequest.ShowAgentMetadata;
-import dev.drover.executor.AgentMetadata;
-import dev.drover.executor.InvalidMetadataException;
-import dev.drover.executor.XmlAgentMetadataReader;
 import dev.drover.format.InputException;
+import dev.drover.format.xml.AgentMetadata;
+import dev.drover.format.xml.AgentMetadataReader;
+import dev.drover.format.xml.InvalidMetadataException;
 import dev.drover.model.AgentId;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -69,7 +69,7 @@ final class AgentSource {
     AgentId agent = AgentId.parse(findName(name));
     try {
       return new NamedMetadata(
-          agent, XmlAgentMetadataReader.read(agent.toString(), printMetadata(agent)));
+          agent, AgentMetadataReader.read(agent.toString(), printMetadata(agent)));
     } catch (InvalidMetadataException invalid) {
       throw new ParameterException(
           spec.commandLine(), "`%s` has no metadata: %s".formatted(agent, invalid.getMessage()));

@@ -1,11 +1,8 @@
 package dev.drover.cli.common;
 
 import dev.drover.daemon.execution.AgentQuestionHandler;
-import dev.drover.executor.AgentMetadata;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.InstalledAgents;
-import dev.drover.executor.InvalidMetadataException;
-import dev.drover.executor.XmlAgentMetadataReader;
 import dev.drover.executor.compose.ComposeAgent;
 import dev.drover.executor.local.LocalAgentRunner;
 import dev.drover.executor.process.LocalProgramRunner;
@@ -14,6 +11,9 @@ import dev.drover.fencing.agent.FenceAgent.FenceAgentCall;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
 import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.fencing.agent.FenceAgentProgram;
+import dev.drover.format.xml.AgentMetadata;
+import dev.drover.format.xml.AgentMetadataReader;
+import dev.drover.format.xml.InvalidMetadataException;
 import dev.drover.model.AgentId;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,7 +52,7 @@ public record LocalAgents(Path ocfRoot, List<Path> fenceAgentFolders) {
 
   /** Runs an agent for its metadata, and reads them. */
   public AgentMetadata readMetadata(AgentId agent) throws InvalidMetadataException {
-    return XmlAgentMetadataReader.read(agent.toString(), printMetadata(agent));
+    return AgentMetadataReader.read(agent.toString(), printMetadata(agent));
   }
 
   /** Runs an agent for its metadata, and returns what it prints. */

@@ -4,11 +4,11 @@ import dev.drover.cli.common.LocalAgents;
 import dev.drover.cli.configuration.edit.AgentAdvice;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ShowAgentMetadata;
-import dev.drover.executor.InvalidMetadataException;
 import dev.drover.format.InputException;
+import dev.drover.format.xml.AgentMetadataReader;
+import dev.drover.format.xml.InvalidMetadataException;
 import dev.drover.model.AgentId;
 import java.io.IOException;
-import java.util.Optional;
 
 /** Asks an agent for its advice: on the nodes of a cluster, or for a file on this machine. */
 record AgentAdviceReader(SourceOptions source) {
@@ -17,33 +17,26 @@ record AgentAdviceReader(SourceOptions source) {
     if (!AgentAdvice.hasMetadata(agent)) {
       return AgentAdvice.forService(agent);
     }
-    Optional<String> metadata = source.file() == null ? askCluster(agent) : askLocalAgent(agent);
     try {
-      if (metadata.isPresent()) {
-        return AgentAdvice.read(agent, metadata.get());
+      if (source.file() == null) {
+        return askCluster(agent);
       }
-    } catch (InputException invalid) {
-      // Invalid metadata count as missing ones.
-    }
-    return AgentAdvice.NONE;
-  }
-
-  private Optional<String> askCluster(AgentId agent) throws IOException, InputException {
-    try (ClusterStore store = source.openCluster(false)) {
-      return Optional.of(store.request(new ShowAgentMetadata(agent.toString())))
-          .filter(response -> response.exitCode() == CommandResponse.OK)
-          .map(CommandResponse::text);
-    }
-  }
-
-  private static Optional<String> askLocalAgent(AgentId agent) {
-    LocalAgents agents = LocalAgents.inUsualFolders();
-    try {
+      LocalAgents agents = LocalAgents.inUsualFolders();
       return agents.installed().isInstalled(agent)
-          ? Optional.of(agents.printMetadata(agent))
-          : Optional.empty();
+          ? AgentAdvice.read(agent, agents.readMetadata(agent))
+          : AgentAdvice.NONE;
     } catch (InvalidMetadataException invalid) {
-      return Optional.empty();
+      return AgentAdvice.NONE;
+    }
+  }
+
+  private AgentAdvice askCluster(AgentId agent)
+      throws IOException, InputException, InvalidMetadataException {
+    try (ClusterStore store = source.openCluster(false)) {
+      CommandResponse response = store.request(new ShowAgentMetadata(agent.toString()));
+      return response.succeeded()
+          ? AgentAdvice.read(agent, AgentMetadataReader.read(agent.toString(), response.text()))
+          : AgentAdvice.NONE;
     }
   }
 }

@@ -8,9 +8,9 @@ import dev.drover.daemon.command.check.ChangedResources;
 import dev.drover.daemon.command.check.ParameterProblemFinder.ParameterProblem;
 import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.daemon.execution.AgentQuestionHandler;
-import dev.drover.executor.AgentMetadata;
-import dev.drover.executor.InvalidMetadataException;
-import dev.drover.executor.XmlAgentMetadataReader;
+import dev.drover.format.xml.AgentMetadata;
+import dev.drover.format.xml.AgentMetadataReader;
+import dev.drover.format.xml.InvalidMetadataException;
 import dev.drover.format.xml.PrivateParameters;
 import dev.drover.model.config.Configuration;
 import java.util.Collection;
@@ -117,7 +117,7 @@ final class AgentParameterCheck {
           Set<AgentMetadata> valid = new LinkedHashSet<>();
           for (String text : texts) {
             try {
-              valid.add(XmlAgentMetadataReader.read(agent, text));
+              valid.add(AgentMetadataReader.read(agent, text));
             } catch (InvalidMetadataException invalid) {
               // Such an agent cannot say which parameters it has.
             }

@@ -18,13 +18,13 @@ import dev.drover.fencing.agent.FenceAgent;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
 import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.fencing.agent.FenceAgentMetadataCache;
-import dev.drover.fencing.agent.XmlFenceAgentMetadataReader;
 import dev.drover.fencing.device.DeviceRunner;
 import dev.drover.fencing.device.FencingDevice;
 import dev.drover.fencing.device.FencingDeviceReader;
 import dev.drover.fencing.device.FencingDeviceReader.ParsedDevice;
 import dev.drover.fencing.device.FencingDeviceResourceAgent;
 import dev.drover.fencing.device.TargetCheck;
+import dev.drover.format.xml.AgentMetadataReader;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
@@ -74,7 +74,7 @@ public final class FencingService implements AutoCloseable {
     TaskTimer waits = new StallAwareTimer(context, timer);
     runner =
         new DeviceRunner(
-            agents, new FenceAgentMetadataCache(agents, new XmlFenceAgentMetadataReader()), waits);
+            agents, new FenceAgentMetadataCache(agents, AgentMetadataReader::read), waits);
     fencingExecutor =
         new FencingExecutor(
             runner, new TargetCheck(runner, timer), history, waits, machine.random());

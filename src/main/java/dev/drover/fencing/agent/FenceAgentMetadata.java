@@ -1,25 +1,13 @@
 package dev.drover.fencing.agent;
 
-import dev.drover.executor.AgentMetadata.Parameter;
+import dev.drover.format.xml.AgentMetadata;
+import dev.drover.format.xml.AgentMetadata.Flag;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The parameters and actions that a fence agent declares.
- *
- * @param agent the agent's own name
- * @param description one line; may be empty
- */
-public record FenceAgentMetadata(
-    String agent, String description, List<Parameter> parameters, List<Action> actions) {
-  /**
-   * An action of an agent.
-   *
-   * @param isAutomatic whether the action is required each time that a node joins, for unfencing
-   * @param runsOnTarget whether only the target node can run the action
-   */
-  public record Action(String name, boolean isAutomatic, boolean runsOnTarget) {}
+/** Says what the metadata of a fence agent mean for fencing. */
+public record FenceAgentMetadata(AgentMetadata declared) {
 
   /** The parameters that the cluster sets unless the configuration does. */
   public static final Set<String> CLUSTER_PARAMETERS = Set.of("action", "nodename", "plug", "port");
@@ -29,7 +17,7 @@ public record FenceAgentMetadata(
 
   /** Checks whether the agent declares a parameter. */
   private boolean hasParameter(String parameter) {
-    return parameters.stream().anyMatch(each -> each.name().equals(parameter));
+    return declared.parameters().stream().anyMatch(each -> each.name().equals(parameter));
   }
 
   /**
@@ -47,8 +35,9 @@ public record FenceAgentMetadata(
   public Optional<String> findAlias(String parameter) {
     boolean isOneOption =
         TARGET_PARAMETERS.stream().allMatch(this::hasParameter)
-            && parameters.stream()
-                .anyMatch(each -> TARGET_PARAMETERS.contains(each.name()) && each.isDeprecated());
+            && declared.parameters().stream()
+                .anyMatch(
+                    each -> TARGET_PARAMETERS.contains(each.name()) && each.is(Flag.DEPRECATED));
     return isOneOption && TARGET_PARAMETERS.contains(parameter)
         ? TARGET_PARAMETERS.stream().filter(name -> !name.equals(parameter)).findFirst()
         : Optional.empty();
@@ -56,7 +45,7 @@ public record FenceAgentMetadata(
 
   /** Checks whether the agent declares an action. */
   public boolean supports(FenceAgentAction action) {
-    return findAction(action).isPresent();
+    return declared.hasAction(action.apiName());
   }
 
   /**
@@ -72,10 +61,8 @@ public record FenceAgentMetadata(
    * device isolates it until then.
    */
   public boolean requiresUnfencing() {
-    return findAction(FenceAgentAction.ON).filter(Action::isAutomatic).isPresent();
-  }
-
-  private Optional<Action> findAction(FenceAgentAction action) {
-    return actions.stream().filter(each -> each.name().equals(action.apiName())).findFirst();
+    return declared.actions().stream()
+        .anyMatch(
+            each -> each.name().equals(FenceAgentAction.ON.apiName()) && each.isTrue("automatic"));
   }
 }

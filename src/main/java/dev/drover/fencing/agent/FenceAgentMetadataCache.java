@@ -1,8 +1,9 @@
 package dev.drover.fencing.agent;
 
-import dev.drover.executor.InvalidMetadataException;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentCall;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
+import dev.drover.format.xml.AgentMetadata;
+import dev.drover.format.xml.InvalidMetadataException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -20,7 +21,7 @@ public final class FenceAgentMetadataCache {
      * @throws InvalidMetadataException if the text is no metadata; the message contains position
      *     and reason
      */
-    FenceAgentMetadata read(String agent, String text) throws InvalidMetadataException;
+    AgentMetadata read(String agent, String text) throws InvalidMetadataException;
   }
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -65,7 +66,8 @@ public final class FenceAgentMetadataCache {
           new InvalidMetadataException("no metadata: " + result.reason()));
     }
     try {
-      return CompletableFuture.completedFuture(reader.read(agent, result.output()));
+      return CompletableFuture.completedFuture(
+          new FenceAgentMetadata(reader.read(agent, result.output())));
     } catch (InvalidMetadataException e) {
       return CompletableFuture.failedFuture(e);
     }

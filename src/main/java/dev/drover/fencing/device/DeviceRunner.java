@@ -1,6 +1,5 @@
 package dev.drover.fencing.device;
 
-import dev.drover.executor.InvalidMetadataException;
 import dev.drover.executor.process.TaskTimer;
 import dev.drover.fencing.agent.FenceAgent;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentCall;
@@ -8,6 +7,7 @@ import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
 import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.fencing.agent.FenceAgentMetadata;
 import dev.drover.fencing.agent.FenceAgentMetadataCache;
+import dev.drover.format.xml.InvalidMetadataException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

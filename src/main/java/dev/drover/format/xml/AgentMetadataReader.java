@@ -2,14 +2,21 @@ package dev.drover.format.xml;
 
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
+import dev.drover.format.xml.AgentMetadata.Action;
+import dev.drover.format.xml.AgentMetadata.Flag;
+import dev.drover.format.xml.AgentMetadata.Parameter;
 import dev.drover.format.xml.XmlReader.XmlLimits;
 import dev.drover.model.fact.ValueParser;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /** Reads the XML metadata that OCF agents and fencing agents have in common. */
 public final class AgentMetadataReader {
@@ -25,12 +32,32 @@ public final class AgentMetadataReader {
   private AgentMetadataReader() {}
 
   /**
-   * Reads metadata and returns the root element.
+   * Reads metadata.
    *
    * @param agent the name of the agent in problems
-   * @throws InputException if the text is not valid metadata
+   * @throws InvalidMetadataException if the text is invalid; the message has position and reason
    */
-  public static XmlElement read(String agent, String text) throws IOException, InputException {
+  public static AgentMetadata read(String agent, String text) throws InvalidMetadataException {
+    try {
+      XmlElement root = parse(agent, text);
+      return new AgentMetadata(
+          joinLines(root.get("shortdesc", description(root, "shortdesc"))),
+          description(root, "longdesc"),
+          root.child("version").map(XmlElement::text).orElse(""),
+          root.grandchildren("parameters")
+              .filter(each -> each.is("parameter"))
+              .map(AgentMetadataReader::parameter)
+              .toList(),
+          root.grandchildren("actions")
+              .filter(each -> each.is("action"))
+              .map(each -> new Action(each.get("name", ""), each.attributes()))
+              .toList());
+    } catch (InputException | IOException e) {
+      throw new InvalidMetadataException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static XmlElement parse(String agent, String text) throws IOException, InputException {
     String source = sourceName(agent);
     // Any other document type may define entities, so the reader rejects it.
     Matcher type = EXTERNAL_DOCTYPE.matcher(text.strip());
@@ -49,15 +76,37 @@ public final class AgentMetadataReader {
     return "metadata of " + agent;
   }
 
-  public static Stream<XmlElement> parameters(XmlElement root) {
-    return root.grandchildren("parameters").filter(each -> each.is("parameter"));
+  private static Parameter parameter(XmlElement element) {
+    Set<Flag> flags = EnumSet.allOf(Flag.class);
+    flags.removeIf(
+        flag -> !ValueParser.isTrue(element.get(flag.name().toLowerCase(Locale.ROOT), "0")));
+    element.child("deprecated").ifPresent(note -> flags.add(Flag.DEPRECATED));
+    XmlElement content =
+        element.child("content").orElseGet(() -> new XmlElement("content", Map.of(), 0, 0));
+    String description = description(element, "longdesc");
+    return new Parameter(
+        element.get("name", ""),
+        flags,
+        content.get("type", ""),
+        content.get("default"),
+        element.get("obsoletes"),
+        content.children("option").map(option -> option.get("value", "")).toList(),
+        description.isEmpty() ? joinLines(description(element, "shortdesc")) : description);
   }
 
-  public static Stream<XmlElement> actions(XmlElement root) {
-    return root.grandchildren("actions").filter(each -> each.is("action"));
+  /** Returns a text in English, or else in the first language that there is. */
+  private static String description(XmlElement element, String name) {
+    return element
+        .children(name)
+        .filter(each -> each.get("lang", "en").startsWith("en"))
+        .findFirst()
+        .or(() -> element.child(name))
+        .map(XmlElement::text)
+        .map(text -> text.lines().map(String::strip).collect(Collectors.joining("\n")).strip())
+        .orElse("");
   }
 
-  public static boolean isTrue(XmlElement element, String attribute) {
-    return ValueParser.isTrue(element.get(attribute, "0"));
+  private static String joinLines(String text) {
+    return text.strip().replaceAll("\\s+", " ");
   }
 }

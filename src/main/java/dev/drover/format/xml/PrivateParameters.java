@@ -1,10 +1,9 @@
 package dev.drover.format.xml;
 
-import dev.drover.format.InputException;
+import dev.drover.format.xml.AgentMetadata.Flag;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -34,12 +33,9 @@ public final class PrivateParameters implements BiPredicate<AgentId, String> {
   public void add(String agent, String metadata) {
     try {
       List<String> names =
-          AgentMetadataReader.parameters(AgentMetadataReader.read(agent, metadata))
-              .filter(parameter -> AgentMetadataReader.isTrue(parameter, "private"))
-              .map(parameter -> parameter.get("name", ""))
-              .toList();
+          AgentMetadataReader.read(agent, metadata).parameterNames(Flag.PRIVATE, true);
       namesByAgent.computeIfAbsent(agent, unknown -> new HashSet<>()).addAll(names);
-    } catch (IOException | InputException invalid) {
+    } catch (InvalidMetadataException invalid) {
       // The agent stays unknown.
     }
   }

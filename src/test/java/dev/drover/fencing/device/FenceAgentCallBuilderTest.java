@@ -2,13 +2,15 @@ package dev.drover.fencing.device;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.executor.AgentMetadata;
 import dev.drover.fencing.FencingTestSetup;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentCall;
 import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.fencing.agent.FenceAgentMetadata;
+import dev.drover.format.xml.AgentMetadata;
+import dev.drover.format.xml.AgentMetadata.Flag;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests the parameters of an agent's call. */
@@ -66,9 +68,13 @@ class FenceAgentCallBuilderTest {
 
   private static FenceAgentMetadata createMetadata(String parameter) {
     return new FenceAgentMetadata(
-        "fence_a",
-        "",
-        List.of(new AgentMetadata.Parameter(parameter, true, "string", null, false)),
-        List.of());
+        new AgentMetadata(
+            "",
+            "",
+            "",
+            List.of(
+                new AgentMetadata.Parameter(
+                    parameter, Set.of(Flag.REQUIRED), "string", null, null, List.of(), "")),
+            List.of()));
   }
 }

@@ -1,14 +1,12 @@
 package dev.drover.cli.configuration.edit;
 
 import dev.drover.cli.configuration.edit.OperationChanges.NamedOperation;
-import dev.drover.format.InputException;
-import dev.drover.format.xml.AgentMetadataReader;
-import dev.drover.format.xml.XmlElement;
+import dev.drover.format.xml.AgentMetadata;
+import dev.drover.format.xml.AgentMetadata.Action;
 import dev.drover.format.yaml.OperationReader;
 import dev.drover.model.AgentId;
 import dev.drover.model.DurationParser;
 import dev.drover.model.Role;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -65,14 +63,12 @@ public final class AgentAdvice {
   }
 
   /** Reads the advice in an agent's metadata. For a fencing device, only its monitor counts. */
-  public static AgentAdvice read(AgentId agent, String metadata)
-      throws IOException, InputException {
-    List<XmlElement> actions =
-        AgentMetadataReader.actions(AgentMetadataReader.read(agent.toString(), metadata)).toList();
+  public static AgentAdvice read(AgentId agent, AgentMetadata metadata) {
+    List<Action> actions = metadata.actions();
     List<NamedOperation> operations = new ArrayList<>();
     Set<String> usedIntervals = new HashSet<>();
-    for (XmlElement action : actions) {
-      String name = action.get("name", "");
+    for (Action action : actions) {
+      String name = action.name();
       boolean isUsed =
           agent.isFenceDevice()
               ? name.equals(MONITOR)
@@ -90,10 +86,8 @@ public final class AgentAdvice {
         false);
   }
 
-  private static boolean isUnfencing(XmlElement action) {
-    return action.get("name", "").equals("on")
-        && AgentMetadataReader.isTrue(action, "on_target")
-        && AgentMetadataReader.isTrue(action, "automatic");
+  private static boolean isUnfencing(Action action) {
+    return action.name().equals("on") && action.isTrue("on_target") && action.isTrue("automatic");
   }
 
   /**
@@ -101,9 +95,9 @@ public final class AgentAdvice {
    *
    * @param usedIntervals the names and intervals of earlier operations; this one is added
    */
-  private static NamedOperation toOperation(XmlElement action, Set<String> usedIntervals) {
-    String name = action.get("name", "");
-    String interval = action.get(INTERVAL, "");
+  private static NamedOperation toOperation(Action action, Set<String> usedIntervals) {
+    String name = action.name();
+    String interval = action.get(INTERVAL);
     if (DurationParser.parse(interval).isEmpty()) {
       interval = name.equals(MONITOR) ? "1min" : "0";
     }
@@ -121,13 +115,13 @@ public final class AgentAdvice {
       return new NamedOperation(name, Map.of());
     }
     for (String option : List.of("timeout", "start-delay")) {
-      String value = action.get(option, "");
+      String value = action.get(option);
       if (DurationParser.parseMillisOrZero(value) > 0) {
         settings.put(option, value);
       }
     }
-    Role.parse(action.get("role", "")).ifPresent(role -> settings.put("role", role.label()));
-    String depth = action.get("depth", "0");
+    Role.parse(action.get("role")).ifPresent(role -> settings.put("role", role.label()));
+    String depth = action.get("depth");
     if (!depth.equals("0") && !depth.isEmpty()) {
       settings.put("OCF_CHECK_LEVEL", depth);
     }

@@ -1,9 +1,9 @@
 package dev.drover.daemon.command.check;
 
 import dev.drover.daemon.command.check.ParameterProblemFinder.ParameterProblem;
-import dev.drover.executor.AgentMetadata;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
+import dev.drover.format.xml.AgentMetadata;
 import dev.drover.format.yaml.ClusterFilePositionFinder;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.AgentId;

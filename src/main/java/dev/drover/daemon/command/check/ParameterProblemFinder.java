@@ -1,10 +1,10 @@
 package dev.drover.daemon.command.check;
 
-import dev.drover.executor.AgentMetadata;
-import dev.drover.executor.AgentMetadata.Parameter;
 import dev.drover.fencing.agent.FenceAgentMetadata;
 import dev.drover.fencing.device.FencingDeviceReader;
 import dev.drover.format.SpellingSuggestion;
+import dev.drover.format.xml.AgentMetadata;
+import dev.drover.format.xml.AgentMetadata.Parameter;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.ResourceConfig;
 import java.util.ArrayList;

@@ -3,8 +3,9 @@ package dev.drover.daemon.command.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.daemon.command.check.ParameterProblemFinder.ParameterProblem;
-import dev.drover.executor.AgentMetadata;
-import dev.drover.executor.AgentMetadata.Parameter;
+import dev.drover.format.xml.AgentMetadata;
+import dev.drover.format.xml.AgentMetadata.Flag;
+import dev.drover.format.xml.AgentMetadata.Parameter;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.config.ResourceConfig;
 import java.util.List;
@@ -12,15 +13,18 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ParameterProblemFinderTest {
-  private static final Parameter IP = new Parameter("ip", true, "string", null, false);
+  private static final Parameter IP =
+      new Parameter("ip", Set.of(Flag.REQUIRED), "string", null, null, List.of(), "");
   private static final Parameter NETMASK =
-      new Parameter("cidr_netmask", false, "string", "", false);
-  private static final Parameter FORMER_NAME = new Parameter("ipaddr", true, "string", null, true);
+      new Parameter("cidr_netmask", Set.of(), "string", "", null, List.of(), "");
+  private static final Parameter FORMER_NAME =
+      new Parameter(
+          "ipaddr", Set.of(Flag.REQUIRED, Flag.DEPRECATED), "string", null, null, List.of(), "");
   private static final Parameter NEW_NAME =
-      new Parameter("ip", true, "string", null, false, "ipaddr", List.of(), "");
+      new Parameter("ip", Set.of(Flag.REQUIRED), "string", null, "ipaddr", List.of(), "");
 
   private static AgentMetadata metadata(Parameter... parameters) {
-    return new AgentMetadata("agent", "", "", List.of(parameters));
+    return new AgentMetadata("", "", "", List.of(parameters), List.of());
   }
 
   private static List<String> problems(
@@ -75,7 +79,10 @@ class ParameterProblemFinderTest {
   @Test
   void clusterProvidesSomeParametersOfFencingDevices() throws Exception {
     AgentMetadata metadata =
-        metadata(NEW_NAME, FORMER_NAME, new Parameter("plug", true, "string", null, false));
+        metadata(
+            NEW_NAME,
+            FORMER_NAME,
+            new Parameter("plug", Set.of(Flag.REQUIRED), "string", null, null, List.of(), ""));
     assertEquals(
         List.of(),
         problems("stonith:fence_x", "{ipaddr: 1, pcmk_host_list: a}", Set.of(), metadata));

@@ -5,13 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.executor.AgentMetadata;
-import dev.drover.executor.InvalidMetadataException;
+import dev.drover.format.xml.AgentMetadata;
+import dev.drover.format.xml.AgentMetadata.Flag;
+import dev.drover.format.xml.AgentMetadataReader;
+import dev.drover.format.xml.InvalidMetadataException;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests the metadata of fence agents. */
-class XmlFenceAgentMetadataReaderTest {
+class FenceAgentMetadataTest {
   private static final String METADATA =
       """
       <?xml version="1.0" ?>
@@ -41,12 +46,15 @@ class XmlFenceAgentMetadataReaderTest {
   @Test
   void readsParametersAndActions() throws Exception {
     FenceAgentMetadata metadata = read(METADATA);
-    assertEquals("fence_test", metadata.agent());
-    assertEquals("A switch that is not there", metadata.description());
+
+    assertEquals("A switch that is not there", metadata.declared().summary());
     assertEquals(
-        new AgentMetadata.Parameter("action", true, "string", "reboot", false),
-        metadata.parameters().get(0));
-    assertEquals(new FenceAgentMetadata.Action("reboot", false, true), metadata.actions().get(2));
+        new AgentMetadata.Parameter(
+            "action", Set.of(Flag.REQUIRED), "string", "reboot", null, List.of(), ""),
+        metadata.declared().parameters().get(0));
+    assertEquals(
+        new AgentMetadata.Action("reboot", Map.of("name", "reboot", "on_target", "1")),
+        metadata.declared().actions().get(2));
     assertTrue(metadata.supports(FenceAgentAction.VALIDATE_ALL));
     assertFalse(metadata.supports(FenceAgentAction.LIST));
     assertFalse(metadata.requiresUnfencing());
@@ -112,7 +120,7 @@ class XmlFenceAgentMetadataReaderTest {
   }
 
   private static FenceAgentMetadata read(String text) throws InvalidMetadataException {
-    return new XmlFenceAgentMetadataReader().read("fence_test", text);
+    return new FenceAgentMetadata(AgentMetadataReader.read("fence_test", text));
   }
 
   private static String readProblem(String text) {

@@ -1,4 +1,4 @@
-package dev.drover.executor;
+package dev.drover.format.xml;
 
 /** Thrown when an agent gives no metadata, or metadata that cannot be read. */
 public final class InvalidMetadataException extends Exception {
