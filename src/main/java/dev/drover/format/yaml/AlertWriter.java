@@ -1,7 +1,6 @@
 package dev.drover.format.yaml;
 
 import dev.drover.format.OptionDefinition.OptionScope;
-import dev.drover.format.yaml.YamlTextWriter.MapBuilder;
 import dev.drover.model.config.AlertConfig;
 import dev.drover.model.config.AlertConfig.EventKind;
 import dev.drover.model.config.AlertConfig.Recipient;
@@ -9,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.nodes.Node;
 
 /** Writes the programs that are called for events, as {@link AlertReader} reads them. */
 final class AlertWriter {
@@ -19,11 +17,11 @@ final class AlertWriter {
     this.settingWriter = settingWriter;
   }
 
-  List<Node> write(List<AlertConfig> alerts) {
+  List<YamlNode> write(List<AlertConfig> alerts) {
     return alerts.stream().map(this::write).toList();
   }
 
-  private Node write(AlertConfig alert) {
+  private YamlNode write(AlertConfig alert) {
     List<String> events =
         Stream.of(EventKind.values())
             .filter(alert.events()::contains)
@@ -34,30 +32,27 @@ final class AlertWriter {
         .put("path", alert.path())
         .put("options", settingWriter.options(alert.options(), alert.id(), OptionScope.ALERT))
         .put("parameters", settingWriter.values(alert.parameters(), alert.id()))
+        .put("select", alert.events().equals(EventKind.DEFAULT) ? null : YamlNodes.texts(events))
         .put(
-            "select",
-            alert.events().equals(EventKind.DEFAULT) ? null : YamlTextWriter.texts(events))
-        .put(
-            "attributes",
-            alert.attributes().isEmpty() ? null : YamlTextWriter.texts(alert.attributes()))
+            "attributes", alert.attributes().isEmpty() ? null : YamlNodes.texts(alert.attributes()))
         .put("recipients", recipients(alert))
-        .buildLong();
+        .build();
   }
 
-  private @Nullable Node recipients(AlertConfig alert) {
-    List<Node> recipients = new ArrayList<>();
+  private @Nullable YamlNode recipients(AlertConfig alert) {
+    List<YamlNode> recipients = new ArrayList<>();
     for (Recipient recipient : alert.recipients()) {
-      Node options = settingWriter.options(recipient.options(), alert.id(), OptionScope.ALERT);
-      Node parameters = settingWriter.values(recipient.parameters(), alert.id());
+      YamlNode options = settingWriter.options(recipient.options(), alert.id(), OptionScope.ALERT);
+      YamlNode parameters = settingWriter.values(recipient.parameters(), alert.id());
       recipients.add(
-          options == null && parameters == null
-              ? YamlTextWriter.scalar(recipient.value())
+          options == null && parameters == null && !recipient.value().isEmpty()
+              ? YamlNodes.text(recipient.value())
               : new MapBuilder()
                   .put("recipient", recipient.value())
                   .put("options", options)
                   .put("parameters", parameters)
                   .build());
     }
-    return recipients.isEmpty() ? null : YamlTextWriter.longList(recipients);
+    return recipients.isEmpty() ? null : YamlNodes.list(recipients);
   }
 }

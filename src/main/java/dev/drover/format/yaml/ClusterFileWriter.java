@@ -1,7 +1,6 @@
 package dev.drover.format.yaml;
 
 import dev.drover.format.OptionDefinition.OptionScope;
-import dev.drover.format.yaml.YamlTextWriter.MapBuilder;
 import dev.drover.model.NodeKind;
 import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
@@ -12,12 +11,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.nodes.Node;
 
 /** Writes a configuration as a cluster file, which {@link ClusterFileReader} reads back. */
 public final class ClusterFileWriter {
+  private static final Set<String> ONE_LINE_PER_ITEM = Set.of("constraints", "fencing");
+
   private final Configuration configuration;
   private final KnownNames names;
   private final List<String> omissions = new ArrayList<>();
@@ -43,8 +45,8 @@ public final class ClusterFileWriter {
     List<SettingSet> options = new ArrayList<>(SettingWriter.simplify(configuration.options()));
     String clusterName = removeClusterName(options);
     ResourceWriter resourceWriter = new ResourceWriter(configuration.resources(), omissions);
-    Map<String, @Nullable Node> sections = new LinkedHashMap<>();
-    sections.put("cluster", clusterName == null ? null : YamlTextWriter.scalar(clusterName));
+    Map<String, @Nullable YamlNode> sections = new LinkedHashMap<>();
+    sections.put("cluster", clusterName == null ? null : YamlNodes.text(clusterName));
     sections.put("options", settingWriter.options(options, "the cluster", OptionScope.CLUSTER));
     sections.put("defaults", defaults());
     sections.put("nodes", nodes());
@@ -56,15 +58,15 @@ public final class ClusterFileWriter {
     sections.put("tags", tags());
     sections.put(
         "alerts", nullIfEmpty(new AlertWriter(settingWriter).write(configuration.alerts())));
-    String text =
-        sections.entrySet().stream()
-            .filter(section -> section.getValue() != null)
-            .map(
-                section ->
-                    YamlTextWriter.write(
-                        new MapBuilder().put(section.getKey(), section.getValue()).buildLong()))
-            .collect(Collectors.joining("\n"));
-    return comments() + text;
+    YamlRenderer renderer = new YamlRenderer(YamlSource.NONE);
+    StringJoiner text = new StringJoiner("\n", comments(), "");
+    sections.forEach(
+        (key, value) -> {
+          if (value != null) {
+            text.add(renderer.section(key, value, !ONE_LINE_PER_ITEM.contains(key)));
+          }
+        });
+    return text.toString();
   }
 
   private String comments() {
@@ -77,8 +79,8 @@ public final class ClusterFileWriter {
         .collect(Collectors.joining("", "# Not in this file:\n", "\n"));
   }
 
-  private static @Nullable Node nullIfEmpty(List<Node> items) {
-    return items.isEmpty() ? null : YamlTextWriter.longList(items);
+  private static @Nullable YamlNode nullIfEmpty(List<YamlNode> items) {
+    return items.isEmpty() ? null : YamlNodes.list(items);
   }
 
   /** Removes the cluster's name from the first set, if that always applies. */
@@ -93,7 +95,7 @@ public final class ClusterFileWriter {
     return name == null || name.isEmpty() ? null : name;
   }
 
-  private @Nullable Node defaults() {
+  private @Nullable YamlNode defaults() {
     MapBuilder map =
         new MapBuilder()
             .put(
@@ -104,10 +106,10 @@ public final class ClusterFileWriter {
                 "operation",
                 settingWriter.options(
                     configuration.operationDefaults(), "all operations", OptionScope.OPERATION));
-    return map.isEmpty() ? null : map.buildLong();
+    return map.buildUnlessEmpty();
   }
 
-  private Node nodes() {
+  private YamlNode nodes() {
     MapBuilder map = new MapBuilder();
     boolean hasSettings = false;
     for (NodeConfig node : configuration.nodes()) {
@@ -121,15 +123,15 @@ public final class ClusterFileWriter {
               .put("utilization", settingWriter.values(node.utilization(), node.name()))
               .put("score", node.score().equals(Score.ZERO) ? null : node.score().toString());
       hasSettings |= !settings.isEmpty();
-      map.put(node.name(), settings.isEmpty() ? YamlTextWriter.nothing() : settings.build());
+      map.put(node.name(), settings.isEmpty() ? YamlNodes.text("") : settings.build());
     }
     return hasSettings
-        ? map.buildLong()
-        : YamlTextWriter.texts(configuration.nodes().stream().map(NodeConfig::name).toList());
+        ? map.build()
+        : YamlNodes.texts(configuration.nodes().stream().map(NodeConfig::name).toList());
   }
 
-  private List<Node> fencingLevels() {
-    List<Node> levels = new ArrayList<>();
+  private List<YamlNode> fencingLevels() {
+    List<YamlNode> levels = new ArrayList<>();
     for (FencingLevel level : configuration.fencingLevels()) {
       List<String> unknown =
           level.devices().stream().filter(device -> !names.hasFenceDevice(device)).toList();
@@ -145,14 +147,14 @@ public final class ClusterFileWriter {
                 .put("attribute", level.targetAttribute())
                 .put("value", level.targetValue())
                 .put("level", Integer.toString(level.index()))
-                .put("devices", YamlTextWriter.texts(level.devices()))
+                .put("devices", YamlNodes.texts(level.devices()))
                 .build());
       }
     }
     return levels;
   }
 
-  private @Nullable Node tags() {
+  private @Nullable YamlNode tags() {
     MapBuilder map = new MapBuilder();
     configuration
         .tags()
@@ -160,8 +162,7 @@ public final class ClusterFileWriter {
             (tag, tagged) ->
                 map.put(
                     tag,
-                    YamlTextWriter.texts(
-                        tagged.stream().filter(names::hasResourceOrNode).toList())));
-    return map.isEmpty() ? null : map.buildLong();
+                    YamlNodes.texts(tagged.stream().filter(names::hasResourceOrNode).toList())));
+    return map.buildUnlessEmpty();
   }
 }

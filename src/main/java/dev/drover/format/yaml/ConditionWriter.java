@@ -1,6 +1,5 @@
 package dev.drover.format.yaml;
 
-import dev.drover.format.yaml.YamlTextWriter.MapBuilder;
 import dev.drover.model.config.ConditionExpression;
 import dev.drover.model.config.ConditionExpression.All;
 import dev.drover.model.config.ConditionExpression.Any;
@@ -11,7 +10,6 @@ import dev.drover.model.config.ConditionExpression.ResourceTest;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.nodes.Node;
 
 /** Writes conditions as {@link ConditionReader} reads them. */
 final class ConditionWriter {
@@ -24,7 +22,7 @@ final class ConditionWriter {
 
   private ConditionWriter() {}
 
-  static Node write(ConditionExpression condition) {
+  static YamlNode write(ConditionExpression condition) {
     if (condition instanceof All all) {
       return combination("all", all.parts());
     }
@@ -44,15 +42,15 @@ final class ConditionWriter {
     return new MapBuilder().put("operation", test.name()).put("interval", test.interval()).build();
   }
 
-  private static Node combination(String key, List<ConditionExpression> parts) {
+  private static YamlNode combination(String key, List<ConditionExpression> parts) {
     return parts.size() == 1
         ? write(parts.get(0))
         : new MapBuilder()
-            .put(key, YamlTextWriter.list(parts.stream().map(ConditionWriter::write).toList()))
+            .put(key, YamlNodes.list(parts.stream().map(ConditionWriter::write).toList()))
             .build();
   }
 
-  private static Node attributeTest(AttributeTest test) {
+  private static YamlNode attributeTest(AttributeTest test) {
     boolean testsExistence = test.operation().endsWith("defined");
     if (testsExistence != (test.value() == null)) {
       return write(NEVER);
@@ -67,7 +65,7 @@ final class ConditionWriter {
         .build();
   }
 
-  private static Node dateTest(DateTest test) {
+  private static YamlNode dateTest(DateTest test) {
     MapBuilder date = new MapBuilder();
     switch (test.operation()) {
       case "gt" -> date.put("after", test.start());
@@ -91,7 +89,7 @@ final class ConditionWriter {
     }
   }
 
-  private static Node knownParts(Map<String, String> parts, List<String> keys) {
+  private static YamlNode knownParts(Map<String, String> parts, List<String> keys) {
     MapBuilder map = new MapBuilder();
     keys.forEach(key -> map.put(key, parts.get(key)));
     return map.build();

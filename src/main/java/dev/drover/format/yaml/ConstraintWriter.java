@@ -1,6 +1,5 @@
 package dev.drover.format.yaml;
 
-import dev.drover.format.yaml.YamlTextWriter.MapBuilder;
 import dev.drover.model.Role;
 import dev.drover.model.config.ColocationConstraint;
 import dev.drover.model.config.Configuration;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.nodes.Node;
 
 /**
  * Writes constraints as {@link ConstraintReader} reads them. Constraints without effect are
@@ -23,7 +21,7 @@ import org.yaml.snakeyaml.nodes.Node;
 final class ConstraintWriter {
   private final KnownNames names;
   private final List<String> omissions;
-  private final List<Node> constraints = new ArrayList<>();
+  private final List<YamlNode> constraints = new ArrayList<>();
 
   /**
    * Creates a writer.
@@ -35,7 +33,7 @@ final class ConstraintWriter {
     this.omissions = omissions;
   }
 
-  List<Node> write(Configuration configuration) {
+  List<YamlNode> write(Configuration configuration) {
     configuration.locations().forEach(this::addLocation);
     configuration.colocations().forEach(this::addColocation);
     configuration.orders().forEach(this::addOrder);
@@ -107,7 +105,7 @@ final class ConstraintWriter {
     } else {
       map.put(
           "rules",
-          YamlTextWriter.list(
+          YamlNodes.list(
               rules.stream().map(rule -> putRule(new MapBuilder(), rule).build()).toList()));
     }
     String discovery = location.discovery();
@@ -165,7 +163,7 @@ final class ConstraintWriter {
     if (order.sets().isEmpty()) {
       map.put(
           "order",
-          YamlTextWriter.texts(
+          YamlNodes.texts(
               List.of(
                   action(order.firstAction(), order.first()),
                   action(order.thenAction(), order.then()))));
@@ -208,12 +206,12 @@ final class ConstraintWriter {
     constraints.add(map.build());
   }
 
-  private static Node sets(String constraint, List<ResourceSet> sets) {
-    List<Node> nodes = new ArrayList<>();
+  private static YamlNode sets(String constraint, List<ResourceSet> sets) {
+    List<YamlNode> nodes = new ArrayList<>();
     for (ResourceSet set : sets) {
       String defaultId = ResourceSetReader.defaultId(constraint, nodes.size());
       String ordering = set.ordering();
-      Node resources = YamlTextWriter.texts(set.resources());
+      YamlNode resources = YamlNodes.texts(set.resources());
       MapBuilder options =
           new MapBuilder()
               // An order that needs only one member of a set is known by the id of that set.
@@ -227,9 +225,12 @@ final class ConstraintWriter {
               .put("score", set.score() == null ? null : set.score().toString())
               .put("ordering", ordering == null ? null : ordering.toLowerCase(Locale.ROOT))
               .put("kind", kind(set.kind()));
-      nodes.add(options.isEmpty() ? resources : options.putFirst("resources", resources).build());
+      nodes.add(
+          options.isEmpty()
+              ? resources
+              : new MapBuilder().put("resources", resources).putAll(options).build());
     }
-    return YamlTextWriter.list(nodes);
+    return YamlNodes.list(nodes);
   }
 
   /** Returns the kind that counts: an unknown one is mandatory. */

@@ -4,7 +4,6 @@ import dev.drover.format.DurationFormat;
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.OptionDefinition.OptionType;
-import dev.drover.format.yaml.YamlTextWriter.MapBuilder;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.ContainerConfig;
 import dev.drover.model.config.ResourceConfig;
@@ -20,7 +19,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.nodes.Node;
 
 /** Writes resources and templates as {@link ResourceReader} reads them. */
 final class ResourceWriter {
@@ -114,31 +112,28 @@ final class ResourceWriter {
     return parts.subList(0, parts.size() - end.size());
   }
 
-  List<Node> writeTemplates() {
+  List<YamlNode> writeTemplates() {
     return templates.values().stream()
         .map(
             template -> {
               MapBuilder map = new MapBuilder().put("template", template.id());
-              return putPrimitive(map.put("agent", agent(template)), template).buildLong();
+              return putPrimitive(map.put("agent", agent(template)), template).build();
             })
         .toList();
   }
 
-  List<Node> writeResources() {
+  List<YamlNode> writeResources() {
     return resources.stream().map(this::write).toList();
   }
 
-  private Node write(ResourceConfig resource) {
+  private YamlNode write(ResourceConfig resource) {
     return switch (resource.kind()) {
       case PRIMITIVE -> primitive(resource);
       case GROUP ->
           collective("group", resource, OptionScope.GROUP)
-              .put(
-                  "members",
-                  YamlTextWriter.longList(resource.members().stream().map(this::write).toList()))
-              .buildLong();
-      case CLONE ->
-          putMember(collective("clone", resource, OptionScope.CLONE), resource).buildLong();
+              .put("members", YamlNodes.list(resource.members().stream().map(this::write).toList()))
+              .build();
+      case CLONE -> putMember(collective("clone", resource, OptionScope.CLONE), resource).build();
       case BUNDLE -> bundle(resource);
     };
   }
@@ -156,7 +151,7 @@ final class ResourceWriter {
     return map.put("of", resource.members().stream().findFirst().map(this::write).orElse(null));
   }
 
-  private Node primitive(ResourceConfig primitive) {
+  private YamlNode primitive(ResourceConfig primitive) {
     if (distinctOperations(primitive).size() < primitive.operations().size()) {
       omissions.add(
           "operations of %s with the same name and interval as another: duplicates do not recur"
@@ -166,7 +161,7 @@ final class ResourceWriter {
     ResourceConfig template =
         primitive.template() == null ? null : templates.get(primitive.template());
     if (template == null) {
-      return putPrimitive(map.put("agent", agent(primitive)), primitive).buildLong();
+      return putPrimitive(map.put("agent", agent(primitive)), primitive).build();
     }
     boolean hasOtherAgent = !String.valueOf(agent(primitive)).equals(agent(template));
     map.put("template", template.id()).put("agent", hasOtherAgent ? agent(primitive) : null);
@@ -182,7 +177,7 @@ final class ResourceWriter {
             withoutEnd(distinctOperations(primitive), template.operations()),
             List.of(),
             null);
-    return putPrimitive(map, own).buildLong();
+    return putPrimitive(map, own).build();
   }
 
   private static @Nullable String agent(ResourceConfig resource) {
@@ -234,7 +229,7 @@ final class ResourceWriter {
     return DurationParser.parseMillisOrZero(operation.interval());
   }
 
-  private @Nullable Node operations(ResourceConfig primitive) {
+  private @Nullable YamlNode operations(ResourceConfig primitive) {
     List<OperationConfig> operations = new ArrayList<>();
     for (OperationConfig operation : distinctOperations(primitive)) {
       if (OperationReader.NAMES.contains(operation.name())) {
@@ -248,12 +243,13 @@ final class ResourceWriter {
     Set<String> names = new LinkedHashSet<>();
     operations.forEach(operation -> names.add(operation.name()));
     if (names.size() < operations.size()) {
-      return YamlTextWriter.longList(
+      return YamlNodes.list(
           operations.stream()
               .map(
                   operation ->
-                      operation(operation, primitive.id())
-                          .putFirst("operation", YamlTextWriter.scalar(operation.name()))
+                      new MapBuilder()
+                          .put("operation", operation.name())
+                          .putAll(operation(operation, primitive.id()))
                           .build())
               .toList());
     }
@@ -266,7 +262,7 @@ final class ResourceWriter {
               && settings.hasOnlyKey("interval");
       map.put(
           operation.name(),
-          hasOnlyInterval ? YamlTextWriter.scalar(interval(operation)) : settings.build());
+          hasOnlyInterval ? YamlNodes.text(interval(operation)) : settings.build());
     }
     return map.buildUnlessEmpty();
   }
@@ -304,7 +300,7 @@ final class ResourceWriter {
         .put("parameters", settingWriter.values(operation.parameters(), owner));
   }
 
-  private Node bundle(ResourceConfig bundle) {
+  private YamlNode bundle(ResourceConfig bundle) {
     MapBuilder map = collective("bundle", bundle, OptionScope.CLONE);
     ContainerConfig config = bundle.container();
     if (config != null) {
@@ -327,14 +323,13 @@ final class ResourceWriter {
           .put("ports", mappings(config.ports()))
           .put("storage", mappings(config.storage()));
     }
-    return putMember(map, bundle).buildLong();
+    return putMember(map, bundle).build();
   }
 
-  private static @Nullable Node mappings(List<Map<String, String>> mappings) {
+  private static @Nullable YamlNode mappings(List<Map<String, String>> mappings) {
     return mappings.isEmpty()
         ? null
-        : YamlTextWriter.list(
-            mappings.stream().map(mapping -> withoutId(mapping).build()).toList());
+        : YamlNodes.list(mappings.stream().map(mapping -> withoutId(mapping).build()).toList());
   }
 
   private static MapBuilder withoutId(Map<String, String> values) {

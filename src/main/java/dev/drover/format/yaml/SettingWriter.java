@@ -3,7 +3,6 @@ package dev.drover.format.yaml;
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition;
 import dev.drover.format.OptionDefinition.OptionScope;
-import dev.drover.format.yaml.YamlTextWriter.MapBuilder;
 import dev.drover.model.Score;
 import dev.drover.model.config.SettingSet;
 import java.util.ArrayList;
@@ -13,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.nodes.Node;
 
 /**
  * Writes setting sets as {@link SettingReader} reads them: as one map of values, or as a list of
@@ -74,7 +72,7 @@ final class SettingWriter {
    * @param owner the object with the options, for messages
    * @return null if there are none
    */
-  @Nullable Node options(List<SettingSet> sets, String owner, OptionScope... scopes) {
+  @Nullable YamlNode options(List<SettingSet> sets, String owner, OptionScope... scopes) {
     return write(sets, values -> checkedOptions(values, owner, scopes));
   }
 
@@ -85,7 +83,7 @@ final class SettingWriter {
    * @param scopes the scopes that define some of the names
    * @return null if there are none
    */
-  @Nullable Node values(List<SettingSet> sets, String owner, OptionScope... scopes) {
+  @Nullable YamlNode values(List<SettingSet> sets, String owner, OptionScope... scopes) {
     return write(
         sets,
         values -> {
@@ -109,16 +107,17 @@ final class SettingWriter {
     Map<String, String> apply(Map<String, String> values);
   }
 
-  private static @Nullable Node write(List<SettingSet> sets, ValueCheck check) {
+  private static @Nullable YamlNode write(List<SettingSet> sets, ValueCheck check) {
     List<SettingSet> simplified = simplify(sets);
     if (simplified.size() == 1 && simplified.get(0).condition() == null) {
       return map(check.apply(simplified.get(0).values())).buildUnlessEmpty();
     }
-    List<Node> items = new ArrayList<>();
+    List<YamlNode> items = new ArrayList<>();
     for (SettingSet set : simplified) {
-      Node values = map(check.apply(set.values())).buildUnlessEmpty();
+      YamlNode values = map(check.apply(set.values())).buildUnlessEmpty();
       if (values != null) {
-        Node condition = set.condition() == null ? null : ConditionWriter.write(set.condition());
+        YamlNode condition =
+            set.condition() == null ? null : ConditionWriter.write(set.condition());
         String score = set.score().equals(Score.ZERO) ? null : set.score().toString();
         items.add(
             new MapBuilder()
@@ -128,7 +127,7 @@ final class SettingWriter {
                 .build());
       }
     }
-    return items.isEmpty() ? null : YamlTextWriter.longList(items);
+    return items.isEmpty() ? null : YamlNodes.list(items);
   }
 
   private static MapBuilder map(Map<String, String> values) {

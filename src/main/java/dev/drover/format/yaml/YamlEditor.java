@@ -163,7 +163,7 @@ public final class YamlEditor {
   private String replacement(Extent old, YamlNode edited) {
     boolean isQuoted = old.start() < old.end() && "\"'".indexOf(source.charAt(old.start())) >= 0;
     if (isQuoted && edited instanceof YamlNode.Scalar text) {
-      return YamlTextWriter.quoted(text.value());
+      return YamlRenderer.quoted(text.value());
     }
     String text =
         old.form() == Form.BLOCK

@@ -2,11 +2,19 @@ package dev.drover.format.yaml;
 
 import dev.drover.format.yaml.YamlSource.Extent;
 import dev.drover.format.yaml.YamlSource.Form;
+import java.io.StringWriter;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.nodes.NodeId;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.resolver.Resolver;
 
 /**
  * Writes nodes as YAML. Nodes that are part of the source keep their text with its comments; others
@@ -19,8 +27,13 @@ final class YamlRenderer {
   /** Texts that need no quotes anywhere. Spaces and colons may only be inside. */
   private static final Pattern PLAIN =
       Pattern.compile(
-          "(?!(?i:null)$)[-+]?[A-Za-z0-9_/.]WORD*([ :]WORD+)*"
+          "(?!(?i:null)$)[-+]?[A-Za-z0-9_/.]WORD*+(?:[ :]WORD++)*+"
               .replace("WORD", "[A-Za-z0-9_/.%+@=*()^$<>;-]"));
+
+  /** Numbers and booleans that every YAML parser writes again as the same text. */
+  private static final Pattern UNAMBIGUOUS = Pattern.compile("-?(0|[1-9]\\d{0,17})|true|false");
+
+  private static final Resolver RESOLVER = new Resolver();
 
   private final YamlSource source;
   private final IdentityHashMap<YamlNode, List<String>> movedComments = new IdentityHashMap<>();
@@ -36,7 +49,34 @@ final class YamlRenderer {
 
   /** Writes a text with quotes if it needs them. */
   static String scalar(String value) {
-    return PLAIN.matcher(value).matches() ? value : YamlTextWriter.quoted(value);
+    return PLAIN.matcher(value).matches() ? value : quoted(value);
+  }
+
+  /** Writes a text in quotes. */
+  static String quoted(String value) {
+    DumperOptions options = new DumperOptions();
+    options.setSplitLines(false);
+    StringWriter text = new StringWriter();
+    new Yaml(options)
+        .serialize(new ScalarNode(Tag.STR, value, null, null, ScalarStyle.DOUBLE_QUOTED), text);
+    return text.toString().strip();
+  }
+
+  /**
+   * Writes a section of a new document. Maps in it begin on lines of their own.
+   *
+   * @param prefersLines whether each entry of a map in a list has its own line
+   */
+  String section(String key, YamlNode value, boolean prefersLines) {
+    if (isFlat(value, 1)) {
+      return entry(key, value, 0) + "\n";
+    }
+    if (value instanceof YamlNode.Mapping map) {
+      return key + ":" + newLine(INDENTATION) + lines(map, INDENTATION) + "\n";
+    }
+    return YamlNodes.items(value).stream()
+        .map(item -> newLine(INDENTATION) + item(item, INDENTATION, prefersLines))
+        .collect(Collectors.joining("", key + ":", "\n"));
   }
 
   /** Writes a node for a place inside of brackets. */
@@ -54,7 +94,18 @@ final class YamlRenderer {
 
   /** Writes a node for a place inside of brackets, even if it is an alias in the source. */
   String inlineContent(YamlNode node) {
-    return onOneLine(node, this::inline);
+    return source.equals(YamlSource.NONE)
+            && node instanceof YamlNode.Scalar text
+            && isAmbiguous(text.value())
+        ? quoted(text.value())
+        : onOneLine(node, this::inline);
+  }
+
+  /** Returns whether other YAML parsers change a text without quotes, such as {@code 010}. */
+  private static boolean isAmbiguous(String value) {
+    return !value.isEmpty()
+        && !UNAMBIGUOUS.matcher(value).matches()
+        && !RESOLVER.resolve(NodeId.scalar, value, true).equals(Tag.STR);
   }
 
   /**

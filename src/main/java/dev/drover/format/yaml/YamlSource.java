@@ -33,6 +33,9 @@ final class YamlSource {
    */
   record Extent(int start, int end, Form form) {}
 
+  /** The source of a document that is written anew. */
+  static final YamlSource NONE = new YamlSource();
+
   private static final int BYTE_ORDER_MARK = 0xFEFF;
 
   private final int[] text;
@@ -41,6 +44,12 @@ final class YamlSource {
   private final IdentityHashMap<Entry, Extent> keys = new IdentityHashMap<>();
   private final List<YamlNode> aliases = new ArrayList<>();
   private final YamlNode root;
+
+  private YamlSource() {
+    text = new int[0];
+    lineBreak = "\n";
+    root = YamlNodes.map();
+  }
 
   /**
    * Parses a text.

@@ -152,7 +152,7 @@ class LiveOperatorCommandsTest {
       String shown = assertRun(0, "", "rita", command);
       assertFalse(shown.contains("secret-"), shown);
     }
-    String configuration = assertRun(0, "api_token: '***'", "rita", "config show");
+    String configuration = assertRun(0, "api_token: \"***\"", "rita", "config show");
     assertFalse(configuration.contains("secret-"), configuration);
     assertTrue(configuration.contains("postgres://u:***@db/shop"), configuration);
     Path masked = Files.writeString(path("masked.yaml"), configuration.substring("0\n".length()));

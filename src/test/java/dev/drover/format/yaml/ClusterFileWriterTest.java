@@ -9,6 +9,7 @@ import dev.drover.format.cib.CibWriter;
 import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.format.report.transition.GraphvizReport;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.Secrets;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.scheduler.Scheduler;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterFileWriterTest {
   private static Scheduler scheduler;
@@ -141,17 +143,18 @@ class ClusterFileWriterTest {
             members:
               - primitive: ip
                 template: address
-                parameters: {ip: 192.0.2.1, mac: '02:00:00:00:00:01', iflabel: ''}
+                parameters: {ip: 192.0.2.1, nic: "010", iflabel: ""}
               - primitive: nginx
                 agent: systemd:nginx
                 operations: {monitor: 1min, start: {timeout: 90s}}
 
         constraints:
           - {locate: site, on: node1, score: 50}
-          - {locate: nginx, where: {attribute: rack, is: r1}, score: -INFINITY}
+          - locate: nginx
+            where: {attribute: rack, is: r1}
+            score: -INFINITY
 
-        tags:
-          all: [ip, nginx]
+        tags: {all: [ip, nginx]}
 
         alerts:
           - alert: mail
@@ -162,10 +165,37 @@ class ClusterFileWriterTest {
             attributes: [standby]
             recipients:
               - ann@example.com
-              - {recipient: bob@example.com, options: {enabled: false}}
+              - recipient: bob@example.com
+                options: {enabled: false}
         """;
     assertEquals(
         text, ClusterFileWriter.write(ClusterFileReader.read(text, "text").configuration()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "", " a", "a: b", "a #b", "a,b", "[a]", "~", "null", "*a", "a\nb", "\"", "-", "- a", "é",
+        "\u0007"
+      })
+  void keepsUnusualValues(String value) throws Exception {
+    Configuration configuration = withParameter(value);
+    assertEquals(configuration, writeAndRead(configuration));
+  }
+
+  @Test
+  void keepsAValueWithManyWords() throws Exception {
+    Configuration configuration = withParameter("a ".repeat(20_000) + "a");
+    assertEquals(configuration, writeAndRead(configuration));
+  }
+
+  private static Configuration withParameter(String value) throws Exception {
+    String text =
+        "{nodes: [a], resources: [{primitive: p, agent: 'ocf:x:y', parameters: {password: x}}]}";
+    return Secrets.replace(
+        ClusterFileReader.read(text, "text").configuration(),
+        Secrets.WITHOUT_METADATA,
+        old -> value);
   }
 
   @Test

@@ -109,6 +109,6 @@ class SecretsTest {
 
     String masked =
         ClusterFileWriter.write(Secrets.replace(configuration, isPrivate, secret -> Secrets.MASK));
-    assertTrue(masked.contains("pin: '***'") && masked.contains("user: ann"), masked);
+    assertTrue(masked.contains("pin: \"***\"") && masked.contains("user: ann"), masked);
   }
 }
