@@ -10,6 +10,7 @@ import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.NotificationRound;
+import dev.drover.model.task.Task;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +48,7 @@ final class ActionStarter {
               status -> ClusterActionEffects.record(status, transition.recorder.names(), action));
           current.addEvent(
               new EventLine(EventLine.clusterActionFinished(action), false, transition.token));
-          if (action.task().equals("do_shutdown") && action.node() != null) {
+          if (action.task() == Task.SHUT_DOWN && action.node() != null) {
             current.messageQueued();
             dispatcher.confirmShutdown(action.node());
           }
@@ -67,9 +68,9 @@ final class ActionStarter {
 
   private void performPseudoAction(ActiveTransition transition, Action action) {
     String node = action.node();
-    if (action.task().equals("stonith") && node != null) {
+    if (action.task() == Task.FENCE && node != null) {
       recordGuestFencing(transition, node);
-    } else if (action.task().equals(Action.UPDATE_MAINTENANCE)) {
+    } else if (action.task() == Task.UPDATE_MAINTENANCE) {
       current.edit(status -> ClusterActionEffects.recordMaintenance(status, action));
     }
     listener.actionPerformed(action);

@@ -24,6 +24,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NotificationRound;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -162,7 +163,7 @@ final class ActiveTransition {
 
   /** Notes the end of an operation, and returns whether a new plan may release held actions. */
   boolean releasesHeldActions(Action ended, Instance instance) {
-    return (ended.task().equals("monitor") && runningProbes.probeEnded(instance))
+    return (ended.task() == Task.MONITOR && runningProbes.probeEnded(instance))
         || awaitedResources.contains(instance.resource());
   }
 
@@ -190,8 +191,7 @@ final class ActiveTransition {
         .filter(
             guest ->
                 decision.decision().transition().executedActions().stream()
-                    .anyMatch(
-                        action -> action.task().equals("stonith") && guest.equals(action.node())))
+                    .anyMatch(action -> action.task() == Task.FENCE && guest.equals(action.node())))
         .toList();
   }
 

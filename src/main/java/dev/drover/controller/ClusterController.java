@@ -24,6 +24,7 @@ import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -130,7 +131,7 @@ public final class ClusterController {
   public boolean mayRenewLease(String node) {
     NodeState recorded = NodeStateUpdates.findNode(state(), node);
     return recorded != null
-        && NodeStateUpdates.isInCluster(recorded)
+        && recorded.belongsToCluster()
         && (latestTransition == null || !latestTransition.uncleanNodes().contains(node))
         && !operationTracker.isFencing(node);
   }
@@ -281,9 +282,7 @@ public final class ClusterController {
         recorded == null
             || !report.daemonStartId().equals(recorded.flags().get(NodeReport.DAEMON_START_ID));
     boolean wasOnline =
-        recorded != null
-            && "online".equals(recorded.daemonStatus())
-            && NodeStateUpdates.isInCluster(recorded);
+        recorded != null && recorded.hadDaemonOnline() && recorded.belongsToCluster();
     if (isNewStart) {
       operationTracker.removeOperationsOf(report.node());
     }
@@ -327,7 +326,7 @@ public final class ClusterController {
   /** Handles the loss of a node that no longer answers. */
   public void nodeLost(String node, Instant now) {
     NodeState recorded = NodeStateUpdates.findNode(state(), node);
-    if (recorded == null || !NodeStateUpdates.isInCluster(recorded)) {
+    if (recorded == null || !recorded.belongsToCluster()) {
       return;
     }
     if (recorded.attributes().containsKey("shutdown") && needsProbe(node, now)) {
@@ -472,7 +471,7 @@ public final class ClusterController {
         });
     ActiveTransition latest = latestTransition;
     if (latest != null
-        && operation.entry().task().equals("stop")
+        && operation.entry().task() == Task.STOP
         && operation.isExpectedResult(result)) {
       // The next plan may come before the pseudo action that records this.
       latest
@@ -481,8 +480,7 @@ public final class ClusterController {
     }
     // As in Pacemaker, an agent cannot stop a transition by failing a notification.
     boolean isAsExpected =
-        assignment.operation().isExpectedResult(result)
-            || operation.entry().task().equals("notify");
+        assignment.operation().isExpectedResult(result) || operation.entry().task() == Task.NOTIFY;
     if (isAsExpected) {
       sequelLimiter.operationEnded(operation);
     }

@@ -9,6 +9,7 @@ import dev.drover.executor.AgentResult;
 import dev.drover.model.plan.Action;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -107,10 +108,10 @@ public record EventLine(String text, boolean isProblem, @Nullable LeaderToken de
         action.resource() == null
             ? String.valueOf(action.node())
             : action.resource() + " on " + action.node();
-    return switch (action.task()) {
-      case "clear_failcount" -> subject + ": fail count cleared" + details(action.reason());
-      case "lrm_delete" -> subject + ": operation history deleted" + details(action.reason());
-      case "do_shutdown" -> {
+    return switch (action.task().known()) {
+      case CLEAR_FAIL_COUNT -> subject + ": fail count cleared" + details(action.reason());
+      case DELETE_HISTORY -> subject + ": operation history deleted" + details(action.reason());
+      case SHUT_DOWN -> {
         String leftRunning = String.join(", ", action.resourcesLeftRunning());
         yield subject
             + ": shutdown allowed"
@@ -123,9 +124,9 @@ public record EventLine(String text, boolean isProblem, @Nullable LeaderToken de
   /** Names an operation, such as {@code db on alpha: start}. */
   public static String subject(PlannedOperation operation) {
     OperationHistoryWriter.HistoryEntry entry = operation.entry();
-    boolean isProbe = entry.task().equals("monitor") && entry.intervalMs() == 0;
+    boolean isProbe = entry.task() == Task.MONITOR && entry.intervalMs() == 0;
     return "%s on %s: %s"
-        .formatted(entry.resource(), operation.node(), isProbe ? "probe" : entry.task());
+        .formatted(entry.resource(), operation.node(), isProbe ? Task.PROBE : entry.task());
   }
 
   /** Names a fencing, such as {@code alpha: fencing}. */

@@ -5,13 +5,14 @@ import dev.drover.controller.protocol.OperationReport;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.OperationHistoryWriter;
-import dev.drover.model.fact.ValueParser;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,12 +28,6 @@ final class NodeStateUpdates {
         .filter(recorded -> recorded.name().equals(name))
         .findFirst()
         .orElse(null);
-  }
-
-  /** Whether the node is a member of the cluster at present. */
-  static boolean isInCluster(NodeState node) {
-    String status = node.membershipStatus();
-    return status != null && (ValueParser.isTrue(status) || ValueParser.parseLong(status, 0) > 0);
   }
 
   /**
@@ -81,16 +76,16 @@ final class NodeStateUpdates {
     for (ResourceHistory history : recorded.history()) {
       for (OperationRecord operation : history.operations()) {
         String resource = operation.resource();
-        String task = Objects.requireNonNullElse(operation.runningTask(), "");
-        switch (task) {
-          case "start", "promote" ->
+        TaskName task = Objects.requireNonNullElse(operation.runningTask(), Task.OTHER);
+        switch (task.known()) {
+          case START, PROMOTE ->
               recordFailure(node, history, resource, task, NodeReport.INTERRUPTED, now);
           // A failed stop would have the node fenced.
-          case "stop" ->
-              recordFailure(node, history, resource, "start", NodeReport.STOP_INTERRUPTED, now);
-          case "demote" ->
+          case STOP ->
+              recordFailure(node, history, resource, Task.START, NodeReport.STOP_INTERRUPTED, now);
+          case DEMOTE ->
               recordFailure(
-                  node, history, resource, "promote", "its demotion was interrupted", now);
+                  node, history, resource, Task.PROMOTE, "its demotion was interrupted", now);
           default -> {}
         }
       }
@@ -101,7 +96,7 @@ final class NodeStateUpdates {
       NodeDraft node,
       ResourceHistory history,
       String resource,
-      String task,
+      TaskName task,
       String reason,
       Instant now) {
     OperationHistoryWriter.recordResult(
@@ -118,7 +113,7 @@ final class NodeStateUpdates {
    * result, and stop a service because it does not know yet that another one runs.
    */
   private static boolean hasOnlyRestartedDaemon(@Nullable NodeState recorded, NodeReport report) {
-    return recorded != null && isInCluster(recorded) && isSameMachineStart(recorded, report);
+    return recorded != null && recorded.belongsToCluster() && isSameMachineStart(recorded, report);
   }
 
   private static boolean isSameMachineStart(NodeState recorded, NodeReport report) {
@@ -136,7 +131,7 @@ final class NodeStateUpdates {
 
   /** Explains why the report of a node is rejected; empty if it is accepted. */
   static Optional<String> rejectionReason(@Nullable NodeState recorded, NodeReport report) {
-    if (recorded == null || isInCluster(recorded)) {
+    if (recorded == null || recorded.belongsToCluster()) {
       return Optional.empty();
     }
     if (report.daemonStartId().equals(recorded.flags().get(NodeReport.FENCED_START_ID))) {
@@ -156,7 +151,7 @@ final class NodeStateUpdates {
   static boolean hasMissingResults(ClusterState state, OperationReport operationReport) {
     NodeState reporter = findNode(state, operationReport.assignment().operation().node());
     return reporter != null
-        && isInCluster(reporter)
+        && reporter.belongsToCluster()
         && operationReport.serial() > lastRecordedSerial(reporter) + 1;
   }
 
@@ -180,7 +175,7 @@ final class NodeStateUpdates {
       return state; // no member of the cluster, and its results have no serial numbers
     }
     NodeState reporter = findNode(state, operationReport.assignment().operation().node());
-    if (reporter == null || !isInCluster(reporter)) {
+    if (reporter == null || !reporter.belongsToCluster()) {
       return null;
     }
     if (operationReport.serial() == OperationReport.NO_SERIAL) {

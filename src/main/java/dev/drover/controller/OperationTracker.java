@@ -15,6 +15,7 @@ import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NotificationRound.Instance;
+import dev.drover.model.task.Task;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -100,7 +101,7 @@ final class OperationTracker {
   /** Returns the running operations that are no monitors. */
   List<UnfinishedOperation> unfinishedOperations() {
     return plannedOperations()
-        .filter(operation -> !operation.entry().task().equals("monitor"))
+        .filter(operation -> operation.entry().task() != Task.MONITOR)
         .map(operation -> new UnfinishedOperation(operation.instance(), operation.entry().task()))
         .toList();
   }
@@ -112,7 +113,7 @@ final class OperationTracker {
    */
   List<Instance> runningProbes(Set<Instance> unchecked) {
     return assignments().stream()
-        .filter(assignment -> assignment.operation().entry().task().equals("monitor"))
+        .filter(assignment -> assignment.operation().entry().task() == Task.MONITOR)
         .filter(
             assignment ->
                 assignment.operation().entry().intervalMs() == 0
@@ -195,7 +196,7 @@ final class OperationTracker {
         return Optional.empty();
       }
     }
-    if (plannedOperation.entry().task().equals("stop")) {
+    if (plannedOperation.entry().task() == Task.STOP) {
       for (PendingOperation earlier : pending.values()) {
         earlier.isSuperseded |=
             earlier.assignment != null

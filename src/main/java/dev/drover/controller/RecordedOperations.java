@@ -11,6 +11,8 @@ import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -31,9 +33,7 @@ final class RecordedOperations {
   List<UnfinishedOperation> ofUnreportedNodes(ClusterState state) {
     List<UnfinishedOperation> operations = new ArrayList<>();
     for (NodeState node : state.status().nodes()) {
-      if (reportedNodes.contains(node.name())
-          || node.remote()
-          || !NodeStateUpdates.isInCluster(node)) {
+      if (reportedNodes.contains(node.name()) || node.remote() || !node.belongsToCluster()) {
         continue;
       }
       node.history().stream()
@@ -55,12 +55,12 @@ final class RecordedOperations {
   }
 
   private static boolean isRunning(OperationRecord record) {
-    String task = record.runningTask();
-    return task != null && !task.equals("monitor");
+    TaskName task = record.runningTask();
+    return task != null && task != Task.MONITOR;
   }
 
   private static boolean isStopWithoutAgent(OperationRecord record) {
-    return record.operation().equals("stop") && record.status() == OperationResult.NOT_INSTALLED;
+    return record.operation() == Task.STOP && record.status() == OperationResult.NOT_INSTALLED;
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.drover.controller;
 import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.controller.transition.UnfinishedOperation;
 import dev.drover.model.status.NotificationRound.Instance;
+import dev.drover.model.task.Task;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -26,7 +27,7 @@ final class SequelLimiter {
 
   /** Notes an operation that has ended as expected. */
   void operationEnded(PlannedOperation operation) {
-    if (operation.entry().task().equals("stop") && !stopped.add(operation.instance())) {
+    if (operation.entry().task() == Task.STOP && !stopped.add(operation.instance())) {
       hasStoppedTwice = true;
     }
   }

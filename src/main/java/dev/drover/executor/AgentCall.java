@@ -1,6 +1,7 @@
 package dev.drover.executor;
 
 import dev.drover.model.AgentId;
+import dev.drover.model.task.TaskName;
 import java.time.Duration;
 import java.util.Map;
 
@@ -19,7 +20,7 @@ import java.util.Map;
 public record AgentCall(
     AgentId agent,
     String resource,
-    String task,
+    TaskName task,
     Duration interval,
     Duration timeout,
     Map<String, String> parameters,
@@ -29,7 +30,7 @@ public record AgentCall(
   public AgentCall(
       AgentId agent,
       String resource,
-      String task,
+      TaskName task,
       Duration interval,
       Duration timeout,
       Map<String, String> parameters,
@@ -38,7 +39,7 @@ public record AgentCall(
   }
 
   /** Returns this call with another task. */
-  AgentCall withTask(String newTask) {
+  AgentCall withTask(TaskName newTask) {
     return new AgentCall(
         agent, resource, newTask, interval, timeout, parameters, metaAttributes, startDelay);
   }

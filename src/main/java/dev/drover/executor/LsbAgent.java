@@ -5,6 +5,8 @@ import dev.drover.executor.process.ProgramRunner.Program;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import dev.drover.model.AgentId;
 import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -18,8 +20,8 @@ import java.util.function.Consumer;
  * script gives exit code 5 with status 7 (not installed).
  */
 public final class LsbAgent implements ResourceAgent {
-  private static final Map<String, String> SCRIPT_ARGUMENTS =
-      Map.of("start", "start", "stop", "stop", "monitor", "status", "status", "status");
+  private static final Map<TaskName, String> SCRIPT_ARGUMENTS =
+      Map.of(Task.START, "start", Task.STOP, "stop", Task.MONITOR, "status", Task.STATUS, "status");
 
   private final Path folder;
   private final AgentScriptRunner scriptRunner;

@@ -6,6 +6,8 @@ import dev.drover.executor.process.ProgramRunner.Program;
 import dev.drover.executor.tools.AgentTools;
 import dev.drover.executor.tools.SystemProgramLinks;
 import dev.drover.model.AgentId;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -43,12 +45,11 @@ public final class OcfAgent implements ResourceAgent {
    */
   private static final String PACEMAKER_FEATURE_SET = "3.19.0";
 
-  private static final Set<String> RELOAD_TASKS =
-      Set.of(ReloadSupport.RELOAD_AGENT, ReloadSupport.RELOAD);
+  private static final Set<TaskName> RELOAD_TASKS = Set.of(Task.RELOAD_AGENT, Task.RELOAD);
 
   /** After these tasks, the resource runs with the parameters of the call. */
-  private static final Set<String> TASKS_WITH_PARAMETERS =
-      Set.of("start", "monitor", "promote", "demote", "migrate_from");
+  private static final Set<TaskName> TASKS_WITH_PARAMETERS =
+      Set.of(Task.START, Task.MONITOR, Task.PROMOTE, Task.DEMOTE, Task.MIGRATE_FROM);
 
   private final Path ocfRoot;
   private final @Nullable Path toolFolder;
@@ -96,7 +97,7 @@ public final class OcfAgent implements ResourceAgent {
     if (systemProgramLinks != null && call.interval().isZero()) {
       systemProgramLinks.provideFor(file);
     }
-    if (toolCheck != null && call.task().equals("start")) {
+    if (toolCheck != null && call.task() == Task.START) {
       Optional<String> startProblem = toolCheck.findStartProblem(call, file);
       if (startProblem.isPresent()) {
         return ResourceAgent.completeWithoutRunning(
@@ -119,7 +120,7 @@ public final class OcfAgent implements ResourceAgent {
   private RunningCall run(Path file, AgentCall call, Consumer<AgentResult> whenEnded) {
     return scriptRunner.run(
         file,
-        call.task(),
+        call.task().text(),
         call,
         environmentFor(ocfRoot, toolFolder, call),
         programResult -> AgentResult.fromProgramResult(call, programResult),
@@ -169,7 +170,8 @@ public final class OcfAgent implements ResourceAgent {
     CompletableFuture<RunningCall> reloadCall =
         reloadSupport.thenApply(
             support -> {
-              String task = support.map(ReloadSupport::task).orElse(ReloadSupport.RELOAD_AGENT);
+              TaskName task =
+                  support.map(ReloadSupport::task).map(TaskName::of).orElse(Task.RELOAD_AGENT);
               return runAndAddReloadSupport(
                   file, call.withTask(task), CompletableFuture.completedFuture(support), whenEnded);
             });
@@ -189,7 +191,7 @@ public final class OcfAgent implements ResourceAgent {
         new AgentCall(
             agent,
             agent.type(),
-            "meta-data",
+            Task.META_DATA,
             Duration.ZERO,
             ReloadSupportCache.TIMEOUT,
             Map.of(),
@@ -216,7 +218,7 @@ public final class OcfAgent implements ResourceAgent {
                 variables.put(name.equals(CHECK_LEVEL) ? name : PARAMETER_PREFIX + name, value));
     call.metaAttributes()
         .forEach((name, value) -> variables.put(META_PREFIX + name.replace('-', '_'), value));
-    variables.put(META_PREFIX + "name", call.task());
+    variables.put(META_PREFIX + "name", call.task().text());
     variables.put(META_PREFIX + "interval", Long.toString(call.interval().toMillis()));
     variables.put(META_PREFIX + "timeout", Long.toString(call.timeout().toMillis()));
     variables.put("PATH", toolFolder == null ? Program.PATH : toolFolder + ":" + Program.PATH);

@@ -1,6 +1,7 @@
 package dev.drover.executor;
 
 import dev.drover.executor.ResourceAgent.RunningCall;
+import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -52,7 +53,7 @@ public final class SerialResourceAgent implements ResourceAgent {
             running.thenAccept(
                 started -> {
                   started.cancel();
-                  if (call.task().equals("monitor")) {
+                  if (call.task() == Task.MONITOR) {
                     finish(call.resource(), ended);
                   }
                 });

@@ -94,8 +94,24 @@ final class FactDescriptionGenerator {
                         formerName(field),
                         meanings.getOrDefault(field.getNameAsString(), "")))
             .toList();
+    List<FactDescription.Factory> factories =
+        fact.getMethods().stream()
+            .filter(method -> method.isPublic() && method.isStatic())
+            .map(
+                method ->
+                    new FactDescription.Factory(
+                        method.getNameAsString(),
+                        method.getParameters().stream()
+                            .map(Parameter::getNameAsString)
+                            .collect(Collectors.joining(", ")),
+                        meaning(method)))
+            .toList();
     return new FactDescription(
-        fact.getNameAsString(), formerName(fact), text(comment.getDescription()), fields);
+        fact.getNameAsString(),
+        formerName(fact),
+        text(comment.getDescription()),
+        fields,
+        factories);
   }
 
   private static ValueList describe(EnumDeclaration values) {

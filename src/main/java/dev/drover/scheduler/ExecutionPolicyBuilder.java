@@ -14,6 +14,7 @@ import dev.drover.model.fact.WatchdogTimeout;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.ExecutionPolicy.UnmanagedResources;
 import dev.drover.model.plan.FencingDeviceAccess;
+import dev.drover.model.task.TaskName;
 import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.facts.NodeTable;
 import java.time.Duration;
@@ -47,8 +48,8 @@ final class ExecutionPolicyBuilder {
             .mapToLong(WatchdogTimeout::millis)
             .max()
             .orElse(0);
-    Set<String> fatalTasks = new TreeSet<>();
-    session.facts(FailureIsFatal.class).forEach(fact -> fatalTasks.add(fact.task()));
+    Set<TaskName> fatalTasks = new TreeSet<>(Comparator.comparing(TaskName::text));
+    session.facts(FailureIsFatal.class).forEach(fact -> fatalTasks.add(TaskName.of(fact.task())));
     long recheckMs =
         session.facts(RecheckInterval.class).stream()
             .mapToLong(RecheckInterval::millis)
@@ -61,7 +62,7 @@ final class ExecutionPolicyBuilder {
         Duration.ofMillis(recheckMs),
         fatalTasks,
         session.facts(WaitsForOtherActionsOnNode.class).stream()
-            .map(WaitsForOtherActionsOnNode::task)
+            .map(fact -> TaskName.of(fact.task()))
             .collect(Collectors.toUnmodifiableSet()),
         unmanagedResources(session, nodes),
         quorumLossGracePeriods(session, nodes),

@@ -5,6 +5,8 @@ import dev.drover.model.fact.DependencyType;
 import dev.drover.model.fact.MemberTaskWithinCollective;
 import dev.drover.model.fact.StartStopOrder;
 import dev.drover.model.fact.TaskOrder;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.facts.ResourceTable;
 import dev.drover.scheduler.ordering.draft.TaskDependency;
 import dev.drover.scheduler.resources.ScheduledResource;
@@ -32,9 +34,9 @@ final class ImpliedDependencySorter {
    */
   private record SortableDependency(
       ScheduledResource firstResource,
-      String firstTask,
+      TaskName firstTask,
       ScheduledResource nextResource,
-      String nextTask,
+      TaskName nextTask,
       Set<DependencyType> dependencyTypes,
       int groupPosition,
       int distance,
@@ -42,7 +44,7 @@ final class ImpliedDependencySorter {
       int nextPosition)
       implements Comparable<SortableDependency> {
     private static final Comparator<SortableDependency> BY_TASK_AND_TYPES =
-        Comparator.<SortableDependency, String>comparing(SortableDependency::nextTask)
+        Comparator.<SortableDependency, String>comparing(dependency -> dependency.nextTask.text())
             .thenComparing(dependency -> dependency.dependencyTypes.toString());
 
     /**
@@ -56,7 +58,7 @@ final class ImpliedDependencySorter {
         order = Integer.compare(firstPosition, other.firstPosition);
       }
       if (order == 0) {
-        order = firstTask.compareTo(other.firstTask);
+        order = firstTask.text().compareTo(other.firstTask.text());
       }
       if (order == 0) {
         order = Integer.compare(nextPosition, other.nextPosition);
@@ -109,35 +111,50 @@ final class ImpliedDependencySorter {
   void add(TaskOrder fact) {
     ScheduledResource first = resource(fact.first());
     ScheduledResource next = fact.first().equals(fact.next()) ? first : resource(fact.next());
-    add(first, fact.firstTask(), next, fact.nextTask(), fact.dependencyTypes());
+    add(
+        first,
+        TaskName.of(fact.firstTask()),
+        next,
+        TaskName.of(fact.nextTask()),
+        fact.dependencyTypes());
   }
 
   void add(CollectiveTaskOrder fact) {
     ScheduledResource scheduledResource = resource(fact.resource());
-    add(scheduledResource, "stop", scheduledResource, "stopped", fact.stopDependency());
-    add(scheduledResource, "stopped", scheduledResource, "start", fact.restartDependency());
-    add(scheduledResource, "start", scheduledResource, "running", fact.startDependency());
+    add(scheduledResource, Task.STOP, scheduledResource, Task.STOPPED, fact.stopDependency());
+    add(scheduledResource, Task.STOPPED, scheduledResource, Task.START, fact.restartDependency());
+    add(scheduledResource, Task.START, scheduledResource, Task.RUNNING, fact.startDependency());
   }
 
   void add(MemberTaskWithinCollective fact) {
     ScheduledResource collective = collective(fact.collective());
     ScheduledResource member = resource(fact.member());
-    add(collective, fact.beginTask(), member, fact.task(), fact.beginDependency());
-    add(member, fact.task(), collective, fact.endTask(), fact.endDependency());
+    add(
+        collective,
+        TaskName.of(fact.beginTask()),
+        member,
+        TaskName.of(fact.task()),
+        fact.beginDependency());
+    add(
+        member,
+        TaskName.of(fact.task()),
+        collective,
+        TaskName.of(fact.endTask()),
+        fact.endDependency());
   }
 
   void add(StartStopOrder fact) {
     ScheduledResource first = collective(fact.first());
     ScheduledResource second = resource(fact.second());
-    add(first, "start", second, "start", fact.startDependency());
-    add(second, "stop", first, "stop", fact.stopDependency());
+    add(first, Task.START, second, Task.START, fact.startDependency());
+    add(second, Task.STOP, first, Task.STOP, fact.stopDependency());
   }
 
   private void add(
       ScheduledResource first,
-      String firstTask,
+      TaskName firstTask,
       ScheduledResource next,
-      String nextTask,
+      TaskName nextTask,
       Set<DependencyType> dependencyTypes) {
     int firstPosition = positions[first.number()];
     int nextPosition = positions[next.number()];

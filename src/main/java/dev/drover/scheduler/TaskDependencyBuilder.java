@@ -13,6 +13,8 @@ import dev.drover.model.fact.OrderPairDependency;
 import dev.drover.model.fact.StartStopOrder;
 import dev.drover.model.fact.StartsAfterCapacityFreed;
 import dev.drover.model.fact.TaskOrder;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.facts.ResourceTable;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
@@ -92,7 +94,7 @@ final class TaskDependencyBuilder {
       taskDependencies.add(
           TaskDependency.of(
               find(pair.first()),
-              requireNonNull(pair.firstAction()),
+              TaskName.of(requireNonNull(pair.firstAction())),
               anyOfAction,
               COUNTED_BY_ANY_OF));
     } else if (requiredInstances(pair) > 0) {
@@ -101,9 +103,9 @@ final class TaskDependencyBuilder {
       taskDependencies.add(
           TaskDependency.of(
               find(pair.first()),
-              requireNonNull(pair.firstAction()),
+              TaskName.of(requireNonNull(pair.firstAction())),
               find(pair.next()),
-              requireNonNull(pair.nextAction()),
+              TaskName.of(requireNonNull(pair.nextAction())),
               dependencyTypes));
     }
   }
@@ -139,7 +141,10 @@ final class TaskDependencyBuilder {
     for (ScheduledResource instance : clone.members()) {
       taskDependencies.add(
           TaskDependency.of(
-              instance, requireNonNull(pair.firstAction()), anyOfAction, COUNTED_BY_ANY_OF));
+              instance,
+              TaskName.of(requireNonNull(pair.firstAction())),
+              anyOfAction,
+              COUNTED_BY_ANY_OF));
     }
     addAfterAnyOf(anyOfAction, pair, dependencyTypes);
   }
@@ -154,7 +159,10 @@ final class TaskDependencyBuilder {
     withMustRun.add(DependencyType.FIRST_MUST_RUN);
     taskDependencies.add(
         TaskDependency.of(
-            anyOfAction, find(pair.next()), requireNonNull(pair.nextAction()), withMustRun));
+            anyOfAction,
+            find(pair.next()),
+            TaskName.of(requireNonNull(pair.nextAction())),
+            withMustRun));
   }
 
   /**
@@ -189,8 +197,8 @@ final class TaskDependencyBuilder {
         markFreedCapacity(unmarked);
       }
       for (Node node : awaited) {
-        addAfterCapacityFreed(node, scheduledResource, "start");
-        addAfterCapacityFreed(node, scheduledResource, "migrate_to");
+        addAfterCapacityFreed(node, scheduledResource, Task.START);
+        addAfterCapacityFreed(node, scheduledResource, Task.MIGRATE_TO);
       }
     }
     markFreedCapacity(unmarked);
@@ -205,12 +213,13 @@ final class TaskDependencyBuilder {
     taskDependencies.add(
         TaskDependency.of(
             scheduledResource,
-            "stop",
+            Task.STOP,
             actions.capacityFreedAction(node.id()),
             ON_SAME_NODE_OR_TARGET));
   }
 
-  private void addAfterCapacityFreed(Node node, ScheduledResource scheduledResource, String task) {
+  private void addAfterCapacityFreed(
+      Node node, ScheduledResource scheduledResource, TaskName task) {
     taskDependencies.add(
         TaskDependency.of(
             actions.capacityFreedAction(node.id()),

@@ -83,7 +83,8 @@ final class DecisionReasons {
   private static boolean concerns(Action action, List<String> words) {
     String subject = action.resource() == null ? action.node() : action.resource();
     boolean named = subject != null && words.contains(subject);
-    return named && (words.size() == 1 || words.contains(action.task()) || words.contains("fence"));
+    return named
+        && (words.size() == 1 || words.contains(action.task().text()) || words.contains("fence"));
   }
 
   /**

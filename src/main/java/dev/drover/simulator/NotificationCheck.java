@@ -4,6 +4,8 @@ import dev.drover.model.Role;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Notification;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.cluster.SimulatedMachines.StateChange;
 import java.util.ArrayList;
@@ -56,13 +58,13 @@ final class NotificationCheck {
 
   /** Returns the nodes that had an instance after the operation, according to its variables. */
   private static Set<String> recipients(PerformedAction operation) {
-    String task = operation.executed().action().task();
+    TaskName task = operation.executed().action().task();
     Set<String> nodes = nodes(operation, "active");
-    if (!task.equals("demote")) {
-      nodes.removeAll(nodes(operation, "stop"));
+    if (task != Task.DEMOTE) {
+      nodes.removeAll(nodes(operation, Task.STOP.text()));
     }
-    if (task.equals("start") || task.equals("promote")) {
-      nodes.addAll(nodes(operation, "start"));
+    if (task.isStartOrPromote()) {
+      nodes.addAll(nodes(operation, Task.START.text()));
     }
     return nodes;
   }

@@ -6,6 +6,8 @@ import dev.drover.model.fact.ValueParser;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.cluster.PerformedAction;
 import java.util.ArrayList;
@@ -22,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * mandatory order constraints, and the members of groups.
  */
 final class OrderCheck {
-  private record Task(String resource, String task) {}
+  private record ResourceTask(String resource, TaskName task) {}
 
-  private record Order(Task first, Task next, boolean isOnSameNode) {}
+  private record Order(ResourceTask first, ResourceTask next, boolean isOnSameNode) {}
 
   private record Operation(PerformedAction performed, int round) {
     Action action() {
@@ -33,7 +35,7 @@ final class OrderCheck {
   }
 
   /** The operations up to the current decision, by the names of their primitives. */
-  private final Map<Task, List<Operation>> operations = new HashMap<>();
+  private final Map<ResourceTask, List<Operation>> operations = new HashMap<>();
 
   private final List<String> violations = new ArrayList<>();
 
@@ -64,7 +66,7 @@ final class OrderCheck {
       if (action.kind() == ExecutorKind.RESOURCE && resource != null) {
         operations
             .computeIfAbsent(
-                new Task(resource.baseName(), action.task()), unseen -> new ArrayList<>())
+                new ResourceTask(resource.baseName(), action.task()), unseen -> new ArrayList<>())
             .add(new Operation(performed, number));
       }
     }
@@ -81,7 +83,7 @@ final class OrderCheck {
         || (first != null && hasInstances(first) && !pair.requireAll())) {
       return Stream.empty();
     }
-    List<Task> nextTasks = tasks(resources.get(pair.next()), pair.nextAction());
+    List<ResourceTask> nextTasks = tasks(resources.get(pair.next()), pair.nextAction());
     return tasks(first, pair.firstAction()).stream()
         .flatMap(task -> nextTasks.stream().map(next -> new Order(task, next, false)));
   }
@@ -91,10 +93,15 @@ final class OrderCheck {
   }
 
   /** Returns a task for each primitive of a resource. Bundles order their parts by themselves. */
-  private static List<Task> tasks(@Nullable ResourceAssessment resource, @Nullable String task) {
+  private static List<ResourceTask> tasks(
+      @Nullable ResourceAssessment resource, @Nullable String task) {
     return resource == null || task == null || resource.bundle() != null
         ? List.of()
-        : resource.primitives().map(part -> new Task(part.baseName(), task)).distinct().toList();
+        : resource
+            .primitives()
+            .map(part -> new ResourceTask(part.baseName(), TaskName.of(task)))
+            .distinct()
+            .toList();
   }
 
   private static Stream<Order> memberOrders(ResourceAssessment group) {
@@ -102,8 +109,12 @@ final class OrderCheck {
     for (int i = 1; group.kind() == ResourceKind.GROUP && i < group.members().size(); i++) {
       String earlier = group.members().get(i - 1).baseName();
       String later = group.members().get(i).baseName();
-      orders.add(new Order(new Task(earlier, "start"), new Task(later, "start"), true));
-      orders.add(new Order(new Task(later, "stop"), new Task(earlier, "stop"), true));
+      orders.add(
+          new Order(
+              new ResourceTask(earlier, Task.START), new ResourceTask(later, Task.START), true));
+      orders.add(
+          new Order(
+              new ResourceTask(later, Task.STOP), new ResourceTask(earlier, Task.STOP), true));
     }
     return orders.stream();
   }

@@ -4,6 +4,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Notification;
+import dev.drover.model.task.Task;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.cluster.ServiceNames;
 import dev.drover.simulator.scenario.Expectation.ActionPattern;
@@ -81,10 +82,10 @@ final class PerformedActionLog {
 
   private static boolean matchesTask(ActionPattern.ActionType type, Action action) {
     return switch (type) {
-      case START, STOP, PROMOTE, DEMOTE -> action.task().equals(type.label());
-      case MONITOR -> action.task().equals("monitor") && action.intervalMs() > 0;
+      case START, STOP, PROMOTE, DEMOTE -> action.task().text().equals(type.label());
+      case MONITOR -> action.task() == Task.MONITOR && action.intervalMs() > 0;
       case PROBE -> action.isProbe();
-      case MIGRATE -> action.task().equals("migrate_from");
+      case MIGRATE -> action.task() == Task.MIGRATE_FROM;
       case FENCE -> false;
       case PRE_START,
           POST_START,
@@ -123,6 +124,6 @@ final class PerformedActionLog {
 
   private static String taskName(Action action) {
     Notification notification = Notification.of(action.parameters());
-    return notification == null ? action.task() : notification.label();
+    return notification == null ? action.task().text() : notification.label();
   }
 }

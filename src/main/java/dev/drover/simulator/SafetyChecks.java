@@ -6,6 +6,8 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.cluster.ServiceNames;
@@ -26,8 +28,8 @@ import java.util.stream.Collectors;
  * Violations by operators or broken agents are not reported.
  */
 final class SafetyChecks {
-  private static final Set<String> STARTING_TASKS =
-      Set.of("start", "promote", "migrate_to", "migrate_from");
+  private static final Set<TaskName> STARTING_TASKS =
+      Set.of(Task.START, Task.PROMOTE, Task.MIGRATE_TO, Task.MIGRATE_FROM);
 
   private SafetyChecks() {}
 
@@ -62,7 +64,7 @@ final class SafetyChecks {
       String service = performed.service();
       if (limit != null
           && service != null
-          && performed.executed().action().task().equals("promote")) {
+          && performed.executed().action().task() == Task.PROMOTE) {
         limits.merge(
             ResourceHistory.withoutInstanceNumber(service),
             ValueParser.parseLong(limit, 1),
@@ -158,7 +160,6 @@ final class SafetyChecks {
         .filter(
             performed -> performed.succeeded() && !performed.endTime().isAfter(start.startTime()))
         .map(performed -> performed.executed().action())
-        .anyMatch(
-            action -> action.task().equals("start") && Objects.equals(action.resource(), node));
+        .anyMatch(action -> action.task() == Task.START && Objects.equals(action.resource(), node));
   }
 }

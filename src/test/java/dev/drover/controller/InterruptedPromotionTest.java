@@ -15,6 +15,7 @@ import dev.drover.model.plan.Notification;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ReportedClusterStatus;
+import dev.drover.model.task.Task;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +69,8 @@ class InterruptedPromotionTest {
       long key = successor.pendingOperations.keySet().iterator().next();
       OperationAssignment next = successor.pendingOperations.get(key);
       Notification notification = Notification.of(next.call().meta());
-      String task = notification == null ? next.operation().entry().task() : notification.label();
+      String task =
+          notification == null ? next.operation().entry().task().text() : notification.label();
       if (task.endsWith("promote")) {
         assertEquals(variables(promotion), variables(next));
       }
@@ -172,7 +174,7 @@ class InterruptedPromotionTest {
         ControllerFixture.NOW);
     for (String node : List.of("a", "b")) {
       Map<String, String> meta = predecessor.lastAssignment("notify db " + node).call().meta();
-      assertEquals(new Notification(true, "stop"), Notification.of(meta));
+      assertEquals(new Notification(true, Task.STOP), Notification.of(meta));
       assertEquals("c", meta.get("notify_stop_uname"));
     }
   }

@@ -9,6 +9,7 @@ import dev.drover.executor.NonReloadableParameters;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,7 +82,7 @@ class ParameterReloadTest {
     assertEquals(
         "green", fixture.lastAssignment("monitor lamp a").call().parameters().get("color"));
     Map<String, String> reloaded = lastRecord("lamp").attributes();
-    assertEquals("start", lastRecord("lamp").operation());
+    assertEquals(Task.START, lastRecord("lamp").operation());
     assertEquals(reload.call().digest(), reloaded.get("op-digest"));
     assertEquals(started.get("op-restart-digest"), reloaded.get("op-restart-digest"));
     assertNothingToDo();
@@ -169,7 +170,7 @@ class ParameterReloadTest {
         "scored",
         ControllerFixture.NOW);
     fixture.finishOperations();
-    assertEquals("promote", lastRecord("replica").operation());
+    assertEquals(Task.PROMOTE, lastRecord("replica").operation());
     assertEquals("", lastRecord("replica").attributes().get("op-force-restart"));
   }
 }

@@ -13,6 +13,7 @@ import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import dev.drover.simulator.scenario.ConfigurationChange;
 import java.util.List;
 import java.util.Map;
@@ -146,7 +147,8 @@ class UnfinishedOperationTest {
     cluster.finishOperations();
     change(status -> status.node("a").attributes().put("standby", "true"));
     PlannedOperation stop = cluster.lastAssignment("stop web a").operation();
-    List<UnfinishedOperation> running = List.of(new UnfinishedOperation(stop.instance(), "start"));
+    List<UnfinishedOperation> running =
+        List.of(new UnfinishedOperation(stop.instance(), Task.START));
     SequelLimiter limiter = new SequelLimiter();
 
     limiter.operationEnded(stop);

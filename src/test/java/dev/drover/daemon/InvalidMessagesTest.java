@@ -15,6 +15,7 @@ import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.model.AgentId;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import dev.drover.transport.RawTlsClient;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.PeerIdentity;
@@ -277,7 +278,7 @@ class InvalidMessagesTest {
   private static OperationAssignment stopOperation(String node) {
     AgentId agent = new AgentId("ocf", "test", "service");
     OperationHistoryWriter.HistoryEntry entry =
-        OperationHistoryWriter.HistoryEntry.simple("web", "web", agent, "stop", 0, 0);
+        OperationHistoryWriter.HistoryEntry.simple("web", "web", agent, Task.STOP, 0, 0);
     PlannedOperation plannedOperation =
         new PlannedOperation(node, false, entry, false, null, false, Map.of());
     return new OperationAssignment(

@@ -4,6 +4,7 @@ import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,13 +28,13 @@ final class SimulatedAgents {
 
   private synchronized ResourceAgent.RunningCall run(
       AgentCall call, String node, Consumer<AgentResult> whenEnded) {
-    if (call.task().equals("meta-data")) {
+    if (call.task() == Task.META_DATA) {
       whenEnded.accept(new AgentResult(OperationResult.exited(3), "", Duration.ZERO));
       return () -> {};
     }
     String here = call.resource() + "." + node;
     boolean repeats = !call.interval().isZero();
-    String task = call.task().equals("monitor") && !repeats ? "probe" : call.task();
+    String task = call.task() == Task.MONITOR && !repeats ? "probe" : call.task().text();
     if (!repeats || monitored.add(here)) {
       operations.add(new ExecutedOperation(task, call.resource(), node));
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.model.task.Task;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.TestPlanners;
@@ -116,9 +117,9 @@ class SimulationMatchesClusterTest {
             action ->
                 operations.add(
                     new ExecutedOperation(
-                        action.task().equals("monitor") && action.intervalMs() == 0
+                        action.task() == Task.MONITOR && action.intervalMs() == 0
                             ? "probe"
-                            : action.task(),
+                            : action.task().text(),
                         String.valueOf(action.resource()),
                         String.valueOf(action.node()))));
     return operations;

@@ -128,7 +128,7 @@ final class WorkerNodes implements AutoCloseable {
     public RunningCall start(AgentCall call, Consumer<AgentResult> whenEnded) {
       callCount.incrementAndGet();
       int code = OcfExitCode.OK;
-      switch (call.task()) {
+      switch (call.task().text()) {
         case "start" -> running.add(call.resource());
         case "stop" -> running.remove(call.resource());
         default -> code = running.contains(call.resource()) ? code : OcfExitCode.NOT_RUNNING;

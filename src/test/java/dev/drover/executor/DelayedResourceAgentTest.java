@@ -3,6 +3,7 @@ package dev.drover.executor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,7 @@ class DelayedResourceAgentTest {
         new AgentCall(
             TestAgentCalls.OCF,
             "web",
-            "start",
+            Task.START,
             Duration.ZERO,
             Duration.ofSeconds(20),
             Map.of(),

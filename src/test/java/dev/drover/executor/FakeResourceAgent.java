@@ -6,6 +6,7 @@ import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.TaskName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -61,7 +62,7 @@ public final class FakeResourceAgent implements ResourceAgent {
       int expectedRc) {
     OperationHistoryWriter.HistoryEntry entry =
         OperationHistoryWriter.HistoryEntry.simple(
-            resource, resource, TestAgentCalls.OCF, task, intervalMs, expectedRc);
+            resource, resource, TestAgentCalls.OCF, TaskName.of(task), intervalMs, expectedRc);
     return new OperationAssignment(
         token,
         ++lastNumber,

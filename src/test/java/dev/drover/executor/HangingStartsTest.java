@@ -7,6 +7,7 @@ import dev.drover.executor.local.LocalAgentRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.model.AgentId;
+import dev.drover.model.task.TaskName;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +29,7 @@ class HangingStartsTest {
     return new AgentCall(
         AGENT,
         resource,
-        task,
+        TaskName.of(task),
         Duration.ZERO,
         TestPrograms.LONG_TIMEOUT,
         Map.of("root", ocfRoot.toString()),

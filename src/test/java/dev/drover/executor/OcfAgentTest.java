@@ -8,6 +8,7 @@ import dev.drover.executor.process.ProgramRunner.Program;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.model.AgentId;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +38,7 @@ class OcfAgentTest {
         new AgentCall(
             TestAgentCalls.OCF,
             "web:0",
-            "monitor",
+            Task.MONITOR,
             Duration.ofSeconds(10),
             Duration.ofSeconds(20),
             Map.of("ip", "192.0.2.1 /24", "OCF_CHECK_LEVEL", "10"),
@@ -158,7 +159,7 @@ class OcfAgentTest {
         new AgentCall(
             TestAgentCalls.OCF,
             "web",
-            "stop",
+            Task.STOP,
             Duration.ZERO,
             Duration.ofMillis(500),
             Map.of(),

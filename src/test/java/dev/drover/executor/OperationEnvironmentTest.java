@@ -11,6 +11,7 @@ import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.fencing.ManualTimer;
 import dev.drover.model.plan.PlannedAgentCall;
+import dev.drover.model.task.TaskName;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,7 +78,15 @@ class OperationEnvironmentTest {
       throws InterruptedException {
     OperationHistoryWriter.HistoryEntry entry =
         new OperationHistoryWriter.HistoryEntry(
-            "web", "web", TestAgentCalls.OCF, task, intervalMs, 0, null, source, target);
+            "web",
+            "web",
+            TestAgentCalls.OCF,
+            TaskName.of(task),
+            intervalMs,
+            0,
+            null,
+            source,
+            target);
     OperationAssignment assignment =
         new OperationAssignment(
             FakeResourceAgent.LEADER_TOKEN,

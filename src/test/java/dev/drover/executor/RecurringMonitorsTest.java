@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -237,7 +238,13 @@ class RecurringMonitorsTest {
 
   private static AgentCall createCall(Duration interval) {
     return new AgentCall(
-        TestAgentCalls.OCF, "web", "monitor", interval, Duration.ofSeconds(20), Map.of(), Map.of());
+        TestAgentCalls.OCF,
+        "web",
+        Task.MONITOR,
+        interval,
+        Duration.ofSeconds(20),
+        Map.of(),
+        Map.of());
   }
 
   private void endRun(int rc) {

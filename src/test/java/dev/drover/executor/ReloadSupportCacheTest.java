@@ -12,6 +12,7 @@ import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.format.xml.InvalidMetadataException;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -166,7 +167,7 @@ class ReloadSupportCacheTest {
         new AgentCall(
             TestAgentCalls.OCF,
             "web",
-            "monitor",
+            Task.MONITOR,
             Duration.ofSeconds(10),
             TestPrograms.LONG_TIMEOUT,
             Map.of(),

@@ -7,6 +7,7 @@ import dev.drover.executor.local.LocalAgentRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.TaskName;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ class SerialResourceAgentTest {
     return new AgentCall(
         TestAgentCalls.OCF,
         resource,
-        task,
+        TaskName.of(task),
         Duration.ZERO,
         TestPrograms.LONG_TIMEOUT,
         Map.of(),

@@ -2,6 +2,7 @@ package dev.drover.executor;
 
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.model.AgentId;
+import dev.drover.model.task.TaskName;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +16,13 @@ final class TestAgentCalls {
 
   static AgentCall create(AgentId agent, String task) {
     return new AgentCall(
-        agent, "web", task, Duration.ZERO, TestPrograms.LONG_TIMEOUT, Map.of(), Map.of());
+        agent,
+        "web",
+        TaskName.of(task),
+        Duration.ZERO,
+        TestPrograms.LONG_TIMEOUT,
+        Map.of(),
+        Map.of());
   }
 
   static AgentResult runAndWait(ResourceAgent agent, AgentCall call) {

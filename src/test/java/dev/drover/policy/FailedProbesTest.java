@@ -3,7 +3,6 @@ package dev.drover.policy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.format.cib.CibReader;
-import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterState;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +26,7 @@ class FailedProbesTest {
         .resources()
         .stream()
         .filter(view -> view.id().equals("web"))
-        .map(ResourceAssessment::failedProbes)
+        .map(resource -> resource.failures().probes())
         .findFirst()
         .orElseThrow();
   }

@@ -10,6 +10,7 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.task.Task;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,7 @@ class MaintenanceOfRemoteNodesTest {
 
   private static List<Action> notifications(Decision decision) {
     return decision.transition().executedActions().stream()
-        .filter(action -> action.task().equals(Action.UPDATE_MAINTENANCE))
+        .filter(action -> action.task() == Task.UPDATE_MAINTENANCE)
         .toList();
   }
 

@@ -10,6 +10,7 @@ import dev.drover.format.report.DecisionJson;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.task.Task;
 import dev.drover.simulator.preview.SimulatedDecision;
 import dev.drover.simulator.preview.StatusInjections;
 import dev.drover.simulator.report.SimulatedDecisionReport;
@@ -129,7 +130,7 @@ class RemovedNamesTest {
             .decideWithAgentCalls(state, Instant.ofEpochSecond(1_767_225_700));
     List<String> given =
         executableDecision.decision().transition().executedActions().stream()
-            .filter(action -> action.task().equals("stop"))
+            .filter(action -> action.task() == Task.STOP)
             .map(action -> executableDecision.agentCalls().get(action.id()))
             .filter(Objects::nonNull)
             .map(call -> call.parameters().get("state"))

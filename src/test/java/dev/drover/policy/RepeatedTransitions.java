@@ -9,6 +9,7 @@ import dev.drover.model.plan.Action.ExecutedAction;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.task.Task;
 import dev.drover.policy.ScenarioRun.RecordedDecision;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.preview.TransitionPreview;
@@ -69,12 +70,12 @@ final class RepeatedTransitions {
         .forEach(action -> FencingEffects.record(status, action, isRemote(decision, action), now));
     result.executed().stream()
         .map(ExecutedAction::action)
-        .filter(action -> action.kind() == ExecutorKind.PSEUDO && action.task().equals("stonith"))
+        .filter(action -> action.kind() == ExecutorKind.PSEUDO && action.task() == Task.FENCE)
         .forEach(
             action -> forgetGuest(status.node(name(action.node()), true), new StatusDraft(state)));
     result.executed().stream()
         .map(ExecutedAction::action)
-        .filter(action -> action.task().equals("delete"))
+        .filter(action -> action.task() == Task.DELETE)
         .forEach(action -> status.node(name(action.node())).removeHistory(name(action.resource())));
     return status.toState();
   }

@@ -101,7 +101,7 @@ final class ResourceLocations {
                         || view.maintenance()
                         || view.blocked()
                         || view.failed()
-                        || view.failureIgnored()
+                        || view.failures().ignored()
                         || view.removed()
                         || view.pendingOperation() != null);
   }

@@ -9,6 +9,7 @@ import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.task.Task;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.cluster.PerformedAction;
@@ -44,7 +45,7 @@ final class UnfencingCheck {
               .collect(Collectors.toSet());
       for (PerformedAction done : round.performedActions()) {
         Action action = done.executed().action();
-        if (action.task().equals("start")
+        if (action.task() == Task.START
             && members.contains(action.node())
             && requiringUnfencing.contains(
                 String.valueOf(action.resource()).replaceFirst(":\\d+$", ""))

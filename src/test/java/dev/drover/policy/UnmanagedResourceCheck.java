@@ -30,7 +30,7 @@ final class UnmanagedResourceCheck {
       Action action = done.executed().action();
       String name = String.valueOf(action.resource()).replaceFirst(":\\d+$", "");
       if (action.kind() == ExecutorKind.RESOURCE
-          && CHANGES.contains(action.task())
+          && CHANGES.contains(action.task().text())
           && unmanagedNames.contains(name)) {
         violations.add(action.task() + " " + action.resource() + " although it is not managed");
       }

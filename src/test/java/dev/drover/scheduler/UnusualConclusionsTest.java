@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.task.Task;
 import dev.drover.rules.RuleFolderWriter;
 import dev.drover.rules.TestRuleEngines;
 import dev.drover.rules.source.InvalidRulesException;
@@ -119,7 +120,7 @@ class UnusualConclusionsTest {
     assertEquals(
         List.of("stonith-n3-reboot", "stonith-n2-reboot", "stonith-n1-reboot"),
         decision.transition().actions().stream()
-            .filter(action -> action.task().equals("stonith"))
+            .filter(action -> action.task() == Task.FENCE)
             .map(Action::key)
             .toList());
   }

@@ -21,6 +21,8 @@ import dev.drover.model.plan.TransitionGraph;
 import dev.drover.model.plan.TransitionGraph.ActionDependency;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -129,7 +131,7 @@ final class RulelessScheduler implements TransitionPlanner {
         .filter(history -> history.resource().equals(resource))
         .flatMap(history -> history.operations().stream())
         .reduce((one, other) -> one.callId() > other.callId() ? one : other)
-        .filter(last -> last.exitCode() == 0 && !last.operation().equals("stop"))
+        .filter(last -> last.exitCode() == 0 && last.operation() != Task.STOP)
         .isPresent();
   }
 
@@ -159,7 +161,7 @@ final class RulelessScheduler implements TransitionPlanner {
         kind,
         (resource == null ? "fence" : resource) + "_" + task + "_" + intervalMs,
         resource,
-        task,
+        TaskName.of(task),
         intervalMs,
         node,
         true,

@@ -11,6 +11,7 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.Notification;
 import dev.drover.model.plan.TransitionGraph;
+import dev.drover.model.task.Task;
 import dev.drover.simulator.reader.ScenarioReader;
 import java.nio.file.Path;
 import java.util.List;
@@ -102,7 +103,7 @@ class SafetyChecksTest {
   private static Action withoutPostPromoteOnC(Action action) {
     boolean isDropped =
         "c".equals(action.node())
-            && new Notification(true, "promote").equals(Notification.of(action.parameters()));
+            && new Notification(true, Task.PROMOTE).equals(Notification.of(action.parameters()));
     return new Action(
         action.id(),
         action.kind(),

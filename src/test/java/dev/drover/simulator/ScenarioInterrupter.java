@@ -6,6 +6,7 @@ import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.Notification;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.task.Task;
 import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.cluster.StartedAction;
@@ -204,7 +205,7 @@ final class ScenarioInterrupter {
       Action failing = pick(operations);
       return new AgentEvent.OperationFails(
           String.valueOf(failing.resource()),
-          random.nextBoolean() ? "monitor" : failing.task(),
+          random.nextBoolean() ? "monitor" : failing.task().text(),
           failing.node(),
           1,
           1,
@@ -254,7 +255,7 @@ final class ScenarioInterrupter {
   private static String describeActions(StepReport report) {
     return report.performedActions().stream()
         .filter(performed -> performed.executed().action().kind() != ExecutorKind.PSEUDO)
-        .filter(performed -> !performed.executed().action().task().equals("monitor"))
+        .filter(performed -> performed.executed().action().task() != Task.MONITOR)
         .limit(60)
         .map(
             performed ->

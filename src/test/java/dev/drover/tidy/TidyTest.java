@@ -50,7 +50,26 @@ class TidyTest {
           new Ban(
               MAIN + ".*",
               "\"(no-quorum-policy|on-fail|symmetric-cluster)\"\\.equals|\\.equals\\(.*options\\(\\)\\.get",
-              "a rule reads options"));
+              "a rule reads options"),
+          new Ban(
+              MAIN
+                  + "(?!model/task/|.*/(OnFail|ConstraintWords|SentenceParameter|FenceAgentAction|DeviceRunner)\\.).*",
+              "\"(monitor|promote|demote|migrate_to|migrate_from)\"",
+              "use Task"),
+          new Ban(
+              MAIN + "(?!.*/(OnFail|ConditionReader)\\.).*",
+              "(equals\\(|case )\"(start|stop)\"|\"(start|stop)\"\\.equals|\\btask(\\(\\))?\\.equals\\(\"",
+              "compare with a Task"),
+          new Ban(
+              MAIN + ".*",
+              "\"\\w+\"\\.equals\\(.*(membershipStatus|daemonStatus|\\.join\\(\\)|\\.expected\\(\\))",
+              "ask NodeState, as in belongsToCluster()"),
+          new Ban(
+              "rules/.*",
+              "\\b(rc|expected|status) [=!<>]+ -?\\d",
+              "use OcfExitCode or OperationResult"),
+          new Ban(
+              "rules/.*", "insertLogical\\(new .*, (true|false)[,)]", "use a factory of the fact"));
 
   private static final int RULE_LINES = 150;
 

@@ -14,6 +14,8 @@ import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
 import java.io.IOException;
@@ -48,7 +50,7 @@ import picocli.CommandLine.Spec;
 public final class ResourceDebugCommand implements Callable<Integer> {
   /** The tasks that do not change the service. */
   private static final List<String> READ_ONLY_TASKS =
-      List.of("monitor", "validate-all", "meta-data");
+      Task.texts(Task.MONITOR, Task.VALIDATE_ALL, Task.META_DATA);
 
   /**
    * The exit codes of a monitor that finds a running service: started or unpromoted, and promoted.
@@ -112,7 +114,8 @@ public final class ResourceDebugCommand implements Callable<Integer> {
     boolean isRunning =
         result.operationResult().status() == OperationResult.DONE
             && RUNNING_CODES.contains(
-                OcfExitCode.withoutDegraded(task, result.operationResult().exitCode()));
+                OcfExitCode.withoutDegraded(
+                    TaskName.of(task), result.operationResult().exitCode()));
     return (isRunning ? ExitCode.OK : ExitCode.EXPECTATION_FAILED).number();
   }
 
@@ -137,7 +140,7 @@ public final class ResourceDebugCommand implements Callable<Integer> {
     return new AgentCall(
         Objects.requireNonNull(selected.agent()),
         resource,
-        task,
+        TaskName.of(task),
         Duration.ZERO,
         limit,
         SettingResolver.resolve(selected.parameters(), context),

@@ -10,6 +10,7 @@ import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.ResourceConfig.OperationConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.ValueParser;
+import dev.drover.model.task.Task;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +55,7 @@ final class PromotedMonitorCheck {
   private static boolean monitorsPromoted(OperationConfig operation) {
     Map<String, String> options = new HashMap<>(SettingSet.combine(operation.meta()));
     options.putAll(operation.attributes());
-    return operation.name().equals("monitor")
+    return Task.MONITOR.matches(operation.name())
         && DurationParser.parseMillisOrZero(operation.interval()) > 0
         && Role.parse(options.getOrDefault("role", "")).orElse(null) == Role.PROMOTED
         && !ValueParser.isFalse(options.getOrDefault("enabled", ""));

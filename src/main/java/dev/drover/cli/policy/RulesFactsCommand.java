@@ -102,6 +102,15 @@ public final class RulesFactsCommand implements Callable<Integer> {
     fact.fields()
         .forEach(
             field -> out.printf("  %-20s %-12s %s%n", field.name(), field.type(), field.meaning()));
+    if (!fact.factories().isEmpty()) {
+      out.println("factories:");
+    }
+    for (FactDescription.Factory factory : fact.factories()) {
+      out.println(
+          "  %s.%s(%s)  %s"
+              .formatted(fact.name(), factory.name(), factory.parameters(), factory.meaning())
+              .stripTrailing());
+    }
     for (ValueList list : valueLists) {
       out.println("values of " + list.type() + ":");
       list.values().forEach(value -> out.printf("  %-33s %s%n", value.name(), value.meaning()));
@@ -128,7 +137,7 @@ public final class RulesFactsCommand implements Callable<Integer> {
         configuration, from what nodes report, or from what earlier stages decided. A name in brackets is that of an earlier
         release; rules that use it still work.
 
-        | Fact | Meaning | Fields | Known from | Concluded in | Read in |
+        | Fact | Meaning | Fields and factories | Known from | Concluded in | Read in |
         |---|---|---|---|---|---|
         """;
 
@@ -167,7 +176,11 @@ public final class RulesFactsCommand implements Callable<Integer> {
     private static String row(FactDescription fact, RuleCatalogue rules) {
       FactUse use = FactUse.of(fact, rules);
       String fields =
-          fact.fields().stream().map(FactsPage::field).collect(Collectors.joining("<br>"));
+          Stream.concat(
+                  fact.fields().stream().map(FactsPage::field),
+                  fact.factories().stream()
+                      .map(each -> "`.%s(%s)`".formatted(each.name(), each.parameters())))
+              .collect(Collectors.joining("<br>"));
       return "| "
           + String.join(
               " | ",

@@ -3,12 +3,16 @@ package dev.drover.controller.protocol;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyName;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
+import com.fasterxml.jackson.databind.deser.std.StringDeserializer;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.AnnotatedField;
@@ -16,12 +20,15 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import dev.drover.controller.protocol.MessageCodec.RequiredFieldIntrospector;
 import dev.drover.controller.state.ClusterStateMachine.EntryResult;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.LogEntry;
 import dev.drover.executor.StartRecord;
 import dev.drover.model.StoredName;
+import dev.drover.model.task.TaskName;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
@@ -84,6 +91,10 @@ public final class MessageCodec {
           .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .annotationIntrospector(new RequiredFieldIntrospector())
+          .addModule(
+              new SimpleModule()
+                  .addSerializer(TaskName.class, ToStringSerializer.instance)
+                  .addDeserializer(TaskName.class, new TaskNameDeserializer()))
           .build();
 
   /** Rejects null in received messages; log entries were checked before they were accepted. */
@@ -267,6 +278,15 @@ public final class MessageCodec {
     @Override
     public JsonSetter.Value findSetterInfo(Annotated annotated) {
       return JsonSetter.Value.construct(isNullable(annotated) ? Nulls.SET : Nulls.FAIL, Nulls.FAIL);
+    }
+  }
+
+  /** Reads the name of a task from its text. */
+  private static final class TaskNameDeserializer extends JsonDeserializer<TaskName> {
+    @Override
+    public TaskName deserialize(JsonParser parser, DeserializationContext context)
+        throws IOException {
+      return TaskName.of(StringDeserializer.instance.deserialize(parser, context));
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.drover.controller.state;
 import dev.drover.model.AgentId;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
+import dev.drover.model.status.ReportedMembership;
 import dev.drover.model.status.ResourceHistory;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,13 +26,9 @@ public final class NodeDraft {
     }
   }
 
-  private final String id;
-  private final String name;
-  private final boolean remote;
-  private @Nullable String membershipStatus;
-  private @Nullable String daemonStatus;
-  private @Nullable String join;
-  private @Nullable String expected;
+  /** The node with its current membership; its other parts are outdated. */
+  private NodeState node;
+
   private final Map<String, String> flags;
   private final Map<String, String> attributes;
   private final Map<String, String> privateAttributes;
@@ -39,13 +36,7 @@ public final class NodeDraft {
   private final Map<String, History> histories = new LinkedHashMap<>();
 
   public NodeDraft(NodeState state) {
-    id = state.id();
-    name = state.name();
-    remote = state.remote();
-    membershipStatus = state.membershipStatus();
-    daemonStatus = state.daemonStatus();
-    join = state.join();
-    expected = state.expected();
+    node = state;
     flags = new LinkedHashMap<>(state.flags());
     attributes = new LinkedHashMap<>(state.attributes());
     privateAttributes = new LinkedHashMap<>(state.privateAttributes());
@@ -65,13 +56,13 @@ public final class NodeDraft {
                 new ResourceHistory(
                     resource, h.agent, copy(h.attributes), List.copyOf(h.operations.values()))));
     return new NodeState(
-        id,
-        name,
-        remote,
-        membershipStatus,
-        daemonStatus,
-        join,
-        expected,
+        node.id(),
+        node.name(),
+        node.remote(),
+        node.membershipStatus(),
+        node.daemonStatus(),
+        node.join(),
+        node.expected(),
         copy(flags),
         copy(attributes),
         utilization,
@@ -84,29 +75,22 @@ public final class NodeDraft {
   }
 
   public String name() {
-    return name;
+    return node.name();
   }
 
   /** Marks the node as online and part of the cluster. */
   public void markOnline() {
-    setMembership("true", "online", "member", "member");
+    node = node.withMembership(ReportedMembership.ONLINE);
   }
 
   /** Marks the node as shut down. */
   public void markOffline() {
-    setMembership("false", "offline", "down", "down");
+    node = node.withMembership(ReportedMembership.OFFLINE);
   }
 
   /** Marks the node as lost: it left the cluster without shutting down. */
   public void markLost() {
-    setMembership("false", "online", "member", "member");
-  }
-
-  private void setMembership(String inCluster, String process, String join, String expected) {
-    this.membershipStatus = inCluster;
-    this.daemonStatus = process;
-    this.join = join;
-    this.expected = expected;
+    node = node.withMembership(ReportedMembership.LOST);
   }
 
   /** Returns the transient node attributes, which the caller may change. */

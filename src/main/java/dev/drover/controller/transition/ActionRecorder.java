@@ -11,6 +11,8 @@ import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
@@ -22,11 +24,10 @@ public final class ActionRecorder {
   private static final String EXPECTED_RC = "op_target_rc";
 
   /** Tasks that are carried out by the agent that started the service. */
-  private static final Set<String> STOPPING = Set.of("stop", "demote");
-
   private final RecordedResourceNames names;
+
   private final Map<String, ResourcePlacement> resourcePlacements;
-  private final Set<String> fatalTasks;
+  private final Set<TaskName> fatalTasks;
 
   public ActionRecorder(Decision decision) {
     names = new RecordedResourceNames(decision.assessment());
@@ -47,7 +48,7 @@ public final class ActionRecorder {
     if (code != null && code.matches("\\d{1,4}")) {
       return Integer.parseInt(code);
     }
-    return action.task().equals("monitor")
+    return action.task() == Task.MONITOR
         ? OperationHistoryWriter.exitCode(expectedRole(action))
         : OcfExitCode.OK;
   }
@@ -115,8 +116,8 @@ public final class ActionRecorder {
    * another one is configured since.
    */
   private static @Nullable AgentId agentFor(
-      String task, @Nullable ResourceAssessment assessment, @Nullable AgentId starter) {
-    boolean ofStarter = starter != null && STOPPING.contains(task);
+      TaskName task, @Nullable ResourceAssessment assessment, @Nullable AgentId starter) {
+    boolean ofStarter = starter != null && task.isStopOrDemote();
     return ofStarter || assessment == null ? starter : assessment.agent();
   }
 
@@ -127,7 +128,7 @@ public final class ActionRecorder {
    */
   public void record(StatusDraft status, Action action, OperationResult result, Instant now) {
     // These tasks are not recorded in the history.
-    if (action.task().equals("delete") || action.task().equals("meta-data")) {
+    if (action.task() == Task.DELETE || action.task() == Task.META_DATA) {
       return;
     }
     PlannedOperation plannedOperation = operationFor(status, action);
@@ -140,7 +141,7 @@ public final class ActionRecorder {
 
   /** Returns the middle part of a notification's key, such as {@code pre_notify_start}. */
   private static @Nullable String notification(Action action, String resource) {
-    if (!action.task().equals("notify")) {
+    if (action.task() != Task.NOTIFY) {
       return null;
     }
     String key = action.key();

@@ -20,20 +20,20 @@ public final class ClusterActionEffects {
       return;
     }
     NodeDraft draft = status.node(node);
-    switch (action.task()) {
-      case "clear_failcount" -> {
+    switch (action.task().known()) {
+      case CLEAR_FAIL_COUNT -> {
         if (resource != null) {
           clearFailures(draft, names.agentName(resource));
           draft.removeOperations(
               names.historyName(draft, resource), OperationRecord::recordsLastFailure);
         }
       }
-      case "lrm_delete" -> {
+      case DELETE_HISTORY -> {
         if (resource != null) {
           draft.removeHistory(names.historyName(draft, resource));
         }
       }
-      case "do_shutdown" ->
+      case SHUT_DOWN ->
           draft.markShutDown(
               action.resourcesLeftRunning().stream()
                   .map(running -> names.historyName(draft, running))

@@ -4,8 +4,8 @@ import dev.drover.model.fact.ExecutionLimitKind;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.ExecutionPolicy;
+import dev.drover.model.task.TaskName;
 import java.util.Collection;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * limited.
  */
 public final class ConcurrencyLimits {
-  private static final Set<String> MIGRATION = Set.of("migrate_to", "migrate_from");
 
   private final ExecutionPolicy executionPolicy;
 
@@ -23,7 +22,7 @@ public final class ConcurrencyLimits {
   }
 
   /** An operation that an agent is running, or is about to run. */
-  public record RunningOperation(String task, @Nullable String node) {
+  public record RunningOperation(TaskName task, @Nullable String node) {
     public static RunningOperation of(Action action) {
       return new RunningOperation(action.task(), action.node());
     }
@@ -60,7 +59,7 @@ public final class ConcurrencyLimits {
   }
 
   private static boolean isMigration(RunningOperation running) {
-    return MIGRATION.contains(running.task());
+    return running.task().isMigration();
   }
 
   private static boolean sharesNode(RunningOperation one, RunningOperation other) {

@@ -7,6 +7,8 @@ import dev.drover.model.plan.Notification;
 import dev.drover.model.plan.TransitionGraph.ActionDependency;
 import dev.drover.model.status.NotificationRound;
 import dev.drover.model.status.NotificationRound.Instance;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -65,16 +67,16 @@ public final class HeldActionFinder {
   }
 
   private void addOperations(List<UnfinishedOperation> unfinished) {
-    Map<Instance, Set<String>> tasks = new HashMap<>();
+    Map<Instance, Set<TaskName>> tasks = new HashMap<>();
     unfinished.forEach(
         operation ->
             tasks
                 .computeIfAbsent(operation.instance(), unseen -> new HashSet<>())
                 .add(operation.task()));
     // The action that stands for an operation may be planned on another node.
-    Map<String, Set<String>> tasksByResource = new HashMap<>();
+    Map<String, Set<TaskName>> tasksByResource = new HashMap<>();
     for (Action action : actions) {
-      Set<String> running = tasks.get(names.instanceOf(action));
+      Set<TaskName> running = tasks.get(names.instanceOf(action));
       if (running != null) {
         tasksByResource
             .computeIfAbsent(action.resource(), unseen -> new HashSet<>())
@@ -95,34 +97,34 @@ public final class HeldActionFinder {
   }
 
   /** Whether an action continues a running task, or is a stop that cancels a start. */
-  private static boolean mayRunBeside(Action action, Set<String> running) {
+  private static boolean mayRunBeside(Action action, Set<TaskName> running) {
     return running.contains(action.task())
-        ? !action.task().equals("notify")
-        : action.task().equals("stop") && running.equals(Set.of("start"));
+        ? action.task() != Task.NOTIFY
+        : action.task() == Task.STOP && running.equals(Set.of(Task.START));
   }
 
   /** Whether what follows an action must also follow one of the running tasks. */
-  private static boolean standsFor(Action action, Set<String> running) {
-    return switch (action.task()) {
-      case "notify" -> false;
-      case "start" ->
-          running.contains("start")
-              || running.contains("migrate_to")
-              || running.contains("migrate_from");
+  private static boolean standsFor(Action action, Set<TaskName> running) {
+    return switch (action.task().known()) {
+      case NOTIFY -> false;
+      case START ->
+          running.contains(Task.START)
+              || running.contains(Task.MIGRATE_TO)
+              || running.contains(Task.MIGRATE_FROM);
       default -> running.contains(action.task());
     };
   }
 
   /** Holds all that a clone does while it owes notifications, and all that follows them. */
   private void addRounds(PlannedNotifications notifications, List<NotificationRound> begunRounds) {
-    Map<String, Set<String>> tasksByClone =
+    Map<String, Set<TaskName>> tasksByClone =
         begunRounds.stream()
             .collect(
                 Collectors.groupingBy(
                     NotificationRound::cloneId,
                     Collectors.mapping(NotificationRound::task, Collectors.toSet())));
     for (Action action : actions) {
-      Set<String> tasks = tasksByClone.get(notifications.cloneOf(action));
+      Set<TaskName> tasks = tasksByClone.get(notifications.cloneOf(action));
       if (tasks != null && !action.isProbe()) {
         held.add(action.id());
         Notification notification = Notification.of(action.parameters());

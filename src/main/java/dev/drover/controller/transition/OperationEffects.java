@@ -6,6 +6,8 @@ import dev.drover.model.status.FailureTimes;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +17,11 @@ import org.jspecify.annotations.Nullable;
  * cluster does before any rule runs.
  */
 public final class OperationEffects {
-  private static final Set<String> FAILURE_COUNTING = Set.of("start", "stop", "promote", "demote");
+  private static final Set<TaskName> FAILURE_COUNTING =
+      Set.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE);
 
   /** Tasks whose result shows whether the service is running. */
-  private static final Set<String> REVEALS_STATE = Set.of("monitor", "start", "stop");
+  private static final Set<TaskName> REVEALS_STATE = Set.of(Task.MONITOR, Task.START, Task.STOP);
 
   private OperationEffects() {}
 
@@ -45,28 +48,28 @@ public final class OperationEffects {
             && node.clearProbeRequest(entry.historyName());
     if (wasProbeRequested
         && asExpected
-        && entry.task().equals("monitor")
+        && entry.task() == Task.MONITOR
         && entry.expectedRc() != OcfExitCode.NOT_RUNNING) {
       // The service keeps running as it was started; only the record of its start has the
       // parameters.
       return;
     }
-    switch (entry.task()) {
-      case "delete" -> node.removeHistory(entry.historyName());
-      case "cancel" ->
+    switch (entry.task().known()) {
+      case DELETE -> node.removeHistory(entry.historyName());
+      case CANCEL ->
           node.removeOperations(
               entry.historyName(), op -> isRecurring(op) && op.intervalMs() == entry.intervalMs());
       // Reading metadata leaves no history.
-      case "meta-data" -> {}
+      case META_DATA -> {}
       default ->
           OperationHistoryWriter.recordResult(node, entry, result, plannedOperation.digests(), now);
     }
-    boolean started = entry.task().equals("start") && asExpected;
+    boolean started = entry.task() == Task.START && asExpected;
     if (started && plannedOperation.isRemoteConnection()) {
       status.node(entry.resource(), true).flags().remove(FencingEffects.NODE_FENCED);
     }
     updateShutdownLock(node, plannedOperation, result, asExpected);
-    if (entry.task().equals("stop") && asExpected) {
+    if (entry.task() == Task.STOP && asExpected) {
       node.removeOperations(entry.historyName(), OperationEffects::isRecurring);
     }
   }
@@ -88,12 +91,12 @@ public final class OperationEffects {
       PlannedOperation plannedOperation,
       OperationResult result,
       boolean asExpected) {
-    String task = plannedOperation.entry().task();
+    TaskName task = plannedOperation.entry().task();
     String lockedSince = plannedOperation.lockedSince();
     boolean stopped =
-        task.equals("stop")
+        task == Task.STOP
             ? asExpected
-            : task.equals("monitor") && result.exitCode() == OcfExitCode.NOT_RUNNING;
+            : task == Task.MONITOR && result.exitCode() == OcfExitCode.NOT_RUNNING;
     if (lockedSince != null && stopped) {
       node.setShutdownLock(plannedOperation.entry().historyName(), lockedSince);
     } else {
@@ -116,7 +119,7 @@ public final class OperationEffects {
     public static void count(
         NodeDraft node,
         String resource,
-        String task,
+        TaskName task,
         long intervalMs,
         int rc,
         boolean fatal,
@@ -130,7 +133,12 @@ public final class OperationEffects {
     }
 
     private static void countFailure(
-        NodeDraft node, String resource, String task, long intervalMs, boolean fatal, Instant now) {
+        NodeDraft node,
+        String resource,
+        TaskName task,
+        long intervalMs,
+        boolean fatal,
+        Instant now) {
       String operation = resource + "#" + task + "_" + intervalMs;
       String name = "fail-count-" + operation;
       node.attributes().put(name, fatal ? "INFINITY" : plusOne(node.attributes().get(name)));

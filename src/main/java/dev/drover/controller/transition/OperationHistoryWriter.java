@@ -7,6 +7,8 @@ import dev.drover.model.StoredName;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -26,11 +28,12 @@ public final class OperationHistoryWriter {
    * Tasks that may activate a service, and are recorded when they start. While any other task is
    * running, the previous record remains valid: a service that is being stopped is active.
    */
-  private static final Set<String> ACTIVATING =
-      Set.of("start", "promote", "migrate_to", "migrate_from");
+  private static final Set<TaskName> ACTIVATING =
+      Set.of(Task.START, Task.PROMOTE, Task.MIGRATE_TO, Task.MIGRATE_FROM);
 
   /** Tasks that are only run on a service that may be active. */
-  private static final Set<String> CHANGES_RUNNING_RESOURCE = Set.of("stop", "promote", "demote");
+  private static final Set<TaskName> CHANGES_RUNNING_RESOURCE =
+      Set.of(Task.STOP, Task.PROMOTE, Task.DEMOTE);
 
   // Simulated actions belong to no real transition.
   private static final String UNKNOWN_TRANSITION = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
@@ -53,7 +56,7 @@ public final class OperationHistoryWriter {
       String resource,
       @StoredName("heading") String historyName,
       @Nullable AgentId agent,
-      String task,
+      TaskName task,
       long intervalMs,
       int expectedRc,
       @Nullable String notification,
@@ -69,7 +72,7 @@ public final class OperationHistoryWriter {
         String resource,
         String historyName,
         @Nullable AgentId agent,
-        String task,
+        TaskName task,
         long intervalMs,
         int expectedRc) {
       return new HistoryEntry(
@@ -102,9 +105,9 @@ public final class OperationHistoryWriter {
       Map<String, String> digests,
       Instant now) {
     // After a reload the service runs with its new parameters, just as after a start.
-    boolean reload = entry.task.equals("reload") || entry.task.equals("reload-agent");
-    String task =
-        reload ? result.status() == OperationResult.DONE ? "start" : "monitor" : entry.task;
+    boolean reload = entry.task == Task.RELOAD || entry.task == Task.RELOAD_AGENT;
+    TaskName task =
+        reload ? result.status() == OperationResult.DONE ? Task.START : Task.MONITOR : entry.task;
     String lastId = entry.resource + "_last_0";
     String key = entry.resource + "_" + task + "_" + entry.intervalMs;
     // A pending operation has no call id yet, but ran before this one.
@@ -118,7 +121,7 @@ public final class OperationHistoryWriter {
       String id = entry.resource + "_" + entry.notification + "_0";
       putRecord(
           node, entry, id, key, task, callId, OperationResult.exited(OcfExitCode.OK), digests, now);
-    } else if (OperationRecord.isMigration(task)) {
+    } else if (task.isMigration()) {
       putRecord(node, entry, key, key, task, callId, result, digests, now);
     } else if (isFailure(result, entry.expectedRc)) {
       putRecord(
@@ -154,7 +157,7 @@ public final class OperationHistoryWriter {
    * for later leaders. The result replaces this record.
    */
   public static void recordStart(NodeDraft node, HistoryEntry entry, Instant now) {
-    if (entry.task.equals("stop") || entry.task.equals("demote")) {
+    if (entry.task.isStopOrDemote()) {
       node.operations(entry.historyName).stream()
           .filter(last -> last.id().equals(entry.resource + "_last_0"))
           .forEach(
@@ -166,7 +169,7 @@ public final class OperationHistoryWriter {
       return;
     }
     String key = entry.resource + "_" + entry.task + "_" + entry.intervalMs;
-    String id = OperationRecord.isMigration(entry.task) ? key : entry.resource + "_last_0";
+    String id = entry.task.isMigration() ? key : entry.resource + "_last_0";
     OperationResult pending = new OperationResult(PENDING, PENDING_EXIT_CODE, "");
     putRecord(node, entry, id, key, entry.task, -1, pending, Map.of(), now);
   }
@@ -183,8 +186,8 @@ public final class OperationHistoryWriter {
     }
     node.removeOperations(historyName, pending::equals);
     node.requestProbe(historyName);
-    if (pending.operation().equals("start") || pending.operation().equals("promote")) {
-      String previousTask = pending.operation().equals("start") ? "stop" : "start";
+    if (pending.operation().isStartOrPromote()) {
+      TaskName previousTask = pending.operation() == Task.START ? Task.STOP : Task.START;
       recordResult(
           node,
           HistoryEntry.simple(
@@ -200,7 +203,7 @@ public final class OperationHistoryWriter {
   }
 
   /** Whether the previous record still describes the service, because the agent did not run. */
-  private static boolean keepsPreviousRecord(String task, OperationResult result) {
+  private static boolean keepsPreviousRecord(TaskName task, OperationResult result) {
     return result.status() == OperationResult.NOT_INSTALLED
         && CHANGES_RUNNING_RESOURCE.contains(task);
   }
@@ -216,7 +219,7 @@ public final class OperationHistoryWriter {
       HistoryEntry entry,
       String id,
       String key,
-      String task,
+      TaskName task,
       int callId,
       OperationResult result,
       Map<String, String> digests,

@@ -8,6 +8,7 @@ import dev.drover.model.plan.Notification;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.NotificationRound;
 import dev.drover.model.status.NotificationRound.Instance;
+import dev.drover.model.task.Task;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,7 +79,7 @@ public final class OwedNotifications {
                   ExecutorKind.RESOURCE,
                   notification.actionKey(resource),
                   resource,
-                  "notify",
+                  Task.NOTIFY,
                   0,
                   instance.node(),
                   true,

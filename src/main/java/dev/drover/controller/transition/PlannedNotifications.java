@@ -7,6 +7,8 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Notification;
 import dev.drover.model.status.NotificationRound;
 import dev.drover.model.status.NotificationRound.Instance;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The notification rounds of one decision, and the round that each of its actions belongs to. */
 public final class PlannedNotifications {
-  private record CloneTask(String cloneId, String task) {}
+  private record CloneTask(String cloneId, TaskName task) {}
 
   private final RecordedResourceNames names;
 
@@ -53,7 +55,7 @@ public final class PlannedNotifications {
   private @Nullable CloneTask keyOf(Action action) {
     String clone = cloneOf(action);
     Notification notification = Notification.of(action.parameters());
-    String task = notification == null ? action.task() : notification.task();
+    TaskName task = notification == null ? action.task() : notification.task();
     return clone != null && names.instanceOf(action) != null && Notification.TASKS.contains(task)
         ? new CloneTask(clone, task)
         : null;
@@ -81,7 +83,7 @@ public final class PlannedNotifications {
       rounds.put(
           key,
           new NotificationRound(
-              String.join(" ", decisionId, key.task, key.cloneId),
+              String.join(" ", decisionId, key.task.text(), key.cloneId),
               key.cloneId,
               key.task,
               variables,
@@ -132,14 +134,14 @@ public final class PlannedNotifications {
   /** Whether an action notifies an instance of a task that the decision cannot carry out. */
   public boolean announcesNothing(Action action) {
     CloneTask key = keyOf(action);
-    return key != null && action.task().equals("notify") && !rounds.containsKey(key);
+    return key != null && action.task() == Task.NOTIFY && !rounds.containsKey(key);
   }
 
   /**
    * Returns the rounds of the demotions and stops that the fencing of a node performs, in order.
    */
   public List<NotificationRound> roundsOfFencing(String node) {
-    return List.of("demote", "stop").stream()
+    return List.of(Task.DEMOTE, Task.STOP).stream()
         .flatMap(task -> rounds.values().stream().filter(round -> round.task().equals(task)))
         .filter(round -> round.targets().stream().anyMatch(target -> target.node().equals(node)))
         .toList();

@@ -12,6 +12,8 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -67,13 +69,14 @@ public final class RunningProbes {
         firstOf(
             transition,
             action ->
-                action.task().equals("monitor")
+                action.task() == Task.MONITOR
                     && action.intervalMs() > 0
                     && unchecked.contains(names.instanceOf(action))
                     && !action.parameters().containsKey(Action.START_DELAY)));
     List<Instance> firstProbes =
         transition.executedActions().stream()
-                .anyMatch(action -> Set.of("stop", "demote", "promote").contains(action.task()))
+                .anyMatch(
+                    action -> Set.of(Task.STOP, Task.DEMOTE, Task.PROMOTE).contains(action.task()))
             ? firstOf(transition, Action::isProbe)
             : List.of();
     if (probes.isEmpty() && firstProbes.isEmpty()) {
@@ -93,26 +96,25 @@ public final class RunningProbes {
     List<Action> operations =
         decision.decision().transition().executedActions().stream()
             .filter(
-                action ->
-                    action.kind() == ExecutorKind.RESOURCE && !action.task().equals("monitor"))
+                action -> action.kind() == ExecutorKind.RESOURCE && action.task() != Task.MONITOR)
             .toList();
     hold(operations, probes);
     hold(
         operations.stream()
-            .filter(action -> isAbout(action, "stop") || isAbout(action, "demote"))
+            .filter(action -> isAbout(action, Task.STOP) || isAbout(action, Task.DEMOTE))
             .toList(),
         firstProbes);
     // If an instance starts, the promotion follows it, and so the probes.
     Set<String> probed =
         firstProbes.stream().map(probe -> baseName(probe.resource())).collect(Collectors.toSet());
     operations.stream()
-        .filter(action -> action.task().equals("start"))
+        .filter(action -> action.task() == Task.START)
         .forEach(start -> probed.remove(baseName(start.resource())));
     hold(
         operations.stream()
             .filter(
                 action ->
-                    isAbout(action, "promote") && probed.contains(baseName(action.resource())))
+                    isAbout(action, Task.PROMOTE) && probed.contains(baseName(action.resource())))
             .toList(),
         firstProbes);
   }
@@ -146,7 +148,7 @@ public final class RunningProbes {
   }
 
   /** Whether an action is a task, or a notification about it. */
-  private static boolean isAbout(Action action, String task) {
+  private static boolean isAbout(Action action, TaskName task) {
     Notification notification = Notification.of(action.parameters());
     return task.equals(notification == null ? action.task() : notification.task());
   }

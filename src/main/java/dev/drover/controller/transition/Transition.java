@@ -4,6 +4,7 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.TransitionGraph;
 import dev.drover.model.plan.TransitionGraph.ActionDependency;
+import dev.drover.model.task.TaskName;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -62,7 +63,7 @@ public final class Transition {
    * @param order the plan's executed actions; of several that are ready, the first one starts first
    * @param lastTasks tasks that start only after all other actions on their node have finished
    */
-  public Transition(TransitionGraph transitionGraph, List<Action> order, Set<String> lastTasks) {
+  public Transition(TransitionGraph transitionGraph, List<Action> order, Set<TaskName> lastTasks) {
     this.order = List.copyOf(order);
     for (int i = 0; i < order.size(); i++) {
       nodes.put(order.get(i).id(), new ActionNode(order.get(i), i));

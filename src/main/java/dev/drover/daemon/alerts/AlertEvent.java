@@ -76,7 +76,7 @@ record AlertEvent(EventKind kind, Map<String, String> variables, @Nullable Strin
             "kind", "resource",
             "node", operation.node(),
             "rsc", entry.resource(),
-            "task", entry.task(),
+            "task", entry.task().text(),
             "interval", String.valueOf(entry.intervalMs()),
             "target_rc", String.valueOf(entry.expectedRc()),
             "status", String.valueOf(result.status()),

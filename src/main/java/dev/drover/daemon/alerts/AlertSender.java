@@ -25,6 +25,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.FailureTimes;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
 import dev.drover.transport.peer.PeerRole;
@@ -136,7 +137,7 @@ public final class AlertSender implements AutoCloseable {
   public void operationEnded(
       PlannedOperation operation, OperationResult result, Duration duration) {
     boolean isProbe =
-        operation.entry().task().equals("monitor") && operation.entry().intervalMs() == 0;
+        operation.entry().task() == Task.MONITOR && operation.entry().intervalMs() == 0;
     if (!isProbe || !operation.isExpectedResult(result)) {
       send(AlertEvent.operation(operation, result, duration));
     }

@@ -127,8 +127,7 @@ public final class AgentToolHandler {
     StatusDraft draft = new StatusDraft(known);
     draft.setQuorum(false);
     known.status().nodes().stream()
-        .filter(
-            node -> "true".equals(node.membershipStatus()) && !reachableNodes.contains(node.name()))
+        .filter(node -> node.belongsToCluster() && !reachableNodes.contains(node.name()))
         .forEach(node -> draft.node(node.name()).markLost());
     ClusterState state = draft.toState();
     handler.accept(

@@ -62,7 +62,7 @@ final class CleanupHandler {
   }
 
   private static boolean isLost(NodeState node) {
-    return "false".equals(node.membershipStatus()) && "member".equals(node.expected());
+    return node.wasLost();
   }
 
   private static void forget(NodeDraft node, Set<String> historyNames) {

@@ -216,7 +216,7 @@ public final class ClusterObserver {
 
   private boolean isInCluster(String name) {
     return replicatedState.current().state().status().nodes().stream()
-        .anyMatch(node -> node.name().equals(name) && "true".equals(node.membershipStatus()));
+        .anyMatch(node -> node.name().equals(name) && node.belongsToCluster());
   }
 
   /** Counts the voters of the log if it is open, because the site file may list others. */

@@ -128,7 +128,7 @@ final class MembershipProblems {
 
   /** Returns whether a node was shut down or fenced. */
   private static boolean isDown(NodeState reported) {
-    return "down".equals(reported.expected()) && !"true".equals(reported.membershipStatus());
+    return reported.wentOffline();
   }
 
   private boolean wasFencedAfter(Instant time, String node) {

@@ -19,6 +19,7 @@ import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -90,7 +91,7 @@ final class ResourceProblems {
     FailedOperation failed = sameFailure.get(0);
     String name = ResourceHistory.withoutInstanceNumber(failed.resource());
     boolean isRemoved = primitivesNamed(name).allMatch(ResourceAssessment::removed);
-    if (isRemoved && !failed.operation().equals("stop")) {
+    if (isRemoved && failed.operation() != Task.STOP) {
       return; // nobody needs it
     }
     failedResources.add(name);
@@ -138,11 +139,11 @@ final class ResourceProblems {
   }
 
   private static String whatFailed(FailedOperation failed) {
-    return switch (failed.operation()) {
-      case "start" -> "did not start";
-      case "stop" -> "could not be stopped";
-      case "monitor" -> failed.intervalMs() == 0 ? "could not be examined" : "failed";
-      default -> "failed to " + failed.operation().replace('_', ' ');
+    return switch (failed.operation().known()) {
+      case START -> "did not start";
+      case STOP -> "could not be stopped";
+      case MONITOR -> failed.intervalMs() == 0 ? "could not be examined" : "failed";
+      default -> "failed to " + failed.operation().text().replace('_', ' ');
     };
   }
 
@@ -250,8 +251,7 @@ final class ResourceProblems {
   /** A probe comes before a start, and the start is planned after its result. */
   private static boolean isStartOf(ResourceAssessment primitive, Action action) {
     return primitive.id().equals(action.resource())
-        && (action.task().equals("start")
-            || (action.task().equals("monitor") && action.intervalMs() == 0));
+        && (action.task() == Task.START || action.isProbe());
   }
 
   /** Returns the nodes on which a resource may not run any more because of failures. */

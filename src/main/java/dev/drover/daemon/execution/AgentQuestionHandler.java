@@ -11,6 +11,7 @@ import dev.drover.executor.local.AutostartFinder;
 import dev.drover.model.AgentId;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -131,7 +132,7 @@ public final class AgentQuestionHandler {
   /** Returns the call by which an agent prints its metadata. */
   public static AgentCall metadataCall(AgentId agent, Duration timeout) {
     return new AgentCall(
-        agent, agent.type(), "meta-data", Duration.ZERO, timeout, Map.of(), Map.of());
+        agent, agent.type(), Task.META_DATA, Duration.ZERO, timeout, Map.of(), Map.of());
   }
 
   private static CommandResponse toResponse(AgentResult result) {

@@ -5,6 +5,7 @@ import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.executor.AgentResult;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import java.util.List;
 
 /**
@@ -28,7 +29,7 @@ final class DaemonOperationLog implements OperationLog {
   @Override
   public void operationEnded(OperationAssignment assignment, AgentResult result) {
     boolean isFailure = EventLine.isFailure(assignment.operation(), result.operationResult());
-    boolean isDetail = !isFailure && assignment.operation().entry().task().equals("monitor");
+    boolean isDetail = !isFailure && assignment.operation().entry().task() == Task.MONITOR;
     for (String line : lastLines(result.errorOutput())) {
       write(assignment, ": " + line, isFailure, isDetail);
     }

@@ -11,6 +11,8 @@ import dev.drover.executor.RecurringMonitors;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -38,24 +40,25 @@ public final class OperationExecutor {
    */
   static final int MAX_RESULTS = 10_000;
 
-  private static final Set<String> READ_ONLY_TASKS = Set.of("monitor", "notify", "meta-data");
+  private static final Set<TaskName> READ_ONLY_TASKS =
+      Set.of(Task.MONITOR, Task.NOTIFY, Task.META_DATA);
 
   /** Tasks during which processes of the resource may exit as intended. */
-  private static final Set<String> PROCESS_ENDING_TASKS =
-      Set.of("stop", "migrate_to", "reload", "reload-agent");
+  private static final Set<TaskName> PROCESS_ENDING_TASKS =
+      Set.of(Task.STOP, Task.MIGRATE_TO, Task.RELOAD, Task.RELOAD_AGENT);
 
   /** The exit code that monitors expect after each successful task. */
-  private static final Map<String, Integer> EXPECTED_EXIT_CODES =
+  private static final Map<TaskName, Integer> EXPECTED_EXIT_CODES =
       Map.of(
-          "start",
+          Task.START,
           OcfExitCode.OK,
-          "migrate_from",
+          Task.MIGRATE_FROM,
           OcfExitCode.OK,
-          "demote",
+          Task.DEMOTE,
           OcfExitCode.OK,
-          "promote",
+          Task.PROMOTE,
           OcfExitCode.PROMOTED,
-          "migrate_to",
+          Task.MIGRATE_TO,
           OcfExitCode.NOT_RUNNING);
 
   private final String node;
@@ -207,13 +210,13 @@ public final class OperationExecutor {
     }
     OperationHistoryWriter.HistoryEntry entry = assignment.operation().entry();
     String resource = entry.resource();
-    if (entry.task().equals("cancel")) {
+    if (entry.task() == Task.CANCEL) {
       monitors.removeAll(resource, entry.intervalMs());
       if (!monitors.hasMonitors(resource)) {
         processExits.stopWatching(resource);
       }
       addResult(false, assignment, OperationResult.exited(0));
-    } else if (entry.task().equals("delete")) {
+    } else if (entry.task() == Task.DELETE) {
       monitors.removeAll(resource);
       processExits.forget(resource);
       addResult(false, assignment, OperationResult.exited(0));
@@ -234,7 +237,7 @@ public final class OperationExecutor {
     if (changesState(assignment)) {
       monitors.pause(entry.resource());
     }
-    if (entry.task().equals("stop")) {
+    if (entry.task() == Task.STOP) {
       monitors.removeAll(entry.resource());
     }
     if (PROCESS_ENDING_TASKS.contains(entry.task())) {
@@ -281,7 +284,7 @@ public final class OperationExecutor {
   private boolean isDemotionOfStoppedService(
       OperationAssignment assignment, OperationResult result) {
     OperationHistoryWriter.HistoryEntry entry = assignment.operation().entry();
-    return entry.task().equals("demote")
+    return entry.task() == Task.DEMOTE
         && result.isAsExpected(entry.task(), OcfExitCode.NOT_RUNNING)
         && startRecords.isCleanlyStopped(entry.resource());
   }
@@ -302,7 +305,7 @@ public final class OperationExecutor {
    */
   private boolean reportInterruptedStop(OperationAssignment assignment, OperationResult result) {
     OperationHistoryWriter.HistoryEntry entry = assignment.operation().entry();
-    if (!entry.task().equals("monitor")
+    if (entry.task() != Task.MONITOR
         || result.status() == OperationResult.CANCELLED
         || !startRecords.hasInterruptedStop(entry.resource())) {
       return false;
@@ -333,7 +336,7 @@ public final class OperationExecutor {
       monitors.removeAll(resource);
     } else if (isChange
         || assignment.operation().isExpectedResult(result)
-        || !result.isAsExpected("monitor", OcfExitCode.NOT_RUNNING)
+        || !result.isAsExpected(Task.MONITOR, OcfExitCode.NOT_RUNNING)
         || startRecords.find(resource) != null) {
       addResult(isChange, assignment, result);
     } else {

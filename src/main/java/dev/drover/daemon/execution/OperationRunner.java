@@ -8,6 +8,7 @@ import dev.drover.executor.StartRecord;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -35,7 +36,7 @@ final class OperationRunner {
 
   /** Starts an operation; its result is delivered once, on any thread. */
   public RunningCall start(OperationAssignment assignment, Consumer<AgentResult> whenEnded) {
-    if (assignment.operation().entry().task().equals("monitor")) {
+    if (assignment.operation().entry().task() == Task.MONITOR) {
       Probe probe = new Probe(assignment, whenEnded);
       probe.startMonitor(assignment.call(), probe::monitorEnded);
       return probe;
@@ -93,7 +94,7 @@ final class OperationRunner {
     private void monitorEnded(AgentResult result) {
       StartRecord startRecord = startRecords.find(resource);
       if (startRecord == null
-          && result.operationResult().isAsExpected("monitor", OcfExitCode.NOT_RUNNING)) {
+          && result.operationResult().isAsExpected(Task.MONITOR, OcfExitCode.NOT_RUNNING)) {
         foundStopped.add(resource);
       }
       if (AgentResult.isRunning(result.operationResult())) {
@@ -141,7 +142,7 @@ final class OperationRunner {
         whenEnded.accept(starterResult);
       } else if (AgentResult.isRunning(found)) {
         whenEnded.accept(starterResult.withStartRecord(startRecord));
-      } else if (found.isAsExpected("monitor", OcfExitCode.NOT_RUNNING)) {
+      } else if (found.isAsExpected(Task.MONITOR, OcfExitCode.NOT_RUNNING)) {
         startRecords.remove(resource);
         whenEnded.accept(configuredResult);
       } else if (startRecords.markDoubtful(resource)) {

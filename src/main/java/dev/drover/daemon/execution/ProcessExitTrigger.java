@@ -6,6 +6,7 @@ import dev.drover.executor.ProcessWatch;
 import dev.drover.executor.ResourceProcessTag;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.TaskName;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -87,11 +88,11 @@ final class ProcessExitTrigger {
         () -> eventLoop.execute(() -> processExited(resource, watched)));
   }
 
-  private static boolean showsRunning(String task, OperationResult result) {
-    return switch (task) {
-      case "start", "promote", "demote", "migrate_from", "reload", "reload-agent" ->
+  private static boolean showsRunning(TaskName task, OperationResult result) {
+    return switch (task.known()) {
+      case START, PROMOTE, DEMOTE, MIGRATE_FROM, RELOAD, RELOAD_AGENT ->
           result.isAsExpected(task, OcfExitCode.OK);
-      case "monitor" -> AgentResult.isRunning(result);
+      case MONITOR -> AgentResult.isRunning(result);
       default -> false;
     };
   }

@@ -7,6 +7,7 @@ import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent.RunningCall;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -81,7 +82,7 @@ final class ResourceOperationQueue {
       same.assignment = assignment;
       return;
     }
-    if (assignment.operation().entry().task().equals("stop")) {
+    if (assignment.operation().entry().task() == Task.STOP) {
       cancelAll();
     }
     queued.add(new QueuedOperation(assignment));

@@ -6,6 +6,8 @@ import dev.drover.executor.StartRecord;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -19,9 +21,8 @@ import org.jspecify.annotations.Nullable;
  * stopped. Thread-safe.
  */
 public final class StartRecords {
-  private static final Set<String> STARTING = Set.of("start", "migrate_from");
-  private static final Set<String> STOPPING = Set.of("stop", "demote");
-  private static final Set<String> RELOADING = Set.of("reload", "reload-agent");
+  private static final Set<TaskName> STARTING = Set.of(Task.START, Task.MIGRATE_FROM);
+  private static final Set<TaskName> RELOADING = Set.of(Task.RELOAD, Task.RELOAD_AGENT);
 
   private final StartRecordStore store;
   private final Map<String, StartRecord> records = new HashMap<>();
@@ -75,7 +76,7 @@ public final class StartRecords {
    */
   PlannedAgentCall callFor(OperationAssignment assignment) {
     StartRecord startRecord = find(resource(assignment));
-    return startRecord != null && STOPPING.contains(task(assignment))
+    return startRecord != null && task(assignment).isStopOrDemote()
         ? withStartParameters(startRecord, assignment.call())
         : assignment.call();
   }
@@ -110,7 +111,7 @@ public final class StartRecords {
     StartRecord startRecord = records.get(resource(assignment));
     if (STARTING.contains(task(assignment))) {
       recordRunning(assignment);
-    } else if (task(assignment).equals("stop") && startRecord != null) {
+    } else if (task(assignment) == Task.STOP && startRecord != null) {
       interruptedStops.remove(startRecord.resource());
       put(startRecord.withStopBegun(true));
     }
@@ -132,7 +133,7 @@ public final class StartRecords {
     boolean succeeded = result.isAsExpected(task(assignment), OcfExitCode.OK);
     if (RELOADING.contains(task(assignment)) && succeeded) {
       recordRunning(assignment);
-    } else if (task(assignment).equals("stop")) {
+    } else if (task(assignment) == Task.STOP) {
       if (succeeded) {
         remove(resource);
         vanished.remove(resource);
@@ -158,7 +159,7 @@ public final class StartRecords {
             call.digest(),
             call.meta(),
             // A probe changes nothing, and the leader may not have been told yet.
-            task(assignment).equals("monitor") && hasInterruptedStop(resource(assignment))
+            task(assignment) == Task.MONITOR && hasInterruptedStop(resource(assignment))
                 ? true
                 : null);
     doubtful.remove(startRecord.resource());
@@ -205,7 +206,7 @@ public final class StartRecords {
     return assignment.operation().entry().resource();
   }
 
-  private static String task(OperationAssignment assignment) {
+  private static TaskName task(OperationAssignment assignment) {
     return assignment.operation().entry().task();
   }
 }

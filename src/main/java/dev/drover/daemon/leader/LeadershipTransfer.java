@@ -170,7 +170,7 @@ public final class LeadershipTransfer {
       ReportedClusterStatus status) {
     Set<String> staying =
         status.nodes().stream()
-            .filter(node -> "true".equals(node.membershipStatus()))
+            .filter(NodeState::belongsToCluster)
             .filter(node -> !node.attributes().containsKey("shutdown"))
             .map(NodeState::name)
             .collect(Collectors.toSet());

@@ -51,7 +51,7 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
   }
 
   private static boolean isKnownDown(NodeState node) {
-    return !"true".equals(node.membershipStatus()) && !"online".equals(node.daemonStatus());
+    return !node.belongsToCluster() && !node.hadDaemonOnline();
   }
 
   /** Expects reports of configured nodes that have never reported, because they may be booting. */

@@ -133,9 +133,7 @@ final class ClusterMetrics {
     for (NodeAssessment node : observation.decision().assessment().nodes()) {
       boolean isExpected =
           observation.state().status().nodes().stream()
-              .anyMatch(
-                  reported ->
-                      reported.name().equals(node.name()) && "member".equals(reported.expected()));
+              .anyMatch(reported -> reported.name().equals(node.name()) && reported.shouldBeUp());
       Tags tags =
           Tags.of(
               "node", node.name(), "type", node.kind() == NodeKind.MEMBER ? "member" : "remote");
@@ -250,7 +248,7 @@ final class ClusterMetrics {
               "orphaned", resource.removed(),
               "blocked", resource.blocked(),
               "failed", resource.failed(),
-              "failure_ignored", resource.failureIgnored())
+              "failure_ignored", resource.failures().ignored())
           .forEach((status, holds) -> values.put(withPlace.and("status", status), toNumber(holds)));
     }
   }

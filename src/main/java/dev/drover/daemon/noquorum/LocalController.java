@@ -34,10 +34,10 @@ public final class LocalController implements ActionDispatcher {
     PEER_FENCING;
 
     boolean allows(OperationHistoryWriter.HistoryEntry operation) {
-      return switch (operation.task()) {
-        case "stop", "demote" -> true;
-        case "cancel", "notify" -> this != PEER_FENCING;
-        case "monitor" -> this == NO_QUORUM || (this == SHUTDOWN && operation.intervalMs() == 0);
+      return switch (operation.task().known()) {
+        case STOP, DEMOTE -> true;
+        case CANCEL, NOTIFY -> this != PEER_FENCING;
+        case MONITOR -> this == NO_QUORUM || (this == SHUTDOWN && operation.intervalMs() == 0);
         default -> this == NO_QUORUM;
       };
     }
@@ -81,7 +81,7 @@ public final class LocalController implements ActionDispatcher {
     StatusDraft draft = new StatusDraft(state);
     draft.setQuorum(false);
     state.status().nodes().stream()
-        .filter(other -> !other.name().equals(node) && "true".equals(other.membershipStatus()))
+        .filter(other -> !other.name().equals(node) && other.belongsToCluster())
         .forEach(other -> draft.node(other.name()).markLost());
     return draft.toState();
   }

@@ -65,7 +65,7 @@ public record NodeLossRehearsal(List<String> members, List<String> workerNodes) 
   private List<String> presentWorkerNodes(ClusterState state) {
     Set<String> present =
         state.status().nodes().stream()
-            .filter(node -> "true".equals(node.membershipStatus()))
+            .filter(NodeState::belongsToCluster)
             .map(NodeState::name)
             .collect(Collectors.toSet());
     return workerNodes.stream().filter(present::contains).toList();

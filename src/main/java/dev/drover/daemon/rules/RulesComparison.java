@@ -10,6 +10,7 @@ import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ResourcePlacement;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.task.Task;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -188,7 +189,7 @@ public final class RulesComparison {
 
   private static Set<String> stoppedResources(Decision decision) {
     return decision.transition().executedActions().stream()
-        .filter(action -> action.kind() == ExecutorKind.RESOURCE && action.task().equals("stop"))
+        .filter(action -> action.kind() == ExecutorKind.RESOURCE && action.task() == Task.STOP)
         .map(Action::resource)
         .filter(Objects::nonNull)
         .collect(Collectors.toCollection(TreeSet::new));

@@ -183,7 +183,7 @@ public final class WatchdogLeaseGranter {
     boolean isCurrentStart =
         request != null
             && request.daemonStartId().equals(state.flags().get(NodeReport.DAEMON_START_ID));
-    if (request == null || !isCurrentStart || !"true".equals(state.membershipStatus())) {
+    if (request == null || !isCurrentStart || !state.belongsToCluster()) {
       return state.selfFencingTimeMs();
     }
     return request.isLeaseRequired() ? request.maxResetTimeMs() : 0;

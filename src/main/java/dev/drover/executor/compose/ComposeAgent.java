@@ -6,6 +6,7 @@ import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.tools.AgentTools;
 import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.task.Task;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -75,7 +76,7 @@ public final class ComposeAgent implements ResourceAgent {
     }
     Path program = engine.findProgram(project.runtime());
     if (program == null) {
-      if (call.task().equals("stop") && !hasContainerProcess.test(project.runtime())) {
+      if (call.task() == Task.STOP && !hasContainerProcess.test(project.runtime())) {
         return ResourceAgent.completeWithoutRunning(
             AgentResult.completed(OcfExitCode.OK, "", Duration.ZERO), whenEnded);
       }
@@ -87,8 +88,8 @@ public final class ComposeAgent implements ResourceAgent {
     }
     ComposeOperation operation = new ComposeOperation(engine, program, call, whenEnded);
     ServiceClaim claim = new ServiceClaim(stateFolder, project, call.resource());
-    switch (call.task()) {
-      case "start" -> {
+    switch (call.task().known()) {
+      case START -> {
         if (!project.isInstalled()) {
           return ResourceAgent.completeWithoutRunning(
               AgentResult.notInstalled("`%s` does not exist".formatted(project.requiredPath())),
@@ -103,11 +104,11 @@ public final class ComposeAgent implements ResourceAgent {
             },
             operation::finishAsNotInstalled);
       }
-      case "stop" ->
+      case STOP ->
           new ProjectStop(
                   project, claim, operation, whenEngineFails(project, operation, OcfExitCode.OK))
               .run();
-      case "monitor", "status" ->
+      case MONITOR, STATUS ->
           ComposeContainer.list(
               project,
               operation,

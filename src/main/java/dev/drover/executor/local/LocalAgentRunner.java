@@ -16,6 +16,8 @@ import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.process.ProgramRegistry;
 import dev.drover.executor.systemd.SystemdAgent;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,8 +48,8 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
   /** Ten times the size of the longest metadata of common agents. */
   private static final int MAX_METADATA_BYTES = 256 * 1024;
 
-  private static final Set<String> STOP_TASKS = Set.of("stop", "demote");
-  private static final Set<String> READ_ONLY_TASKS = Set.of("monitor", "status", "validate-all");
+  private static final Set<TaskName> READ_ONLY_TASKS =
+      Set.of(Task.MONITOR, Task.STATUS, Task.VALIDATE_ALL);
 
   private final List<LocalProgramRunner> supervisors = new ArrayList<>();
   private final SystemdAgent systemdAgent;
@@ -132,17 +134,17 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
         MAX_METADATA_REQUESTS, limits.maxWaiting(), MAX_METADATA_BYTES, limits.gracePeriod());
   }
 
-  private Map<String, ResourceAgent> agentsFor(String task) {
-    return STOP_TASKS.contains(task)
+  private Map<String, ResourceAgent> agentsFor(TaskName task) {
+    return task.isStopOrDemote()
         ? stopAgents
-        : task.equals("meta-data")
+        : task == Task.META_DATA
             ? metadataAgents
             : READ_ONLY_TASKS.contains(task) ? monitorAgents : otherAgents;
   }
 
   @Override
   public RunningCall start(AgentCall call, Consumer<AgentResult> whenEnded) {
-    return call.task().equals("meta-data")
+    return call.task() == Task.META_DATA
         ? startNow(call, whenEnded)
         : serialAgent.start(call, whenEnded);
   }

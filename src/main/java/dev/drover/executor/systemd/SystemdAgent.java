@@ -7,6 +7,7 @@ import dev.drover.executor.UnitName;
 import dev.drover.executor.systemd.SystemdConnection.UnitJobType;
 import dev.drover.format.DaemonThreads;
 import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.task.Task;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -121,7 +122,7 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
       return AgentResult.notSupported("systemd units do not support `%s`".formatted(call.task()));
     }
     // A unit that cannot exist is not running.
-    return call.task().equals("stop")
+    return call.task() == Task.STOP
         ? AgentResult.completed(OcfExitCode.OK, "", Duration.ZERO)
         : AgentResult.notInstalled(problem);
   }
@@ -150,11 +151,11 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
 
   private @Nullable UnitOperation createOperation(
       AgentCall call, String unit, Consumer<AgentResult> whenEnded) {
-    return switch (call.task()) {
-      case "start" -> new UnitJobOperation(sharedState, call, UnitJobType.START, unit, whenEnded);
-      case "stop" -> new UnitJobOperation(sharedState, call, UnitJobType.STOP, unit, whenEnded);
-      case "reload" -> new UnitJobOperation(sharedState, call, UnitJobType.RELOAD, unit, whenEnded);
-      case "monitor", "status" -> new UnitMonitorOperation(sharedState, call, unit, whenEnded);
+    return switch (call.task().known()) {
+      case START -> new UnitJobOperation(sharedState, call, UnitJobType.START, unit, whenEnded);
+      case STOP -> new UnitJobOperation(sharedState, call, UnitJobType.STOP, unit, whenEnded);
+      case RELOAD -> new UnitJobOperation(sharedState, call, UnitJobType.RELOAD, unit, whenEnded);
+      case MONITOR, STATUS -> new UnitMonitorOperation(sharedState, call, unit, whenEnded);
       default -> null;
     };
   }

@@ -8,6 +8,7 @@ import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
 import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -43,15 +44,15 @@ public final class FencingDeviceResourceAgent implements ResourceAgent {
   @Override
   public RunningCall start(AgentCall call, Consumer<AgentResult> whenEnded) {
     boolean isStarted = startedResources.contains(call.resource());
-    boolean isMonitor = call.task().equals("monitor");
+    boolean isMonitor = call.task() == Task.MONITOR;
     if (isMonitor && (!isStarted || call.interval().isZero())) {
       return reportExitCode(isStarted ? OcfExitCode.OK : OcfExitCode.NOT_RUNNING, whenEnded);
     }
-    if (call.task().equals("stop")) {
+    if (call.task() == Task.STOP) {
       startedResources.remove(call.resource());
       return reportExitCode(OcfExitCode.OK, whenEnded);
     }
-    if (call.task().equals("meta-data")) {
+    if (call.task() == Task.META_DATA) {
       var unused =
           runner
               .printMetadata(createDevice.apply(call), call.timeout())
@@ -91,7 +92,7 @@ public final class FencingDeviceResourceAgent implements ResourceAgent {
       if (!hasEnded.compareAndSet(false, true)) {
         return;
       }
-      if (check.hasSucceeded() && call.task().equals("start")) {
+      if (check.hasSucceeded() && call.task() == Task.START) {
         startedResources.add(call.resource());
       }
       whenEnded.accept(toAgentResult(check));

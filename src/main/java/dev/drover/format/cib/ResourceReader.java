@@ -13,6 +13,7 @@ import dev.drover.model.config.ContainerConfig;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.ResourceConfig.OperationConfig;
 import dev.drover.model.config.SettingSet;
+import dev.drover.model.task.Task;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -256,7 +257,7 @@ final class ResourceReader {
 
     private void warnAboutInterval(XmlElement element) {
       String interval = element.get("interval");
-      if (interval == null && element.get("name", "").equals("monitor")) {
+      if (interval == null && Task.MONITOR.matches(element.get("name", ""))) {
         document.addWarning(
             element,
             element.toString(),

@@ -9,6 +9,8 @@ import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -119,7 +121,7 @@ final class StatusReader {
   }
 
   private static boolean isProbe(OperationRecord operation) {
-    return operation.operation().equals("monitor") && operation.intervalMs() == 0;
+    return operation.operation() == Task.MONITOR && operation.intervalMs() == 0;
   }
 
   private Map<String, String> readValues(Optional<XmlElement> parent, String childName)
@@ -222,7 +224,7 @@ final class StatusReader {
           new OperationRecord(
               id,
               element.get("operation_key", id),
-              document.intern(element.get("operation", "")),
+              TaskName.of(element.get("operation", "")),
               document.number(element, "interval", 0),
               (int) document.number(element, "call-id", -1),
               (int) document.number(element, "op-status", -1),

@@ -6,6 +6,7 @@ import dev.drover.model.config.OrderConstraint;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.ResourceSet;
 import dev.drover.model.fact.ValueParser;
+import dev.drover.model.task.Task;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -34,21 +35,21 @@ final class OrderCycleFinder {
    */
   record OrderCycle(List<String> resources, List<OrderConstraint> constraints) {}
 
-  private enum Task {
+  private enum Phase {
     START,
     PROMOTE,
     /** No task of a resource, but a point between two resource sets of a constraint. */
     NEXT_SET
   }
 
-  private static final List<Task> RESOURCE_TASKS = List.of(Task.START, Task.PROMOTE);
+  private static final List<Phase> RESOURCE_TASKS = List.of(Phase.START, Phase.PROMOTE);
 
   /**
    * The beginning or end of starting or promoting a resource.
    *
    * @param name the name of the resource, or for {@code NEXT_SET} the constraint and a number
    */
-  private record Point(String name, Task task, boolean isEnd) {}
+  private record Point(String name, Phase task, boolean isEnd) {}
 
   /**
    * Leads to a point that comes later.
@@ -87,7 +88,7 @@ final class OrderCycleFinder {
     }
     if (resource.kind() == ResourceKind.GROUP && isOrdered(resource)) {
       for (int i = 1; i < members.size(); i++) {
-        for (Task task : RESOURCE_TASKS) {
+        for (Phase task : RESOURCE_TASKS) {
           addEdge(
               new Point(members.get(i - 1), task, true),
               new Point(members.get(i), task, false),
@@ -105,14 +106,14 @@ final class OrderCycleFinder {
 
   /** Adds a resource, tag or template, which starts when the first part does, and ends last. */
   private void addCollective(String name, Collection<String> parts) {
-    for (Task task : RESOURCE_TASKS) {
+    for (Phase task : RESOURCE_TASKS) {
       addEdge(new Point(name, task, false), new Point(name, task, true), null);
       for (String part : parts) {
         addEdge(new Point(name, task, false), new Point(part, task, false), null);
         addEdge(new Point(part, task, true), new Point(name, task, true), null);
       }
     }
-    addEdge(new Point(name, Task.START, true), new Point(name, Task.PROMOTE, false), null);
+    addEdge(new Point(name, Phase.START, true), new Point(name, Phase.PROMOTE, false), null);
   }
 
   private void addConstraint(OrderConstraint order) {
@@ -120,8 +121,8 @@ final class OrderCycleFinder {
       return;
     }
     if (order.sets().isEmpty()) {
-      Task first = taskOf(order.firstAction());
-      Task then = order.thenAction() == null ? first : taskOf(order.thenAction());
+      Phase first = taskOf(order.firstAction());
+      Phase then = order.thenAction() == null ? first : taskOf(order.thenAction());
       if (order.first() != null && order.then() != null && first != null && then != null) {
         addEdge(new Point(order.first(), first, true), new Point(order.then(), then, false), order);
       }
@@ -139,9 +140,9 @@ final class OrderCycleFinder {
    * Adds a resource set, with points between the sets. A set of which one resource is enough lets
    * the next one start, whatever happens to the others.
    */
-  private void addSet(OrderConstraint order, int index, ResourceSet set, Task task) {
-    Point before = new Point(order.id() + index, Task.NEXT_SET, false);
-    Point after = new Point(order.id() + (index + 1), Task.NEXT_SET, false);
+  private void addSet(OrderConstraint order, int index, ResourceSet set, Phase task) {
+    Point before = new Point(order.id() + index, Phase.NEXT_SET, false);
+    Point after = new Point(order.id() + (index + 1), Phase.NEXT_SET, false);
     for (int i = 0; i < set.resources().size(); i++) {
       Point begin = new Point(set.resources().get(i), task, false);
       addEdge(before, begin, order);
@@ -159,10 +160,10 @@ final class OrderCycleFinder {
   }
 
   /** Returns null for an action that does not start anything. */
-  private static @Nullable Task taskOf(@Nullable String action) {
-    return action == null || action.equals("start")
-        ? Task.START
-        : action.equals("promote") ? Task.PROMOTE : null;
+  private static @Nullable Phase taskOf(@Nullable String action) {
+    return action == null || Task.START.matches(action)
+        ? Phase.START
+        : Task.PROMOTE.matches(action) ? Phase.PROMOTE : null;
   }
 
   /** Searches in depth, without recursion, because a chain of constraints may be long. */
@@ -215,7 +216,7 @@ final class OrderCycleFinder {
     Set<String> resources = new LinkedHashSet<>();
     Set<OrderConstraint> constraints = new LinkedHashSet<>();
     for (Edge edge : cycle) {
-      if (edge.from().task() != Task.NEXT_SET) {
+      if (edge.from().task() != Phase.NEXT_SET) {
         resources.add(edge.from().name());
       }
       if (edge.constraint() != null) {

@@ -77,7 +77,7 @@ final class AssessmentJson {
           node, DecisionJson.toKebabCase(resource.roles().getOrDefault(node, Role.UNKNOWN)));
     }
     json.writeTexts("activeOn", activeOn);
-    json.writeTexts("failedOn", resource.failedOn());
+    json.writeTexts("failedOn", resource.failures().nodes());
     json.writeText("underWay", queries.showsPending() ? resource.pendingOperation() : null);
     json.writeText("lockedTo", resource.lockedTo());
     json.writeTexts("flags", flags(resource));
@@ -95,7 +95,7 @@ final class AssessmentJson {
     List<String> flags = new ArrayList<>();
     addIf(flags, resource.removed(), "orphan");
     addIf(flags, resource.failed(), "failed");
-    addIf(flags, resource.failureIgnored(), "failure-ignored");
+    addIf(flags, resource.failures().ignored(), "failure-ignored");
     addIf(flags, resource.blocked(), "blocked");
     addIf(flags, resource.maintenance(), "maintenance");
     addIf(flags, !resource.managed(), "unmanaged");

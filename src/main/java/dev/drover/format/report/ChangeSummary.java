@@ -13,6 +13,8 @@ import dev.drover.model.plan.PlannedChange.ResourceChange;
 import dev.drover.model.plan.PlannedChange.ResourceChangeKind;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.ResourceAssessment.BundleAssessment;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -86,8 +88,8 @@ public final class ChangeSummary {
     String name = Objects.requireNonNullElse(action.node(), "<none>");
     NodeAssessment node = nodes.get(name);
     String container = node == null ? null : node.container();
-    switch (action.task()) {
-      case "stonith" ->
+    switch (action.task().known()) {
+      case FENCE ->
           changes.add(
               new NodeChange(
                   NodeChangeKind.FENCE,
@@ -95,7 +97,7 @@ public final class ChangeSummary {
                   action.parameters().get("stonith_action"),
                   container,
                   action.reason()));
-      case "do_shutdown" ->
+      case SHUT_DOWN ->
           changes.add(
               new NodeChange(NodeChangeKind.SHUT_DOWN, name, null, container, action.reason()));
       default -> {
@@ -159,19 +161,20 @@ public final class ChangeSummary {
       this.current = current;
       this.next = next;
       moving = current != null && next != null && !current.equals(next);
-      start = findAction("start", next);
+      start = findAction(Task.START, next);
       // If the resource cannot start, a stop on any node is worth reporting.
-      Action stopOnCurrent = findAction("stop", start != null && start.runnable() ? current : null);
+      Action stopOnCurrent =
+          findAction(Task.STOP, start != null && start.runnable() ? current : null);
       stop =
           stopOnCurrent == null && resource.activeOn().size() > 1
-              ? findAction("stop", null)
+              ? findAction(Task.STOP, null)
               : stopOnCurrent;
-      promote = findAction("promote", next);
-      demote = findAction("demote", next);
+      promote = findAction(Task.PROMOTE, next);
+      demote = findAction(Task.DEMOTE, next);
     }
 
     void addChangeInSameRole() {
-      Action migrate = findAction("migrate_from", next);
+      Action migrate = findAction(Task.MIGRATE_FROM, next);
       if (migrate != null && current != null && migrate.runnable()) {
         addChange(ResourceChangeKind.MIGRATE, current, next, start, start);
       } else if (isReloaded()) {
@@ -204,13 +207,13 @@ public final class ChangeSummary {
     void addChangeToNewRole() {
       if (stop != null && (nextRole == Role.STOPPED || (start != null && !start.runnable()))) {
         for (String node : resource.activeOn()) {
-          Action stopOnNode = findAction("stop", node);
+          Action stopOnNode = findAction(Task.STOP, node);
           boolean stopHasReason =
               start == null || (stopOnNode != null && stopOnNode.reason() != null);
           addChange(
               ResourceChangeKind.STOP, node, null, stopOnNode, stopHasReason ? stopOnNode : start);
         }
-      } else if (stop != null && resource.failed() && resource.stopsOnFailure()) {
+      } else if (stop != null && resource.failed() && resource.failures().mustStop()) {
         addChange(ResourceChangeKind.RECOVER, current, next, stop, start);
       } else if (moving) {
         addChange(ResourceChangeKind.MOVE, current, next, stop, stop);
@@ -228,7 +231,7 @@ public final class ChangeSummary {
     }
 
     private boolean isReloaded() {
-      Action reload = findAction("reload-agent", next);
+      Action reload = findAction(Task.RELOAD_AGENT, next);
       return reload != null && reload.required();
     }
 
@@ -237,7 +240,7 @@ public final class ChangeSummary {
      *
      * @param node null for any node
      */
-    private @Nullable Action findAction(String task, @Nullable String node) {
+    private @Nullable Action findAction(TaskName task, @Nullable String node) {
       for (Action action : actions.getOrDefault(resource.id(), List.of())) {
         if (action.task().equals(task)
             && (node == null || action.node() == null || action.node().equals(node))) {

@@ -106,7 +106,7 @@ final class CloneSection {
   }
 
   private String stoppedText(String node) {
-    Integer code = clone.failedProbes().get(node);
+    Integer code = clone.failures().probes().get(node);
     if (code != null) {
       return "Stopped (" + OcfExitCode.describe(code) + ")";
     }

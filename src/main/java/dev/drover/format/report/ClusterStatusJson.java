@@ -72,7 +72,7 @@ public final class ClusterStatusJson {
     json.startObject();
     json.writeText("node", failed.node());
     json.writeText("resource", failed.resource());
-    json.writeText("operation", failed.operation());
+    json.writeText("operation", failed.operation().text());
     json.writeNumber("intervalMs", failed.intervalMs());
     json.writeNumber("status", failed.result().status());
     json.writeNumber("exitCode", failed.result().exitCode());

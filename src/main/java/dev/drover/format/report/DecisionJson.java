@@ -127,7 +127,7 @@ public final class DecisionJson {
     json.writeNumber("id", action.id());
     json.writeText("key", action.key());
     json.writeText("kind", toKebabCase(action.kind()));
-    json.writeText("task", action.task());
+    json.writeText("task", action.task().text());
     json.writeText("resource", action.resource());
     json.writeText("node", action.node());
     if (action.intervalMs() > 0) {

@@ -6,6 +6,8 @@ import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,14 +23,11 @@ import org.jspecify.annotations.Nullable;
 public record FailedOperation(
     String node,
     String resource,
-    String operation,
+    TaskName operation,
     long intervalMs,
     OperationResult result,
     @Nullable Instant at) {
   /** The first status that means that the agent ran and reported an error. */
-  private static final int FIRST_AGENT_ERROR = 4;
-
-  private static final int LAST_AGENT_ERROR = 6;
 
   /** Returns the failed operations in the histories of all nodes. */
   public static List<FailedOperation> of(ReportedClusterStatus status) {
@@ -51,7 +50,7 @@ public record FailedOperation(
    * because the probe expected it to be stopped.
    */
   private static boolean hasFoundRunning(OperationRecord operation) {
-    return operation.operation().equals("monitor")
+    return operation.operation() == Task.MONITOR
         && operation.intervalMs() == 0
         && operation.status() == OperationResult.DONE
         && OcfExitCode.isRunning(operation.exitCode());
@@ -83,7 +82,7 @@ public record FailedOperation(
     int status = result.status();
     String reason = result.reason();
     if (status == OperationResult.DONE
-        || (status >= FIRST_AGENT_ERROR && status <= LAST_AGENT_ERROR)) {
+        || (status >= OperationResult.ERROR && status <= OperationResult.FATAL_ERROR)) {
       return "returned '"
           + OcfExitCode.describe(result.exitCode())
           + "'"
@@ -101,15 +100,15 @@ public record FailedOperation(
    */
   private static String statusText(int status) {
     return switch (status) {
-      case -1 -> "Pending";
-      case 1 -> "Cancelled";
+      case OperationResult.PENDING -> "Pending";
+      case OperationResult.CANCELLED -> "Cancelled";
       case OperationResult.TIMEOUT -> "Timed out";
-      case 3 -> "Not supported";
-      case 7 -> "Not installed";
-      case 8 -> "Not connected";
-      case 9 -> "Invalid";
-      case 10 -> "No fence device";
-      case 11 -> "No secrets";
+      case OperationResult.NOT_SUPPORTED -> "Not supported";
+      case OperationResult.NOT_INSTALLED -> "Not installed";
+      case OperationResult.NOT_CONNECTED -> "Not connected";
+      case OperationResult.INVALID -> "Invalid";
+      case OperationResult.NO_FENCING_DEVICE -> "No fence device";
+      case OperationResult.NO_SECRETS -> "No secrets";
       default -> "Status " + status;
     };
   }

@@ -117,7 +117,7 @@ public final class PacemakerStatusXml {
                   "managed", resource.managed(),
                   "disabled", isDisabled,
                   "failed", resource.failed(),
-                  "failure_ignored", resource.failureIgnored());
+                  "failure_ignored", resource.failures().ignored());
           default ->
               attributes(
                   "id", resource.id(),
@@ -141,7 +141,7 @@ public final class PacemakerStatusXml {
             "blocked", resource.blocked(),
             "managed", resource.managed(),
             "failed", resource.failed(),
-            "failure_ignored", resource.failureIgnored(),
+            "failure_ignored", resource.failures().ignored(),
             "nodes_running_on", resource.activeOn().size());
     if (resource.activeOn().isEmpty()) {
       xml.writeEmptyElement("resource", attributes);

@@ -202,13 +202,13 @@ final class ResourceSection {
     }
 
     private String failedProbeText(ResourceAssessment resource, @Nullable String node) {
-      if (shownRole(resource) != Role.STOPPED || resource.failedProbes().isEmpty()) {
+      if (shownRole(resource) != Role.STOPPED || resource.failures().probes().isEmpty()) {
         return "";
       }
       Integer code =
           node == null
-              ? resource.failedProbes().values().iterator().next()
-              : resource.failedProbes().get(node);
+              ? resource.failures().probes().values().iterator().next()
+              : resource.failures().probes().get(node);
       return code == null ? "" : " (" + OcfExitCode.describe(code) + ") ";
     }
 
@@ -235,7 +235,7 @@ final class ResourceSection {
       } else if (!resource.managed()) {
         flags.add("unmanaged");
       }
-      if (resource.failureIgnored()) {
+      if (resource.failures().ignored()) {
         flags.add("failure ignored");
       }
       return flags;

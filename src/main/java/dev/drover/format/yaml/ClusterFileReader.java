@@ -191,7 +191,7 @@ public final class ClusterFileReader {
     boolean quorate = mapReader.booleanValue("quorate", true);
     String leader =
         nodes.reported().stream()
-            .filter(state -> !state.remote() && "online".equals(state.daemonStatus()))
+            .filter(state -> !state.remote() && state.hadDaemonOnline())
             .findFirst()
             .map(NodeState::id)
             .orElse(null);

@@ -6,6 +6,7 @@ import dev.drover.model.NodeKind;
 import dev.drover.model.Score;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.ReportedMembership;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,18 +112,14 @@ final class NodeReader {
       String state,
       Map<String, String> attributes,
       Map<String, String> flags) {
-    boolean online = state.equals("online") || state.equals("pending");
-    String member = state.equals("offline") ? "down" : "member";
-    return new NodeState(
-        id,
-        name,
-        remote,
-        online ? "true" : "false",
-        online ? "online" : "offline",
-        state.equals("pending") ? "pending" : online ? "member" : "down",
-        member,
-        flags,
-        attributes,
-        List.of());
+    ReportedMembership membership =
+        switch (state) {
+          case "online" -> ReportedMembership.ONLINE;
+          case "pending" -> ReportedMembership.PENDING;
+          case "offline" -> ReportedMembership.OFFLINE;
+          default -> ReportedMembership.UNEXPECTEDLY_DOWN;
+        };
+    return new NodeState(id, name, remote, null, null, null, null, flags, attributes, List.of())
+        .withMembership(membership);
   }
 }

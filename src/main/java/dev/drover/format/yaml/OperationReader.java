@@ -8,6 +8,7 @@ import dev.drover.format.configuration.ConfigurationBuilder;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.ResourceConfig.OperationConfig;
+import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,19 +24,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OperationReader {
   public static final List<String> NAMES =
-      List.of(
-          "monitor",
-          "start",
-          "stop",
-          "promote",
-          "demote",
-          "migrate_to",
-          "migrate_from",
-          "notify",
-          "reload",
-          "reload-agent",
-          "validate-all",
-          "meta-data");
+      Task.texts(
+          Task.MONITOR,
+          Task.START,
+          Task.STOP,
+          Task.PROMOTE,
+          Task.DEMOTE,
+          Task.MIGRATE_TO,
+          Task.MIGRATE_FROM,
+          Task.NOTIFY,
+          Task.RELOAD,
+          Task.RELOAD_AGENT,
+          Task.VALIDATE_ALL,
+          Task.META_DATA);
 
   private final ProblemCollector problems;
   private final SettingReader settingReader;
@@ -94,7 +95,7 @@ public final class OperationReader {
   }
 
   private OperationConfig readOperation(YamlNode value, String name, String resource) {
-    if (value instanceof YamlNode.Scalar interval && name.equals("monitor")) {
+    if (value instanceof YamlNode.Scalar interval && Task.MONITOR.matches(name)) {
       checkInterval(interval.value(), interval.position());
       if (DurationParser.parse(interval.value()).filter(Duration::isZero).isPresent()) {
         problems.addUnlessStored(
@@ -118,7 +119,7 @@ public final class OperationReader {
   private OperationConfig readOperation(MapReader mapReader, String name, String resource) {
     String interval = Objects.requireNonNullElse(mapReader.text("interval"), "0");
     checkInterval(interval, mapReader.valuePosition("interval"));
-    if (name.equals("monitor") && !mapReader.hasKey("interval")) {
+    if (Task.MONITOR.matches(name) && !mapReader.hasKey("interval")) {
       problems.addUnlessStored(
           mapReader.position(),
           "a monitor without `interval`",

@@ -9,6 +9,7 @@ import dev.drover.model.config.ContainerConfig;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.ResourceConfig.OperationConfig;
 import dev.drover.model.config.SettingSet;
+import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -257,7 +258,7 @@ final class ResourceWriter {
     for (OperationConfig operation : operations) {
       MapBuilder settings = operation(operation, primitive.id());
       boolean hasOnlyInterval =
-          operation.name().equals("monitor")
+          Task.MONITOR.matches(operation.name())
               && intervalMillis(operation) > 0
               && settings.hasOnlyKey("interval");
       map.put(
@@ -289,7 +290,7 @@ final class ResourceWriter {
     MapBuilder map = new MapBuilder();
     if (intervalMillis(operation) > 0) {
       map.put("interval", interval(operation));
-    } else if (operation.name().equals("monitor")) {
+    } else if (Task.MONITOR.matches(operation.name())) {
       // A monitor without this key could be a mistake.
       map.put("interval", "0");
     }

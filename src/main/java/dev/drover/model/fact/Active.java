@@ -11,5 +11,9 @@ import dev.drover.model.Role;
  * @param role the role
  * @param foundOrder the position among several nodes on which it was found, from 0
  */
-public record Active(
-    String resource, String node, Role role, @FormerName("order") int foundOrder) {}
+public record Active(String resource, String node, Role role, @FormerName("order") int foundOrder) {
+  /** The history of another node shows it. It counts as found just before that history. */
+  public static Active byMigration(String resource, String node, Role role, int historyPosition) {
+    return new Active(resource, node, role, historyPosition - 1);
+  }
+}

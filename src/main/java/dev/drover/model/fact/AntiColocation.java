@@ -2,6 +2,7 @@ package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
 import dev.drover.model.Role;
+import dev.drover.model.task.Task;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,15 +33,19 @@ public record AntiColocation(
   @FormerName("leaving")
   public List<String> actionsLeavingRole() {
     return firstRole == Role.PROMOTED
-        ? List.of("demote")
-        : firstRole == Role.UNPROMOTED ? List.of("stop", "promote") : List.of("stop");
+        ? Task.texts(Task.DEMOTE)
+        : firstRole == Role.UNPROMOTED
+            ? Task.texts(Task.STOP, Task.PROMOTE)
+            : Task.texts(Task.STOP);
   }
 
   /** Lists the actions by which the other resource takes its role. */
   @FormerName("entering")
   public List<String> actionsTakingRole() {
     return nextRole == Role.PROMOTED
-        ? List.of("promote")
-        : nextRole == Role.UNPROMOTED ? List.of("start", "demote") : List.of("start");
+        ? Task.texts(Task.PROMOTE)
+        : nextRole == Role.UNPROMOTED
+            ? Task.texts(Task.START, Task.DEMOTE)
+            : Task.texts(Task.START);
   }
 }

@@ -40,6 +40,9 @@ public record CloneOptions(
     List<InstanceCriterion> placementCriteria,
     List<PromotionCriterion> promotionCriteria,
     int defaultPromotionScore) {
+  /** The default promotion score that keeps an instance from being promoted. */
+  public static final int NOT_PROMOTED = -1;
+
   /** Creates options with the usual promotion, for bundles and for rules of the first release. */
   public CloneOptions(
       String resource,
@@ -67,6 +70,6 @@ public record CloneOptions(
         sendsNotifications,
         List.of(InstanceCriterion.values()),
         List.of(PromotionCriterion.values()),
-        -1);
+        NOT_PROMOTED);
   }
 }

@@ -66,22 +66,34 @@ public record Colocation(
         score.isInfinity());
   }
 
+  /** It applies to all roles, and has influence unless {@code withInfluence(false)} follows. */
+  public static Colocation of(
+      String id, String dependent, String primary, String nodeAttribute, Score score) {
+    return new Colocation(id, dependent, null, primary, null, nodeAttribute, score, true);
+  }
+
+  /** Returns this colocation with or without influence. */
+  public Colocation withInfluence(boolean influence) {
+    return copy(influence, pull, primaryMakesWay, dependentNeedsPrimary);
+  }
+
   /** Returns this colocation with another pull. */
   public Colocation withPull(Score pull) {
-    return copy(pull, primaryMakesWay, dependentNeedsPrimary);
+    return copy(influence, pull, primaryMakesWay, dependentNeedsPrimary);
   }
 
   /** Returns this colocation with a primary that makes way or not. */
   public Colocation withPrimaryMakingWay(boolean primaryMakesWay) {
-    return copy(pull, primaryMakesWay, dependentNeedsPrimary);
+    return copy(influence, pull, primaryMakesWay, dependentNeedsPrimary);
   }
 
   /** Returns this colocation with a dependent that needs the primary to start or not. */
   public Colocation withPrimaryNeeded(boolean dependentNeedsPrimary) {
-    return copy(pull, primaryMakesWay, dependentNeedsPrimary);
+    return copy(influence, pull, primaryMakesWay, dependentNeedsPrimary);
   }
 
-  private Colocation copy(Score pull, boolean primaryMakesWay, boolean dependentNeedsPrimary) {
+  private Colocation copy(
+      boolean influence, Score pull, boolean primaryMakesWay, boolean dependentNeedsPrimary) {
     return new Colocation(
         id,
         dependent,

@@ -9,4 +9,13 @@ import dev.drover.model.FormerName;
  * @param afterPosition the position of the last history whose failures count; −1 if none do
  */
 @FormerName("GivenUp")
-public record FailuresMaskedByNodeFailure(String node, @FormerName("since") int afterPosition) {}
+public record FailuresMaskedByNodeFailure(String node, @FormerName("since") int afterPosition) {
+  public static FailuresMaskedByNodeFailure allOn(String node) {
+    return new FailuresMaskedByNodeFailure(node, -1);
+  }
+
+  /** The failures of that history are masked, too. */
+  public static FailuresMaskedByNodeFailure beginningWith(String node, int historyPosition) {
+    return new FailuresMaskedByNodeFailure(node, historyPosition - 1);
+  }
+}

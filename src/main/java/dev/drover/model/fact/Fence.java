@@ -8,8 +8,7 @@ import dev.drover.model.FormerName;
  * @param node the node's id
  * @param action {@code reboot} or {@code off}
  * @param reason the reason as reports and explanations show it
- * @param reasonRank the rank of the reason: the lowest one is reported, and ranks below 1 000 000
- *     come from reports of nodes
+ * @param reasonRank as in {@link Unclean}
  * @param historyPosition the position of the history that gives the reason; the lowest one comes
  *     first among reasons of the same rank
  */
@@ -20,7 +19,7 @@ public record Fence(
     @FormerName("rank") int reasonRank,
     int historyPosition) {
   @FormerName("LATER")
-  private static final int FIRST_DERIVED_RANK = 1_000_000;
+  private static final int FIRST_DERIVED_RANK = ReasonRank.DERIVED;
 
   /** Fences a node for a reason that is not in a history. */
   public Fence(String node, String action, String reason, int reasonRank) {

@@ -19,4 +19,14 @@ public record GroupMemberOrder(
     String previous,
     @FormerName("place") int position,
     boolean ordered,
-    boolean promotable) {}
+    boolean promotable) {
+  public static GroupMemberOrder inOrder(
+      String member, String group, String previous, int position, boolean promotable) {
+    return new GroupMemberOrder(member, group, previous, position, true, promotable);
+  }
+
+  public static GroupMemberOrder inAnyOrder(
+      String member, String group, String previous, int position, boolean promotable) {
+    return new GroupMemberOrder(member, group, previous, position, false, promotable);
+  }
+}

@@ -13,4 +13,12 @@ import dev.drover.model.FormerName;
 public record GuestNodeNotProbed(
     String node,
     @FormerName("resource") String launcher,
-    @FormerName("stops") boolean launcherStops) {}
+    @FormerName("stops") boolean launcherStops) {
+  public static GuestNodeNotProbed whileLauncherIsDown(String node, String launcher) {
+    return new GuestNodeNotProbed(node, launcher, false);
+  }
+
+  public static GuestNodeNotProbed whileLauncherStops(String node, String launcher) {
+    return new GuestNodeNotProbed(node, launcher, true);
+  }
+}

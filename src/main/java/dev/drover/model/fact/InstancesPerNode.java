@@ -10,5 +10,13 @@ import dev.drover.model.FormerName;
  * @param unique whether the instances differ from each other
  */
 @FormerName("Spread")
-public record InstancesPerNode(
-    String resource, int nodeMax, @FormerName("differ") boolean unique) {}
+public record InstancesPerNode(String resource, int nodeMax, @FormerName("differ") boolean unique) {
+  public static InstancesPerNode ofUniqueClone(String resource, int nodeMax) {
+    return new InstancesPerNode(resource, nodeMax, true);
+  }
+
+  /** Its instances never share a node. */
+  public static InstancesPerNode ofAnonymousClone(String resource) {
+    return new InstancesPerNode(resource, 1, false);
+  }
+}

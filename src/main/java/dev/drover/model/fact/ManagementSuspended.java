@@ -10,4 +10,13 @@ import dev.drover.model.FormerName;
  */
 @FormerName("LeftAlone")
 public record ManagementSuspended(
-    String resource, @FormerName("maintenance") boolean byMaintenance) {}
+    String resource, @FormerName("maintenance") boolean byMaintenance) {
+  /** Maintenance is not the reason. */
+  public static ManagementSuspended of(String resource) {
+    return new ManagementSuspended(resource, false);
+  }
+
+  public static ManagementSuspended forMaintenance(String resource) {
+    return new ManagementSuspended(resource, true);
+  }
+}

@@ -11,4 +11,13 @@ import dev.drover.model.FormerName;
  * @param alreadyBegun whether {@code migrate_to} has succeeded before this transition
  */
 public record Migrate(
-    String resource, String source, String target, @FormerName("underWay") boolean alreadyBegun) {}
+    String resource, String source, String target, @FormerName("underWay") boolean alreadyBegun) {
+  public static Migrate of(String resource, String source, String target) {
+    return new Migrate(resource, source, target, false);
+  }
+
+  /** Only {@code migrate_from} is left to do. */
+  public static Migrate resumed(String resource, String source, String target) {
+    return new Migrate(resource, source, target, true);
+  }
+}

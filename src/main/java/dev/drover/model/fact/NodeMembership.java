@@ -17,6 +17,11 @@ import dev.drover.model.FormerName;
 @FormerName("Membership")
 public record NodeMembership(
     String node, long memberSince, long onlineSince, String join, String expected) {
+  /** Whether the node has ever reported. */
+  public boolean hasReported() {
+    return memberSince >= 0;
+  }
+
   /** Whether the node is in the cluster. */
   public boolean isMember() {
     return memberSince > 0;

@@ -9,4 +9,12 @@ import dev.drover.model.FormerName;
  * @param fenceable whether the node can be fenced instead
  */
 @FormerName("AwaitedReturn")
-public record NodeReturnAwaited(String node, boolean fenceable) {}
+public record NodeReturnAwaited(String node, boolean fenceable) {
+  public static NodeReturnAwaited orFencing(String node) {
+    return new NodeReturnAwaited(node, true);
+  }
+
+  public static NodeReturnAwaited withoutFencing(String node) {
+    return new NodeReturnAwaited(node, false);
+  }
+}

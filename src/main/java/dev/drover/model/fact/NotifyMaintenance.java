@@ -9,4 +9,12 @@ import dev.drover.model.FormerName;
  * @param begins true if maintenance begins, false if it ends
  */
 @FormerName("TellMaintenance")
-public record NotifyMaintenance(String node, boolean begins) {}
+public record NotifyMaintenance(String node, boolean begins) {
+  public static NotifyMaintenance ofBegin(String node) {
+    return new NotifyMaintenance(node, true);
+  }
+
+  public static NotifyMaintenance ofEnd(String node) {
+    return new NotifyMaintenance(node, false);
+  }
+}

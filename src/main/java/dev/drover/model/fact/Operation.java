@@ -2,6 +2,7 @@ package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
 import dev.drover.model.Role;
+import dev.drover.model.task.Task;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -42,9 +43,8 @@ public record Operation(
   /** Whether an operation of this name may have an interval, because it changes no state. */
   @FormerName("mayRecur")
   public boolean canRecur() {
-    return switch (name) {
-      case "start", "stop", "promote", "demote", "reload-agent", "migrate_to", "migrate_from" ->
-          false;
+    return switch (Task.find(name)) {
+      case START, STOP, PROMOTE, DEMOTE, RELOAD_AGENT, MIGRATE_TO, MIGRATE_FROM -> false;
       default -> true;
     };
   }

@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.task.Task;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +37,7 @@ public record OrderPair(
   /** Whether the first action is a start or a promotion. */
   @FormerName("isFirstUp")
   public boolean isFirstStartOrPromote() {
-    return "start".equals(firstAction) || "promote".equals(firstAction);
+    return Task.START.matches(firstAction) || Task.PROMOTE.matches(firstAction);
   }
 
   /** Says how strongly the second action depends on the first. */

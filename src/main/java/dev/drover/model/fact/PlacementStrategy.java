@@ -36,6 +36,24 @@ public record PlacementStrategy(
         capacityCounts ? List.of(ResourceCriterion.values()) : null);
   }
 
+  public static PlacementStrategy withinCapacity(
+      Score minimumScore,
+      CapacityScope capacityScope,
+      List<NodeCriterion> nodeCriteria,
+      List<ResourceCriterion> resourceCriteria) {
+    return new PlacementStrategy(minimumScore, true, capacityScope, nodeCriteria, resourceCriteria);
+  }
+
+  /** Only capacities that rules limit count. */
+  public static PlacementStrategy ignoringCapacity(
+      Score minimumScore,
+      CapacityScope capacityScope,
+      List<NodeCriterion> nodeCriteria,
+      List<ResourceCriterion> resourceCriteria) {
+    return new PlacementStrategy(
+        minimumScore, false, capacityScope, nodeCriteria, resourceCriteria);
+  }
+
   private static List<NodeCriterion> criteria(
       boolean prefersFreeCapacity, boolean prefersFewerResources) {
     List<NodeCriterion> criteria = new ArrayList<>();

@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.task.Task;
 
 /**
  * Describes one recorded half of a live migration, and newer results on both nodes. The halves are
@@ -39,7 +40,7 @@ public record RecordedMigration(
   /** Whether this is the half on the source. */
   @FormerName("isDeparture")
   public boolean isMigrateTo() {
-    return result.operation().equals("migrate_to");
+    return Task.MIGRATE_TO.matches(result.operation());
   }
 
   /** Whether newer results on both nodes replace this one. */

@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.task.Task;
 
 /**
  * Describes the last recorded result of one operation on one node.
@@ -16,10 +17,13 @@ import dev.drover.model.FormerName;
  * @param order the position in the history by time, from 0
  * @param operation the operation's name; {@code probe} for a monitor that does not recur
  * @param intervalMs the interval in milliseconds; 0 if it does not recur
- * @param status the execution status: −1 pending, 0 done, 1 cancelled, 2 timeout, 3 not supported,
- *     4 error, 5 hard error, 6 fatal error, 7 not installed, 8 not connected, 9 invalid, 10 no
- *     fencing device, 11 no secrets
- * @param rc the exit code of the agent; 190 is read as 0 and 191 as 8, except after a stop
+ * @param status the execution status, named in {@code OperationResult}: −1 PENDING, 0 DONE, 1
+ *     CANCELLED, 2 TIMEOUT, 3 NOT_SUPPORTED, 4 ERROR, 5 HARD_ERROR, 6 FATAL_ERROR, 7 NOT_INSTALLED,
+ *     8 NOT_CONNECTED, 9 INVALID, 10 NO_FENCING_DEVICE, 11 NO_SECRETS
+ * @param rc the exit code of the agent, named in {@code OcfExitCode}: 0 OK, 1 GENERIC_ERROR, 2
+ *     INVALID_ARGUMENTS, 3 NOT_SUPPORTED, 4 NO_PERMISSION, 5 NOT_INSTALLED, 6 NOT_CONFIGURED, 7
+ *     NOT_RUNNING, 8 PROMOTED, 9 FAILED_PROMOTED; 190 is read as 0 and 191 as 8, except after a
+ *     stop
  * @param expected the expected exit code; −1 if unknown
  * @param changedAt the time of the last change in seconds since 1970; 0 if unknown
  * @param lastFailure whether this is the record that keeps the last failure
@@ -65,7 +69,7 @@ public record RecordedResult(
 
   /** Whether the operation is a monitor that does not recur. */
   public boolean isProbe() {
-    return operation.equals("probe");
+    return Task.PROBE.matches(operation);
   }
 
   /** Whether the operation is a probe that found out the state of the resource. */
@@ -75,7 +79,7 @@ public record RecordedResult(
 
   /** Whether the operation is a probe or a recurring monitor. */
   public boolean isMonitor() {
-    return isProbe() || operation.equals("monitor");
+    return isProbe() || Task.MONITOR.matches(operation);
   }
 
   /** Whether the operation is a probe outside of a bundle that could not run. */
@@ -90,7 +94,7 @@ public record RecordedResult(
    */
   public boolean mayLeaveActive() {
     boolean absent = status == 0 && rc == 7;
-    return changesState() && !operation.equals("stop") && status != 7 && !absent;
+    return changesState() && !Task.STOP.matches(operation) && status != 7 && !absent;
   }
 
   /** Whether the result of the operation shows the state of the resource. */
@@ -104,16 +108,8 @@ public record RecordedResult(
   }
 
   private static boolean changesState(String operation) {
-    return switch (operation) {
-      case "probe",
-          "monitor",
-          "asyncmon",
-          "start",
-          "stop",
-          "promote",
-          "demote",
-          "migrate_to",
-          "migrate_from" ->
+    return switch (Task.find(operation)) {
+      case PROBE, MONITOR, ASYNC_MONITOR, START, STOP, PROMOTE, DEMOTE, MIGRATE_TO, MIGRATE_FROM ->
           true;
       default -> false;
     };

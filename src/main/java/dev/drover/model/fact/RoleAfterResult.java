@@ -26,4 +26,14 @@ public record RoleAfterResult(
     DEMOTION,
     ALL
   }
+
+  /** The role replaces the one that is known. */
+  public static RoleAfterResult exactly(RecordedResult result, Role role, Clears clears) {
+    return new RoleAfterResult(result, role, false, clears);
+  }
+
+  /** A higher role that is already known is kept. */
+  public static RoleAfterResult noLowerThan(RecordedResult result, Role role, Clears clears) {
+    return new RoleAfterResult(result, role, true, clears);
+  }
 }

@@ -7,4 +7,13 @@ package dev.drover.model.fact;
  * @param node the node's id
  * @param mustSucceed whether the start is impossible if the fencing is; only starts wait then
  */
-public record StartsAfterFencing(String resource, String node, boolean mustSucceed) {}
+public record StartsAfterFencing(String resource, String node, boolean mustSucceed) {
+  /** The fencing must succeed. */
+  public static StartsAfterFencing mandatory(String resource, String node) {
+    return new StartsAfterFencing(resource, node, true);
+  }
+
+  public static StartsAfterFencing optional(String resource, String node) {
+    return new StartsAfterFencing(resource, node, false);
+  }
+}

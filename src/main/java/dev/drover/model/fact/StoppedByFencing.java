@@ -7,4 +7,12 @@ package dev.drover.model.fact;
  * @param node the node's id
  * @param confirmed whether it counts as stopped only after the fencing has succeeded
  */
-public record StoppedByFencing(String resource, String node, boolean confirmed) {}
+public record StoppedByFencing(String resource, String node, boolean confirmed) {
+  public static StoppedByFencing onceConfirmed(String resource, String node) {
+    return new StoppedByFencing(resource, node, true);
+  }
+
+  public static StoppedByFencing withoutConfirmation(String resource, String node) {
+    return new StoppedByFencing(resource, node, false);
+  }
+}

@@ -10,4 +10,13 @@ import dev.drover.model.FormerName;
  * @param hasLeft whether it left the cluster, so that {@code priority-fencing-delay} applies
  */
 @FormerName("Suspect")
-public record Suspected(String node, String reason, @FormerName("lost") boolean hasLeft) {}
+public record Suspected(String node, String reason, @FormerName("lost") boolean hasLeft) {
+  /** The node has not left the cluster. */
+  public static Suspected because(String node, String reason) {
+    return new Suspected(node, reason, false);
+  }
+
+  public static Suspected afterLeaving(String node, String reason) {
+    return new Suspected(node, reason, true);
+  }
+}

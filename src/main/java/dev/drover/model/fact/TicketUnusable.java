@@ -9,4 +9,12 @@ import dev.drover.model.FormerName;
  * @param revoked whether it is revoked; otherwise it is in standby
  */
 @FormerName("TicketMissing")
-public record TicketUnusable(String ticket, @FormerName("lost") boolean revoked) {}
+public record TicketUnusable(String ticket, @FormerName("lost") boolean revoked) {
+  public static TicketUnusable byRevocation(String ticket) {
+    return new TicketUnusable(ticket, true);
+  }
+
+  public static TicketUnusable byStandby(String ticket) {
+    return new TicketUnusable(ticket, false);
+  }
+}

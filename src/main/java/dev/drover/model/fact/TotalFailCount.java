@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.Score;
 
 /**
  * States how many failures count against a resource on a node, including those of resources inside
@@ -11,4 +12,9 @@ import dev.drover.model.FormerName;
  * @param count the number of failures
  */
 @FormerName("FailureTotal")
-public record TotalFailCount(String resource, String node, int count) {}
+public record TotalFailCount(String resource, String node, int count) {
+  /** Whether the count has reached {@code INFINITY}. */
+  public boolean isInfinite() {
+    return count >= Score.INFINITY.value();
+  }
+}

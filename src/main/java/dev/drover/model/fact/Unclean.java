@@ -8,7 +8,9 @@ import dev.drover.model.FormerName;
  *
  * @param node the node's id
  * @param reason the reason as reports and explanations show it
- * @param reasonRank the rank of the reason: the lowest one is reported
+ * @param reasonRank the lowest rank is reported. {@link ReasonRank} names some, from {@code
+ *     NODE_REPORT} (0) and {@code HISTORY} (1) to {@code DERIVED} (1 000 000), which is the first
+ *     that does not come from reports.
  * @param hasLeft whether it left the cluster, so that {@code priority-fencing-delay} applies
  * @param historyPosition the position of the history that gives the reason; the lowest one comes
  *     first among reasons of the same rank
@@ -22,5 +24,14 @@ public record Unclean(
   /** Makes a node unclean for a reason that is not in a history. */
   public Unclean(String node, String reason, int reasonRank, boolean hasLeft) {
     this(node, reason, reasonRank, hasLeft, 0);
+  }
+
+  /** The node has not left the cluster. */
+  public static Unclean because(String node, String reason, int reasonRank) {
+    return new Unclean(node, reason, reasonRank, false);
+  }
+
+  public static Unclean byHistory(String node, String reason, int reasonRank, int historyPosition) {
+    return new Unclean(node, reason, reasonRank, false, historyPosition);
   }
 }

@@ -12,4 +12,13 @@ import dev.drover.model.FormerName;
  */
 @FormerName("ForcedStop")
 public record UnconditionalStop(
-    String resource, String node, @FormerName("leftover") boolean afterMigration) {}
+    String resource, String node, @FormerName("leftover") boolean afterMigration) {
+  /** The stop affects the resource on other nodes, too. */
+  public static UnconditionalStop of(String resource, String node) {
+    return new UnconditionalStop(resource, node, false);
+  }
+
+  public static UnconditionalStop ofMigrationRemains(String resource, String node) {
+    return new UnconditionalStop(resource, node, true);
+  }
+}

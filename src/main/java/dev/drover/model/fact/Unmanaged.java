@@ -10,4 +10,13 @@ import dev.drover.model.FormerName;
  * @param byMaintenance whether maintenance is the reason
  */
 public record Unmanaged(
-    String resource, String baseName, @FormerName("maintenance") boolean byMaintenance) {}
+    String resource, String baseName, @FormerName("maintenance") boolean byMaintenance) {
+  /** Maintenance is not the reason. */
+  public static Unmanaged of(String resource, String baseName) {
+    return new Unmanaged(resource, baseName, false);
+  }
+
+  public static Unmanaged forMaintenance(String resource, String baseName) {
+    return new Unmanaged(resource, baseName, true);
+  }
+}

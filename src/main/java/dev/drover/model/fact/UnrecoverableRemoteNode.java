@@ -7,7 +7,7 @@ import dev.drover.model.FormerName;
  *
  * @param node the node's id
  * @param reason the reason as reports and explanations show it
- * @param reasonRank the rank of the reason: the lowest one is reported
+ * @param reasonRank as in {@link Unclean}
  */
 @FormerName("Abandoned")
 public record UnrecoverableRemoteNode(

@@ -9,4 +9,9 @@ import dev.drover.model.FormerName;
  * @param millis the time in milliseconds; below 0 for as long as the watchdog needs
  */
 @FormerName("WatchdogTime")
-public record WatchdogTimeout(long millis) {}
+public record WatchdogTimeout(long millis) {
+  /** Fencing waits as long as the watchdog needs. */
+  public static WatchdogTimeout automatic() {
+    return new WatchdogTimeout(-1);
+  }
+}

@@ -1,5 +1,7 @@
 package dev.drover.model.plan;
 
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +29,7 @@ public record Action(
     ExecutorKind kind,
     String key,
     @Nullable String resource,
-    String task,
+    TaskName task,
     long intervalMs,
     @Nullable String node,
     boolean required,
@@ -51,20 +53,14 @@ public record Action(
   /** The parameter with the names of the resources that keep running when their node shuts down. */
   public static final String LEFT_RUNNING = "left_running";
 
-  /**
-   * The task that informs remote and guest nodes about their maintenance. Its parameters map node
-   * names to {@code true} if maintenance begins, and to {@code false} if it ends.
-   */
-  public static final String UPDATE_MAINTENANCE = "maintenance_nodes";
-
   /** Returns whether the action changes nothing: pseudo actions and notifications do not. */
   public boolean isWithoutEffect() {
-    return kind == ExecutorKind.PSEUDO || task.equals("notify");
+    return kind == ExecutorKind.PSEUDO || task == Task.NOTIFY;
   }
 
   /** Returns whether the action is a monitor that runs once. */
   public boolean isProbe() {
-    return task.equals("monitor") && intervalMs == 0;
+    return task == Task.MONITOR && intervalMs == 0;
   }
 
   /** Returns the names of the resources that keep running when their node shuts down. */

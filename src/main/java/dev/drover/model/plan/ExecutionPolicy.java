@@ -1,6 +1,7 @@
 package dev.drover.model.plan;
 
 import dev.drover.model.fact.ExecutionLimitKind;
+import dev.drover.model.task.TaskName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,8 @@ public record ExecutionPolicy(
     Duration fencingTimeout,
     Duration watchdogTimeout,
     Duration recheckInterval,
-    Set<String> fatalTasks,
-    Set<String> lastTasks,
+    Set<TaskName> fatalTasks,
+    Set<TaskName> lastTasks,
     UnmanagedResources unmanaged,
     Map<String, Duration> quorumGrace,
     Map<String, List<List<String>>> fencingLevels,
@@ -45,8 +46,8 @@ public record ExecutionPolicy(
       Duration fencingTimeout,
       Duration watchdogTimeout,
       Duration recheckInterval,
-      Set<String> fatalTasks,
-      Set<String> lastTasks) {
+      Set<TaskName> fatalTasks,
+      Set<TaskName> lastTasks) {
     this(
         limits,
         fencingTimeout,

@@ -1,5 +1,7 @@
 package dev.drover.model.plan;
 
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,9 +14,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param task one of {@link #TASKS}
  */
-public record Notification(boolean isPost, String task) {
+public record Notification(boolean isPost, TaskName task) {
   /** The tasks that instances are notified of, in the order in which a clone performs them. */
-  public static final List<String> TASKS = List.of("demote", "stop", "start", "promote");
+  public static final List<TaskName> TASKS =
+      List.of(Task.DEMOTE, Task.STOP, Task.START, Task.PROMOTE);
 
   private static final String PREFIX = "notify_";
   private static final String TYPE = "notify_type";
@@ -22,13 +25,13 @@ public record Notification(boolean isPost, String task) {
   private static final String KEY_TYPE = "notify_key_type";
   private static final String KEY_OPERATION = "notify_key_operation";
   private static final Set<String> NO_VARIABLES = Set.of(TYPE, OPERATION, KEY_TYPE, KEY_OPERATION);
-  private static final Map<String, String> COMPLETIONS =
-      Map.of("demote", "demoted", "stop", "stopped", "start", "running", "promote", "promoted");
 
   /** Reads the parameters of an action or agent call; returns null if it is not a notification. */
   public static @Nullable Notification of(Map<String, String> parameters) {
     String task = parameters.get(OPERATION);
-    return task == null ? null : new Notification("post".equals(parameters.get(TYPE)), task);
+    return task == null
+        ? null
+        : new Notification("post".equals(parameters.get(TYPE)), TaskName.of(task));
   }
 
   /** Returns the parameters that list the instances of a clone by role and by planned task. */
@@ -50,9 +53,9 @@ public record Notification(boolean isPost, String task) {
   public Map<String, String> parameters() {
     Map<String, String> parameters = new LinkedHashMap<>();
     parameters.put(KEY_TYPE, type());
-    parameters.put(KEY_OPERATION, isPost ? COMPLETIONS.getOrDefault(task, task) : task);
+    parameters.put(KEY_OPERATION, (isPost ? task.end() : task).text());
     parameters.put(TYPE, type());
-    parameters.put(OPERATION, task);
+    parameters.put(OPERATION, task.text());
     return parameters;
   }
 

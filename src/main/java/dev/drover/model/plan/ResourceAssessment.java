@@ -3,6 +3,8 @@ package dev.drover.model.plan;
 import dev.drover.model.AgentId;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -16,21 +18,16 @@ import org.jspecify.annotations.Nullable;
  * @param role the highest role on any node
  * @param removed whether the resource is in the history but no longer configured
  * @param blocked whether the resource stays untouched after a failure
- * @param failureIgnored whether the resource failed, but its failures are ignored
+ * @param pending the operation that is in progress; null if there is none
  * @param unique whether this is a globally unique clone or one of its instances
  * @param promotable whether this is a promotable clone, or a bundle with one
  * @param targetRole the configured role; null if there is none
- * @param pendingOperation the pending operation, such as {@code Starting}; null if there is none
  * @param lockedTo the node for which a shutdown lock reserves the resource, or null
  * @param activeOn the nodes on which the resource is active; the first one counts as its current
  *     node
  * @param roles the role on each of those nodes, in the order in which they were found
- * @param failedOn the nodes on which the resource counts as failed
  * @param historyName the name in node histories, for instances of anonymous clones and for removed
  *     resources; null if it equals the id or there is no history
- * @param stopsOnFailure whether a failure makes the resource stop, and not only demote or continue
- * @param pendingNode the node of the pending operation; null if there is none
- * @param failedProbes the exit codes of failed probes, by node; for a clone, those of its instances
  * @param nodesWithoutInstance the nodes that reports list as without an active instance of a clone
  * @param bundle the replicas of a bundle; otherwise null
  */
@@ -44,20 +41,15 @@ public record ResourceAssessment(
     boolean managed,
     boolean maintenance,
     boolean blocked,
-    boolean failed,
-    boolean failureIgnored,
+    FailureAssessment failures,
+    @Nullable OperationAssessment pending,
     boolean unique,
     boolean promotable,
     @Nullable Role targetRole,
-    @Nullable String pendingOperation,
     @Nullable String lockedTo,
     List<String> activeOn,
     Map<String, Role> roles,
-    List<String> failedOn,
     @Nullable String historyName,
-    boolean stopsOnFailure,
-    @Nullable String pendingNode,
-    Map<String, Integer> failedProbes,
     List<String> nodesWithoutInstance,
     @Nullable BundleAssessment bundle,
     List<ResourceAssessment> members) {
@@ -68,7 +60,21 @@ public record ResourceAssessment(
 
   /** Returns whether a start is in progress. The resource counts as active where it starts. */
   public boolean isStarting() {
-    return "Starting".equals(pendingOperation);
+    return pending != null && pending.task() == Task.START;
+  }
+
+  /** Returns the word for the pending operation, such as {@code Starting}, or null. */
+  public @Nullable String pendingOperation() {
+    return pending == null ? null : pending.label();
+  }
+
+  /** Returns the node of the pending operation; null if there is none. */
+  public @Nullable String pendingNode() {
+    return pending == null ? null : pending.node();
+  }
+
+  public boolean failed() {
+    return failures.failed();
   }
 
   /** Returns the name to show. The id of a removed resource may also belong to a configured one. */
@@ -112,5 +118,36 @@ public record ResourceAssessment(
         String container,
         @Nullable String connection,
         @Nullable String service) {}
+  }
+
+  /**
+   * Describes the failures of a resource.
+   *
+   * @param ignored whether the resource failed, but its failures are ignored
+   * @param mustStop whether a failure makes the resource stop, and not only demote or continue
+   * @param nodes the nodes on which the resource counts as failed
+   * @param probes the exit codes of failed probes, by node; for a clone, those of its instances
+   */
+  public record FailureAssessment(
+      boolean failed,
+      boolean ignored,
+      boolean mustStop,
+      List<String> nodes,
+      Map<String, Integer> probes) {}
+
+  /** Describes an operation that is in progress on a node. */
+  public record OperationAssessment(TaskName task, String node) {
+    /** Returns the word that reports show; null if they do not show this task. */
+    public @Nullable String label() {
+      return switch (task.known()) {
+        case START -> "Starting";
+        case STOP -> "Stopping";
+        case MIGRATE_TO, MIGRATE_FROM -> "Migrating";
+        case PROMOTE -> "Promoting";
+        case DEMOTE -> "Demoting";
+        case MONITOR -> "Monitoring";
+        default -> null;
+      };
+    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.drover.model.status;
 
 import dev.drover.model.StoredName;
+import dev.drover.model.fact.ValueParser;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -148,13 +149,57 @@ public record NodeState(
         privateAttributes);
   }
 
+  /** Returns a copy with another membership. */
+  public NodeState withMembership(ReportedMembership membership) {
+    return new NodeState(
+        id,
+        name,
+        remote,
+        membership.membershipStatus,
+        membership.daemonStatus,
+        membership.join,
+        membership.expected,
+        flags,
+        attributes,
+        utilization,
+        history,
+        privateAttributes);
+  }
+
+  // A name that begins with "is" would add a field to messages and data files.
+  /** Returns whether the node is in the cluster at present. */
+  public boolean belongsToCluster() {
+    return membershipStatus != null
+        && (ValueParser.isTrue(membershipStatus) || ValueParser.parseLong(membershipStatus, 0) > 0);
+  }
+
+  /** Returns whether the daemon was online when the node was last reachable. */
+  public boolean hadDaemonOnline() {
+    return ReportedMembership.ONLINE.daemonStatus.equals(daemonStatus);
+  }
+
+  /** Returns whether the node has joined, and was neither shut down nor fenced since. */
+  public boolean shouldBeUp() {
+    return ReportedMembership.ONLINE.expected.equals(expected);
+  }
+
+  /** Returns whether the node left the cluster without being shut down or fenced. */
+  public boolean wasLost() {
+    return ReportedMembership.LOST.membershipStatus.equals(membershipStatus) && shouldBeUp();
+  }
+
+  /** Returns whether the node was shut down or fenced. */
+  public boolean wentOffline() {
+    return ReportedMembership.OFFLINE.expected.equals(expected) && !belongsToCluster();
+  }
+
   /** Returns whether the node left the cluster while services kept running. */
   public boolean hasLeftWithRunningResources() {
     // The flag alone is not enough: members with an older release keep it when the node returns or
     // is lost later.
     return flags.containsKey(LEFT_RUNNING)
-        && "down".equals(expected)
-        && "false".equals(membershipStatus)
+        && wentOffline()
+        && ReportedMembership.OFFLINE.membershipStatus.equals(membershipStatus)
         && !history.isEmpty();
   }
 

@@ -1,5 +1,6 @@
 package dev.drover.model.status;
 
+import dev.drover.model.task.TaskName;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
 public record NotificationRound(
     String id,
     String cloneId,
-    String task,
+    TaskName task,
     Map<String, String> variables,
     List<Instance> targets,
     List<Instance> participants,

@@ -1,5 +1,7 @@
 package dev.drover.model.status;
 
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.util.Optional;
 
 /** The exit codes of OCF resource agents, in which the results of all agents are recorded. */
@@ -26,6 +28,9 @@ public final class OcfExitCode {
   /** The resource runs in the promoted role. */
   public static final int PROMOTED = 8;
 
+  /** The resource has failed in the promoted role. */
+  public static final int FAILED_PROMOTED = 9;
+
   /** The resource runs, but may fail soon. */
   public static final int DEGRADED = 190;
 
@@ -38,10 +43,10 @@ public final class OcfExitCode {
    * Returns the healthy counterpart of a degraded result, and any other exit code as it is. A stop
    * has no degraded result, because the service would still run.
    */
-  public static int withoutDegraded(String operation, int code) {
+  public static int withoutDegraded(TaskName operation, int code) {
     return switch (code) {
-      case DEGRADED -> operation.equals("stop") ? code : OK;
-      case DEGRADED_PROMOTED -> operation.equals("stop") ? code : PROMOTED;
+      case DEGRADED -> operation == Task.STOP ? code : OK;
+      case DEGRADED_PROMOTED -> operation == Task.STOP ? code : PROMOTED;
       default -> code;
     };
   }

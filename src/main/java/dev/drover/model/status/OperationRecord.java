@@ -1,6 +1,7 @@
 package dev.drover.model.status;
 
 import dev.drover.model.StoredName;
+import dev.drover.model.task.TaskName;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param intervalMs the interval in milliseconds; 0 if the operation does not recur
  * @param callId the number on the node, which is higher for later operations; −1 if the operation
  *     is pending
- * @param status −1 pending, 0 done, 1 cancelled, 2 timeout, 3 not supported, 4 error, 5 hard error,
- *     6 fatal error, 7 not installed, 8 not connected, 9 invalid, 10 no fencing device, 11 no
- *     secrets
+ * @param status a constant of {@link OperationResult}, such as {@code DONE}
  * @param exitCode the exit code of the agent
  * @param expectedExitCode the expected exit code; −1 if unknown
  * @param transitionKey the origin of the operation, as {@code action:transition:expected:uuid};
@@ -32,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public record OperationRecord(
     String id,
     String key,
-    String operation,
+    TaskName operation,
     long intervalMs,
     int callId,
     int status,
@@ -52,11 +51,6 @@ public record OperationRecord(
    * The attribute of a resource's latest record that names the stop or demotion that is running.
    */
   private static final String FOLLOWED_BY = "followed-by";
-
-  /** Whether an operation is a part of a live migration. */
-  public static boolean isMigration(String operation) {
-    return operation.equals("migrate_to") || operation.equals("migrate_from");
-  }
 
   // A name that begins with "is" would add a field to messages and data files.
 
@@ -82,14 +76,15 @@ public record OperationRecord(
    * Returns the task that has begun and has no result yet: this one, or a stop or demotion after
    * it. Returns null if there is none.
    */
-  public @Nullable String runningTask() {
-    return attributes.getOrDefault(FOLLOWED_BY, awaitsResult() ? operation : null);
+  public @Nullable TaskName runningTask() {
+    String next = attributes.get(FOLLOWED_BY);
+    return next != null ? TaskName.of(next) : awaitsResult() ? operation : null;
   }
 
   /** Returns this record with the stop or demotion that has begun after it; null removes that. */
-  public OperationRecord followedBy(@Nullable String task) {
+  public OperationRecord followedBy(@Nullable TaskName task) {
     Map<String, String> changed = new LinkedHashMap<>(attributes);
-    changed.compute(FOLLOWED_BY, (name, previous) -> task);
+    changed.compute(FOLLOWED_BY, (name, previous) -> task == null ? null : task.text());
     return withAttributes(changed);
   }
 
@@ -115,6 +110,6 @@ public record OperationRecord(
 
   /** Whether this is a failed live migration, which is not recorded as the last failure. */
   public boolean recordsFailedMigration() {
-    return isMigration(operation) && exitCode != OcfExitCode.OK;
+    return operation.isMigration() && exitCode != OcfExitCode.OK;
   }
 }

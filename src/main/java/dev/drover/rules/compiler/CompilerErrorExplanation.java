@@ -42,7 +42,8 @@ record CompilerErrorExplanation(
           messagePattern(
               "Unable to resolve ObjectType '([\\w.]+)'", CompilerErrorExplanation::unknownType),
           messagePattern(
-              "(\\w+) cannot be resolved to a type", CompilerErrorExplanation::unknownType),
+              "(\\w+) cannot be resolved(?: to a type|(?! to| or))",
+              CompilerErrorExplanation::unknownType),
           messagePattern(
               "Error importing : '([\\w.]+)'",
               (m, c) ->

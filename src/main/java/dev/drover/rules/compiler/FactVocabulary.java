@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.net.JarURLConnection;
 import java.net.URISyntaxException;
@@ -93,7 +94,7 @@ final class FactVocabulary {
         .map(name -> "import " + name.replace('$', '.') + ";");
   }
 
-  /** Returns the components and methods without parameters that a condition on a type can use. */
+  /** Returns the components, factories and methods without parameters that a type has. */
   Set<String> memberNames(String type) {
     Set<String> members = new LinkedHashSet<>();
     find(type).ifPresent(found -> collectMembers(found, members));
@@ -116,6 +117,13 @@ final class FactVocabulary {
                     .collect(Collectors.joining(", ", "new " + type + "(", ")")));
   }
 
+  /** Returns whether a method creates a fact of its class, like {@code Standby.of}. */
+  static boolean isFactory(Method method) {
+    return Modifier.isStatic(method.getModifiers())
+        && Modifier.isPublic(method.getModifiers())
+        && method.getReturnType() == method.getDeclaringClass();
+  }
+
   private static void collectMembers(Class<?> type, Set<String> members) {
     if (type.isRecord()) {
       for (RecordComponent component : type.getRecordComponents()) {
@@ -123,8 +131,8 @@ final class FactVocabulary {
       }
     }
     Stream.of(type.getMethods())
-        .filter(
-            method -> method.getParameterCount() == 0 && method.getDeclaringClass() != Object.class)
+        .filter(method -> method.getParameterCount() == 0 || isFactory(method))
+        .filter(method -> method.getDeclaringClass() != Object.class)
         .map(Method::getName)
         .filter(name -> !name.equals("hashCode") && !name.equals("toString"))
         .sorted()
@@ -161,7 +169,11 @@ final class FactVocabulary {
   }
 
   private static void addClass(String file, Map<String, String> classes) {
-    if (file.endsWith(CLASS_SUFFIX) && !file.endsWith("package-info" + CLASS_SUFFIX)) {
+    // Rules see tasks as text, and may declare a fact of their own with the name `Task`.
+    boolean isTaskType = file.startsWith("task/");
+    if (file.endsWith(CLASS_SUFFIX)
+        && !isTaskType
+        && !file.endsWith("package-info" + CLASS_SUFFIX)) {
       String name = file.substring(0, file.length() - CLASS_SUFFIX.length()).replace('/', '.');
       // a nested class gives way to a top-level class of the same simple name
       classes.merge(

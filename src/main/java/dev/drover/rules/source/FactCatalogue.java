@@ -15,13 +15,14 @@ import java.util.Optional;
  */
 public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLists) {
   /**
-   * The packaged file. It has a line for each fact, with its fields behind it, and one for each
-   * list of values, with the values behind it.
+   * The packaged file. It has a line for each fact, with its fields and factories behind it, and
+   * one for each list of values, with the values behind it.
    */
   public static final String RESOURCE = "META-INF/drover/facts";
 
   private static final String FACT = "fact";
   private static final String FIELD = "field";
+  private static final String FACTORY = "factory";
   private static final String VALUE_LIST = "values";
   private static final String VALUE = "value";
 
@@ -54,6 +55,7 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
   static FactCatalogue parse(String text) {
     List<FactDescription> facts = new ArrayList<>();
     List<FactDescription.Field> fields = new ArrayList<>();
+    List<FactDescription.Factory> factories = new ArrayList<>();
     List<ValueList> valueLists = new ArrayList<>();
     List<ValueList.Value> values = new ArrayList<>();
     for (String line : text.lines().toList()) {
@@ -61,9 +63,11 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
       switch (cells[0]) {
         case FACT -> {
           fields = new ArrayList<>();
-          facts.add(new FactDescription(cells[1], cells[2], cells[3], fields));
+          factories = new ArrayList<>();
+          facts.add(new FactDescription(cells[1], cells[2], cells[3], fields, factories));
         }
         case FIELD -> fields.add(new FactDescription.Field(cells[1], cells[2], cells[3], cells[4]));
+        case FACTORY -> factories.add(new FactDescription.Factory(cells[1], cells[2], cells[3]));
         case VALUE_LIST -> {
           values = new ArrayList<>();
           valueLists.add(new ValueList(cells[1], cells[2], values));
@@ -82,6 +86,9 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
       append(text, FACT, fact.name(), fact.former(), fact.meaning());
       for (FactDescription.Field field : fact.fields()) {
         append(text, FIELD, field.name(), field.type(), field.former(), field.meaning());
+      }
+      for (FactDescription.Factory factory : fact.factories()) {
+        append(text, FACTORY, factory.name(), factory.parameters(), factory.meaning());
       }
     }
     for (ValueList values : valueLists) {
@@ -103,7 +110,16 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
    * @param former the name that it had in an earlier release; empty if it had none
    * @param meaning a sentence or more
    */
-  public record FactDescription(String name, String former, String meaning, List<Field> fields) {
+  public record FactDescription(
+      String name, String former, String meaning, List<Field> fields, List<Factory> factories) {
+    /**
+     * A static method that creates the fact.
+     *
+     * @param parameters their names, separated by commas
+     * @param meaning empty if the name says all
+     */
+    public record Factory(String name, String parameters, String meaning) {}
+
     /**
      * One component of a fact.
      *

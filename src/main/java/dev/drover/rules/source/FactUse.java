@@ -17,7 +17,8 @@ public record FactUse(List<RuleDescription> concludedBy, List<RuleDescription> r
   /** Finds the rules that name a fact, by its name of today or its former one. */
   public static FactUse of(FactDescription fact, RuleCatalogue catalogue) {
     String names = fact.former().isEmpty() ? fact.name() : fact.name() + "|" + fact.former();
-    Pattern use = Pattern.compile("(\\bnew\\s+)?(?<![\\w.$])(?:" + names + ")\\s*\\(");
+    Pattern use =
+        Pattern.compile("(\\bnew\\s+)?(?<![\\w.$])(?:" + names + ")\\s*(\\.\\s*\\w+\\s*)?\\(");
     List<RuleDescription> concluding = new ArrayList<>();
     List<RuleDescription> reading = new ArrayList<>();
     for (RuleDescription rule : catalogue.rules()) {
@@ -25,8 +26,10 @@ public record FactUse(List<RuleDescription> concludedBy, List<RuleDescription> r
       boolean concludes = false;
       boolean reads = false;
       while (found.find()) {
-        concludes |= found.group(1) != null;
-        reads |= found.group(1) == null;
+        // The only static methods of facts are factories.
+        boolean creates = found.group(1) != null || found.group(2) != null;
+        concludes |= creates;
+        reads |= !creates;
       }
       if (concludes) {
         concluding.add(rule);

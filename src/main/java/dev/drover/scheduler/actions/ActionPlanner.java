@@ -19,6 +19,7 @@ import dev.drover.model.fact.StopForAgentChange;
 import dev.drover.model.fact.TaskOrderInSamePlace;
 import dev.drover.model.fact.UnconditionalStop;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
 import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.assessment.EvaluatedHistories;
 import dev.drover.scheduler.facts.DecisionInput;
@@ -233,7 +234,7 @@ public final class ActionPlanner {
   private void createUnconditionalStops(ScheduledResource scheduledResource) {
     for (UnconditionalStop fact :
         actionRequests.unconditionalStops().getOrDefault(scheduledResource.id(), List.of())) {
-      actions.findOrCreate(scheduledResource, "stop", 0, fact.node(), true).migrationAbort |=
+      actions.findOrCreate(scheduledResource, Task.STOP, 0, fact.node(), true).migrationAbort |=
           fact.afterMigration();
     }
   }
@@ -244,7 +245,7 @@ public final class ActionPlanner {
       ScheduledResource scheduledResource = decisionInput.resources().find(fact.resource());
       if (scheduledResource != null) {
         ActionDraft clear =
-            actions.findOrCreate(scheduledResource, "clear_failcount", 0, fact.node(), true);
+            actions.findOrCreate(scheduledResource, Task.CLEAR_FAIL_COUNT, 0, fact.node(), true);
         clear.required = true;
         clear.addReason(fact.reason());
       }
@@ -254,7 +255,7 @@ public final class ActionPlanner {
   private void createStopForAgentChange(StopForAgentChange fact) {
     ScheduledResource scheduledResource = decisionInput.resources().find(fact.resource());
     if (scheduledResource != null) {
-      actions.findOrCreate(scheduledResource, "stop", 0, fact.node(), true);
+      actions.findOrCreate(scheduledResource, Task.STOP, 0, fact.node(), true);
     }
   }
 
@@ -267,7 +268,7 @@ public final class ActionPlanner {
     String nextNode =
         scheduledResource == null ? null : orderingInput.placementOf(scheduledResource).node();
     if (scheduledResource != null && nextNode != null) {
-      actions.findOrCreate(scheduledResource, "start", 0, nextNode, false).alwaysInGraph = true;
+      actions.findOrCreate(scheduledResource, Task.START, 0, nextNode, false).alwaysInGraph = true;
     }
   }
 
@@ -282,8 +283,7 @@ public final class ActionPlanner {
         actions.of(scheduledResource).stream()
             .filter(actionDraft -> fact.node().equals(actionDraft.node))
             .filter(
-                actionDraft ->
-                    actionDraft.task.equals("stop") || actionDraft.task.equals("monitor"))
+                actionDraft -> actionDraft.task == Task.STOP || actionDraft.task == Task.MONITOR)
             .forEach(
                 actionDraft ->
                     actionDraft.putParameter(
@@ -300,7 +300,7 @@ public final class ActionPlanner {
     for (DeleteHistoryDirectly fact : facts) {
       ScheduledResource scheduledResource = decisionInput.resources().find(fact.resource());
       if (scheduledResource != null) {
-        actions.findOrCreate(scheduledResource, "lrm_delete", 0, fact.node(), true);
+        actions.findOrCreate(scheduledResource, Task.DELETE_HISTORY, 0, fact.node(), true);
       }
     }
   }
@@ -314,13 +314,21 @@ public final class ActionPlanner {
     for (DeleteHistoryOnNode fact : facts) {
       ScheduledResource scheduledResource = decisionInput.resources().find(fact.resource());
       if (scheduledResource != null) {
-        actions.findOrCreate(scheduledResource, "delete", 0, fact.node(), true);
+        actions.findOrCreate(scheduledResource, Task.DELETE, 0, fact.node(), true);
         taskDependencies.add(
             TaskDependency.of(
-                scheduledResource, "stop", scheduledResource, "delete", DependencyType.ORDERED));
+                scheduledResource,
+                Task.STOP,
+                scheduledResource,
+                Task.DELETE,
+                DependencyType.ORDERED));
         taskDependencies.add(
             TaskDependency.of(
-                scheduledResource, "delete", scheduledResource, "start", DependencyType.ORDERED));
+                scheduledResource,
+                Task.DELETE,
+                scheduledResource,
+                Task.START,
+                DependencyType.ORDERED));
       }
     }
   }

@@ -1,6 +1,7 @@
 package dev.drover.scheduler.actions;
 
 import dev.drover.model.status.OperationRecord;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.assessment.EvaluatedHistories;
 import dev.drover.scheduler.facts.SortedHistory;
 import dev.drover.scheduler.ordering.draft.ActionRegistry;
@@ -36,7 +37,8 @@ final class ActiveMonitorAndRecoveryActions {
               ? null
               : recoveryTasks.get(entry.resource().id() + "@" + sortedHistory.node());
       if (recoveryTask != null) {
-        actions.findOrCreate(entry.resource(), recoveryTask, 0, sortedHistory.node(), true);
+        actions.findOrCreate(
+            entry.resource(), TaskName.of(recoveryTask), 0, sortedHistory.node(), true);
       }
     }
   }

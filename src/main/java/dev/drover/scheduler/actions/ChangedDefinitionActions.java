@@ -6,6 +6,8 @@ import dev.drover.model.fact.RecordedResult;
 import dev.drover.model.fact.RedoOperation;
 import dev.drover.model.fact.Reload;
 import dev.drover.model.fact.RescheduleRecurring;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.facts.DecisionInput;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
@@ -59,7 +61,7 @@ final class ChangedDefinitionActions {
       RecordedResult recordedResult = fact.result();
       actions.findOrCreate(
                   resource(fact.resource()),
-                  recordedResult.operation(),
+                  TaskName.of(recordedResult.operation()),
                   recordedResult.intervalMs(),
                   recordedResult.node(),
                   false)
@@ -86,7 +88,8 @@ final class ChangedDefinitionActions {
 
   private void createRepetition(ScheduledResource scheduledResource, RedoOperation fact) {
     ActionDraft actionDraft =
-        actions.findOrCreate(scheduledResource, fact.operation(), fact.intervalMs(), null, true);
+        actions.findOrCreate(
+            scheduledResource, TaskName.of(fact.operation()), fact.intervalMs(), null, true);
     actionDraft.required = true;
     actionDraft.reason = REASON;
   }
@@ -101,11 +104,12 @@ final class ChangedDefinitionActions {
     ActionDraft cancel =
         actions.changeToCancel(
             scheduledResource,
-            recordedResult.operation(),
+            TaskName.of(recordedResult.operation()),
             recordedResult.intervalMs(),
             recordedResult.node());
     taskDependencies.add(
-        TaskDependency.of(scheduledResource, "stop", cancel, EnumSet.of(DependencyType.ORDERED)));
+        TaskDependency.of(
+            scheduledResource, Task.STOP, cancel, EnumSet.of(DependencyType.ORDERED)));
   }
 
   /**
@@ -115,14 +119,16 @@ final class ChangedDefinitionActions {
   private void createReload(Reload fact) {
     ScheduledResource scheduledResource = resource(fact.resource());
     if (orderingInput.stateOf(scheduledResource).startPending()) {
-      actions.findOrCreate(scheduledResource, "stop", 0, fact.node(), true);
+      actions.findOrCreate(scheduledResource, Task.STOP, 0, fact.node(), true);
       return;
     }
     ActionDraft reload =
-        actions.findOrCreate(scheduledResource, "reload-agent", 0, fact.node(), true);
+        actions.findOrCreate(scheduledResource, Task.RELOAD_AGENT, 0, fact.node(), true);
     reload.required = true;
     reload.addReason(REASON);
-    taskDependencies.add(TaskDependency.of(reload, scheduledResource, "stop", CANCELLED_BY_STOP));
-    taskDependencies.add(TaskDependency.of(reload, scheduledResource, "demote", CANCELLED_BY_STOP));
+    taskDependencies.add(
+        TaskDependency.of(reload, scheduledResource, Task.STOP, CANCELLED_BY_STOP));
+    taskDependencies.add(
+        TaskDependency.of(reload, scheduledResource, Task.DEMOTE, CANCELLED_BY_STOP));
   }
 }

@@ -12,6 +12,8 @@ import dev.drover.model.fact.SkippableFencingDelay;
 import dev.drover.model.fact.StartsAfterFencing;
 import dev.drover.model.fact.StoppedByFencing;
 import dev.drover.model.plan.Action;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.assessment.AssessmentBuilder;
 import dev.drover.scheduler.ordering.CollectiveActions;
@@ -39,8 +41,8 @@ final class FencingActions {
       EnumSet.of(DependencyType.FIRST_MUST_RUN, DependencyType.FIRST_REQUIRES_THEN);
 
   /** Tasks that activate a resource without a start, and so wait for fencing as a start does. */
-  private static final List<String> START_EQUIVALENTS =
-      List.of("promote", "migrate_to", "migrate_from");
+  private static final List<TaskName> START_EQUIVALENTS =
+      List.of(Task.PROMOTE, Task.MIGRATE_TO, Task.MIGRATE_FROM);
 
   private final ActionRegistry actions;
   private final OrderingInput orderingInput;
@@ -164,8 +166,8 @@ final class FencingActions {
   private void createGuestFencing(NodeAvailability guest, Fence fence) {
     ScheduledResource container = orderingInput.resource(guest.container());
     // If there are several stops, the newest one represents all of them.
-    ActionDraft stop = container == null ? null : actions.find(container, "stop", null);
-    boolean restarts = container != null && !actions.of(container, "start").isEmpty();
+    ActionDraft stop = container == null ? null : actions.find(container, Task.STOP, null);
+    boolean restarts = container != null && !actions.of(container, Task.START).isEmpty();
     ActionDraft fencing =
         actions.fencingAction(
             guest.id(), restarts ? "reboot" : fence.action(), true, fence.reason());
@@ -181,7 +183,7 @@ final class FencingActions {
     } else {
       ScheduledResource connection = orderingInput.resource(guest.name());
       if (connection != null) {
-        actions.of(connection, "stop").stream()
+        actions.of(connection, Task.STOP).stream()
             .findFirst()
             .ifPresent(
                 connectionStop ->
@@ -201,7 +203,7 @@ final class FencingActions {
    * resource that does not stop is left running, because nobody would clean it up.
    */
   private ActionDraft createShutdown(String node) {
-    ActionDraft shutdown = actions.clusterAction("do_shutdown", node, true);
+    ActionDraft shutdown = actions.clusterAction(Task.SHUT_DOWN, node, true);
     Set<String> leftRunning = leftRunningByNode.getOrDefault(node, Set.of());
     for (ActionDraft stop : stopsOn(node)) {
       ScheduledResource scheduledResource = Objects.requireNonNull(stop.scheduledResource);
@@ -227,7 +229,7 @@ final class FencingActions {
       for (ActionDraft actionDraft : actions.all()) {
         if (actionDraft.scheduledResource != null
             && actionDraft.node != null
-            && actionDraft.task.equals("stop")) {
+            && actionDraft.task == Task.STOP) {
           stopsByNode.computeIfAbsent(actionDraft.node, n -> new ArrayList<>()).add(actionDraft);
         }
       }
@@ -239,7 +241,7 @@ final class FencingActions {
       ScheduledResource scheduledResource, String node, ActionDraft fencing) {
     for (StartsAfterFencing fact :
         startsAfterFencing.getOrDefault(scheduledResource.id() + "@" + node, List.of())) {
-      for (ActionDraft start : actions.of(scheduledResource, "start")) {
+      for (ActionDraft start : actions.of(scheduledResource, Task.START)) {
         fencing.addDependent(
             start,
             EnumSet.of(
@@ -247,7 +249,7 @@ final class FencingActions {
                 fact.mustSucceed() ? DependencyType.FIRST_MUST_RUN : DependencyType.ORDERED));
       }
       if (!fact.mustSucceed()) {
-        for (String task : START_EQUIVALENTS) {
+        for (TaskName task : START_EQUIVALENTS) {
           actions
               .of(scheduledResource, task)
               .forEach(
@@ -263,14 +265,14 @@ final class FencingActions {
     }
     if (failCountsToClear.contains(scheduledResource.id() + "@" + node)) {
       actions
-          .of(scheduledResource, "clear_failcount")
+          .of(scheduledResource, Task.CLEAR_FAIL_COUNT)
           .forEach(clear -> fencing.addDependent(clear, EnumSet.of(DependencyType.ORDERED)));
     }
   }
 
   private void markImpliedStops(
       ScheduledResource scheduledResource, String node, ActionDraft fencing, boolean confirmed) {
-    for (ActionDraft stop : actions.of(scheduledResource, "stop")) {
+    for (ActionDraft stop : actions.of(scheduledResource, Task.STOP)) {
       if (!node.equals(stop.node)) {
         continue;
       }
@@ -281,7 +283,7 @@ final class FencingActions {
           fencing.addDependent(stop, EnumSet.of(DependencyType.GUEST_ALLOWED));
         }
         ActionDraft outermostStop =
-            actions.find(scheduledResource.outermostBelowBundle(), "stop", null);
+            actions.find(scheduledResource.outermostBelowBundle(), Task.STOP, null);
         if (outermostStop != null) {
           fencing.addDependent(outermostStop, EnumSet.of(DependencyType.GUEST_ALLOWED));
         }
@@ -300,7 +302,7 @@ final class FencingActions {
 
   private void markImpliedDemotions(
       ScheduledResource scheduledResource, String node, ActionDraft fencing, boolean confirmed) {
-    for (ActionDraft demote : actions.of(scheduledResource, "demote")) {
+    for (ActionDraft demote : actions.of(scheduledResource, Task.DEMOTE)) {
       if (!node.equals(demote.node)) {
         continue;
       }

@@ -2,6 +2,8 @@ package dev.drover.scheduler.actions;
 
 import dev.drover.model.fact.DependencyType;
 import dev.drover.model.fact.Migrate;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
 import dev.drover.scheduler.ordering.draft.ActionRegistry;
 import dev.drover.scheduler.ordering.draft.OrderingInput;
@@ -34,8 +36,9 @@ final class MigrationActions {
 
   void create(Migrate migrate) {
     ActionDraft start =
-        actions.findOrCreate(scheduledResource, "start", 0, migrate.target(), false);
-    ActionDraft stop = actions.findOrCreate(scheduledResource, "stop", 0, migrate.source(), false);
+        actions.findOrCreate(scheduledResource, Task.START, 0, migrate.target(), false);
+    ActionDraft stop =
+        actions.findOrCreate(scheduledResource, Task.STOP, 0, migrate.source(), false);
     start.migratable = true;
     start.pseudo = true;
     stop.migratable = true;
@@ -43,49 +46,49 @@ final class MigrationActions {
       taskDependencies.add(
           TaskDependency.of(
               scheduledResource,
-              "monitor",
+              Task.MONITOR,
               scheduledResource,
-              "migrate_from",
+              Task.MIGRATE_FROM,
               DependencyType.ORDERED));
     } else {
-      createMigrationAction("migrate_to", migrate.source(), migrate);
+      createMigrationAction(Task.MIGRATE_TO, migrate.source(), migrate);
       taskDependencies.add(
           TaskDependency.of(
               scheduledResource,
-              "monitor",
+              Task.MONITOR,
               scheduledResource,
-              "migrate_to",
+              Task.MIGRATE_TO,
               DependencyType.ORDERED));
       taskDependencies.add(
           TaskDependency.of(
               scheduledResource,
-              "migrate_to",
+              Task.MIGRATE_TO,
               scheduledResource,
-              "migrate_from",
+              Task.MIGRATE_FROM,
               DependencyType.ORDERED,
               DependencyType.UNMIGRATABLE_THEN_BLOCKS_FIRST));
     }
-    createMigrationAction("migrate_from", migrate.target(), migrate);
+    createMigrationAction(Task.MIGRATE_FROM, migrate.target(), migrate);
     taskDependencies.add(
         TaskDependency.of(
             scheduledResource,
-            "migrate_from",
+            Task.MIGRATE_FROM,
             scheduledResource,
-            "stop",
+            Task.STOP,
             DependencyType.ORDERED,
             DependencyType.UNMIGRATABLE_THEN_BLOCKS_FIRST));
     taskDependencies.add(
         TaskDependency.of(
             scheduledResource,
-            "migrate_from",
+            Task.MIGRATE_FROM,
             scheduledResource,
-            "start",
+            Task.START,
             DependencyType.ORDERED,
             DependencyType.UNMIGRATABLE_THEN_BLOCKS_FIRST,
             DependencyType.BLOCKED_FIRST_STARTS_THEN));
   }
 
-  private ActionDraft createMigrationAction(String task, String node, Migrate migrate) {
+  private ActionDraft createMigrationAction(TaskName task, String node, Migrate migrate) {
     ActionDraft actionDraft = actions.findOrCreate(scheduledResource, task, 0, node, false);
     actionDraft.migratable = true;
     actionDraft.putParameter("migrate_source", orderingInput.nodeName(migrate.source()));

@@ -11,6 +11,8 @@ import dev.drover.model.plan.TransitionGraph;
 import dev.drover.model.status.NotificationRound;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.digest.ParameterDigests;
 import dev.drover.scheduler.digest.ParameterDigests.DigestInput;
 import dev.drover.scheduler.facts.AgentParameterResolver;
@@ -88,7 +90,7 @@ public final class PlannedAgentCallBuilder {
         ExecutorKind.RESOURCE,
         "",
         resource,
-        "notify",
+        Task.NOTIFY,
         0,
         node,
         true,
@@ -111,13 +113,13 @@ public final class PlannedAgentCallBuilder {
     if (primitive == null) {
       return null;
     }
-    String task = action.task();
+    TaskName task = action.task();
     DigestInput input = parameters.digestInput(primitive, task, action.intervalMs(), node.id());
     String timeout =
         action.parameters().getOrDefault(Action.TIMEOUT, Long.toString(input.timeoutMs()));
-    if (task.equals("reload-agent")) {
+    if (task == Task.RELOAD_AGENT) {
       // A reload is recorded as a start, so its digest must be that of a start.
-      input = parameters.digestInput(primitive, "start", 0, node.id());
+      input = parameters.digestInput(primitive, Task.START, 0, node.id());
     }
     Map<String, String> values = new LinkedHashMap<>(input.operationParameters());
     values.putAll(input.parameters());
@@ -147,7 +149,7 @@ public final class PlannedAgentCallBuilder {
         meta.putAll(
             ImpliedResourceOptions.forPromotableClone(
                 cloneOptions.promotedMax(), cloneOptions.promotedNodeMax()));
-        if (action.task().equals("monitor") && action.intervalMs() > 0) {
+        if (action.task() == Task.MONITOR && action.intervalMs() > 0) {
           meta.put("role", monitoredRole(action));
         }
       }

@@ -11,6 +11,7 @@ import dev.drover.model.fact.GuestNodeNotProbed;
 import dev.drover.model.fact.NodeToProbe;
 import dev.drover.model.fact.NotProbedOn;
 import dev.drover.model.fact.ProbesDisabledOnNode;
+import dev.drover.model.task.Task;
 import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
 import dev.drover.scheduler.ordering.draft.ActionRegistry;
@@ -143,7 +144,11 @@ final class ProbeActions {
   private void orderBeforeOwnStart(ScheduledResource scheduledResource) {
     allDependencies.add(
         TaskDependency.of(
-            scheduledResource, "monitor", scheduledResource, "start", DependencyType.ORDERED));
+            scheduledResource,
+            Task.MONITOR,
+            scheduledResource,
+            Task.START,
+            DependencyType.ORDERED));
   }
 
   private void probe(ScheduledResource scheduledResource, String node) {
@@ -176,7 +181,7 @@ final class ProbeActions {
         rootDependencies.add(
             TaskDependency.of(
                 orderingInput.resource(replica.container()),
-                "start",
+                Task.START,
                 probe,
                 EnumSet.of(DependencyType.NESTED_REMOTE_PROBE)));
       }
@@ -193,9 +198,9 @@ final class ProbeActions {
         rootDependencies.add(
             TaskDependency.of(
                 orderingInput.resource(probed.container()),
-                "monitor",
+                Task.MONITOR,
                 orderingInput.resource(other.container()),
-                "start",
+                Task.START,
                 EnumSet.of(DependencyType.ORDERED, DependencyType.SAME_NODE)));
       }
     }
@@ -228,14 +233,22 @@ final class ProbeActions {
     if (fact.launcherStops()) {
       rootDependencies.add(
           TaskDependency.of(
-              launcher, "stop", startedResource, "start", EnumSet.of(DependencyType.ORDERED)));
+              launcher,
+              Task.STOP,
+              startedResource,
+              Task.START,
+              EnumSet.of(DependencyType.ORDERED)));
     } else {
       Placement placement =
           orderingInput.placements().getOrDefault(fact.launcher(), Placement.NONE);
       if (placement.node() != null && !knownNodes.contains(launcher, placement.node())) {
         rootDependencies.add(
             TaskDependency.of(
-                launcher, "monitor", startedResource, "start", EnumSet.of(DependencyType.ORDERED)));
+                launcher,
+                Task.MONITOR,
+                startedResource,
+                Task.START,
+                EnumSet.of(DependencyType.ORDERED)));
       }
     }
     return true;
@@ -273,7 +286,7 @@ final class ProbeActions {
         || isOnGuestNotProbed(scheduledResource, node)) {
       return null;
     }
-    ActionDraft probe = actions.findOrCreate(scheduledResource, "monitor", 0, node, false);
+    ActionDraft probe = actions.findOrCreate(scheduledResource, Task.MONITOR, 0, node, false);
     probe.required = true;
     PrimitiveState primitiveState = actions.stateOf(scheduledResource);
     if (!primitiveState.isActiveOn(node)) {
@@ -288,16 +301,16 @@ final class ProbeActions {
             && startedResource
                 .primitives()
                 .noneMatch(primitive -> orderingInput.stateOf(primitive).isActive());
-    boolean reloads = !actions.of(startedResource, "reload-agent").isEmpty();
+    boolean reloads = !actions.of(startedResource, Task.RELOAD_AGENT).isEmpty();
     if (startedResource == scheduledResource && !mustRun && !reloads) {
       probedBeforeOwnStart.add(scheduledResource);
     } else {
       rootDependencies.add(
           TaskDependency.of(
-              probe, startedResource, "start", mustRun ? ORDERED_AND_MUST_RUN : ORDERED));
+              probe, startedResource, Task.START, mustRun ? ORDERED_AND_MUST_RUN : ORDERED));
     }
     if (reloads) {
-      rootDependencies.add(TaskDependency.of(probe, startedResource, "reload-agent", ORDERED));
+      rootDependencies.add(TaskDependency.of(probe, startedResource, Task.RELOAD_AGENT, ORDERED));
     }
     return probe;
   }

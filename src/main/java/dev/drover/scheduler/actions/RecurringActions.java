@@ -6,6 +6,8 @@ import dev.drover.model.fact.DependencyType;
 import dev.drover.model.fact.Operation;
 import dev.drover.model.fact.RunRecurring;
 import dev.drover.model.fact.RunRecurringForStopped;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
 import dev.drover.scheduler.ordering.draft.ActionRegistry;
 import dev.drover.scheduler.ordering.draft.OrderingInput;
@@ -49,13 +51,13 @@ final class RecurringActions {
   void create(RunRecurring runRecurring) {
     Operation operation = runRecurring.operation();
     ActionDraft start =
-        actions.findOrCreate(scheduledResource, "start", 0, placement.node(), false);
+        actions.findOrCreate(scheduledResource, Task.START, 0, placement.node(), false);
     ActionDraft recorded = findRecorded(operation, runRecurring.node());
     boolean required = start.required || recorded == null || recorded.reschedule;
     ActionDraft monitor =
         actions.findOrCreate(
             scheduledResource,
-            operation.name(),
+            TaskName.of(operation.name()),
             operation.intervalMs(),
             runRecurring.node(),
             required);
@@ -66,15 +68,15 @@ final class RecurringActions {
     if (!primitiveState.managed()) {
       return;
     }
-    addDependency("start", monitor, FOLLOWS_START);
-    addDependency("reload-agent", monitor, FOLLOWS_START);
+    addDependency(Task.START, monitor, FOLLOWS_START);
+    addDependency(Task.RELOAD_AGENT, monitor, FOLLOWS_START);
     if (placement.role() == Role.PROMOTED) {
       monitor.putParameter("op_target_rc", "8");
       addDependency(
-          "promote", monitor, EnumSet.of(DependencyType.ORDERED, DependencyType.FIRST_MUST_RUN));
+          Task.PROMOTE, monitor, EnumSet.of(DependencyType.ORDERED, DependencyType.FIRST_MUST_RUN));
     } else if (primitiveState.role() == Role.PROMOTED) {
       addDependency(
-          "demote", monitor, EnumSet.of(DependencyType.ORDERED, DependencyType.FIRST_MUST_RUN));
+          Task.DEMOTE, monitor, EnumSet.of(DependencyType.ORDERED, DependencyType.FIRST_MUST_RUN));
     }
   }
 
@@ -83,16 +85,20 @@ final class RecurringActions {
     boolean required = findRecorded(operation, request.node()) == null;
     ActionDraft monitor =
         actions.findOrCreate(
-            scheduledResource, operation.name(), operation.intervalMs(), request.node(), required);
+            scheduledResource,
+            TaskName.of(operation.name()),
+            operation.intervalMs(),
+            request.node(),
+            required);
     monitor.putParameter("op_target_rc", "7");
     if (primitiveState.managed()) {
-      for (ActionDraft probe : actions.of(scheduledResource, "monitor", 0)) {
+      for (ActionDraft probe : actions.of(scheduledResource, Task.MONITOR, 0)) {
         if (request.node().equals(probe.node)) {
           probe.addDependent(monitor, EnumSet.of(DependencyType.FIRST_MUST_RUN));
         }
       }
     }
-    for (ActionDraft stop : actions.of(scheduledResource, "stop")) {
+    for (ActionDraft stop : actions.of(scheduledResource, Task.STOP)) {
       if (request.node().equals(stop.node)) {
         orderAfterStop(stop, monitor);
       }
@@ -122,13 +128,18 @@ final class RecurringActions {
     }
     boolean forStopped = operation.role() == Role.STOPPED;
     if (!forStopped
-        && actions.findOrCreate(scheduledResource, "start", 0, placement.node(), false).required) {
+        && actions.findOrCreate(scheduledResource, Task.START, 0, placement.node(), false)
+            .required) {
       return;
     }
     ActionDraft cancel =
         actions.changeToCancel(
-            scheduledResource, operation.name(), operation.intervalMs(), request.node());
-    String nextTask = forStopped ? (placement.role().isActive() ? "start" : null) : roleChange();
+            scheduledResource,
+            TaskName.of(operation.name()),
+            operation.intervalMs(),
+            request.node());
+    TaskName nextTask =
+        forStopped ? (placement.role().isActive() ? Task.START : null) : roleChange();
     if (nextTask != null) {
       taskDependencies.add(
           TaskDependency.of(
@@ -140,21 +151,21 @@ final class RecurringActions {
    * Returns the task that ends the current role of the resource, or null if the role stays the
    * same.
    */
-  private @Nullable String roleChange() {
+  private @Nullable TaskName roleChange() {
     if (primitiveState.role() == Role.PROMOTED) {
-      return "demote";
+      return Task.DEMOTE;
     }
     if (primitiveState.role() == Role.STOPPED || primitiveState.role() == Role.UNKNOWN) {
       return null;
     }
     return placement.role() == Role.PROMOTED
-        ? "promote"
-        : placement.role() == Role.STOPPED ? "stop" : null;
+        ? Task.PROMOTE
+        : placement.role() == Role.STOPPED ? Task.STOP : null;
   }
 
   private @Nullable ActionDraft findRecorded(Operation operation, String node) {
     for (ActionDraft actionDraft :
-        actions.of(scheduledResource, operation.name(), operation.intervalMs())) {
+        actions.of(scheduledResource, TaskName.of(operation.name()), operation.intervalMs())) {
       if (node.equals(actionDraft.node)) {
         return actionDraft;
       }
@@ -163,7 +174,7 @@ final class RecurringActions {
   }
 
   private void addDependency(
-      String task, ActionDraft monitor, Set<DependencyType> dependencyTypes) {
+      TaskName task, ActionDraft monitor, Set<DependencyType> dependencyTypes) {
     taskDependencies.add(TaskDependency.of(scheduledResource, task, monitor, dependencyTypes));
   }
 }

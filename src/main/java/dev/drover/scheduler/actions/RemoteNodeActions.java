@@ -7,7 +7,8 @@ import dev.drover.model.fact.NotifyMaintenance;
 import dev.drover.model.fact.RemoteActionOrder;
 import dev.drover.model.fact.RemoteActionOrder.RemoteActionKind;
 import dev.drover.model.fact.RemoteConnection;
-import dev.drover.model.plan.Action;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
 import dev.drover.scheduler.ordering.draft.ActionRegistry;
@@ -75,11 +76,11 @@ final class RemoteNodeActions {
     for (ActionDraft actionDraft : List.copyOf(actions.all())) {
       ScheduledResource scheduledResource = actionDraft.scheduledResource;
       if (scheduledResource != null
-          && actionDraft.task.equals("clear_failcount")
+          && actionDraft.task == Task.CLEAR_FAIL_COUNT
           && connections.contains(scheduledResource.id())) {
         taskDependencies.add(
             TaskDependency.of(
-                actionDraft, scheduledResource, "start", EnumSet.of(DependencyType.ORDERED)));
+                actionDraft, scheduledResource, Task.START, EnumSet.of(DependencyType.ORDERED)));
       } else if (scheduledResource != null && !actionDraft.pseudo && isRemote(actionDraft)) {
         orderAroundConnection(actionDraft, scheduledResource);
       }
@@ -92,7 +93,7 @@ final class RemoteNodeActions {
    */
   void createMaintenanceUpdate() {
     for (NotifyMaintenance fact : maintenanceNotifications) {
-      ActionDraft actionDraft = actions.pseudoAction(Action.UPDATE_MAINTENANCE);
+      ActionDraft actionDraft = actions.pseudoAction(Task.UPDATE_MAINTENANCE.text());
       actionDraft.alwaysInGraph = true;
       actionDraft.putParameter(
           orderingInput.nodeName(fact.node()), Boolean.toString(fact.begins()));
@@ -105,8 +106,8 @@ final class RemoteNodeActions {
   }
 
   private void orderAroundConnection(ActionDraft actionDraft, ScheduledResource scheduledResource) {
-    if (actionDraft.task.equals("start")) {
-      for (ActionDraft stop : actions.of(scheduledResource, "stop")) {
+    if (actionDraft.task == Task.START) {
+      for (ActionDraft stop : actions.of(scheduledResource, Task.STOP)) {
         if (stop.node != null && !stop.node.equals(actionDraft.node)) {
           ordersFor(actionDraft, RemoteActionKind.STOP_ON_OLD_NODE)
               .forEach(fact -> addDependency(fact, stop));
@@ -122,11 +123,11 @@ final class RemoteNodeActions {
   }
 
   private RemoteActionKind kindOf(ActionDraft actionDraft, ScheduledResource scheduledResource) {
-    return switch (actionDraft.task) {
-      case "start", "promote" -> RemoteActionKind.START_OR_PROMOTE;
-      case "stop", "migrate_to", "migrate_from" -> RemoteActionKind.STOP;
-      case "demote" -> RemoteActionKind.DEMOTE;
-      case "cancel" -> RemoteActionKind.CANCEL;
+    return switch (actionDraft.task.known()) {
+      case START, PROMOTE -> RemoteActionKind.START_OR_PROMOTE;
+      case STOP, MIGRATE_TO, MIGRATE_FROM -> RemoteActionKind.STOP;
+      case DEMOTE -> RemoteActionKind.DEMOTE;
+      case CANCEL -> RemoteActionKind.CANCEL;
       default ->
           restartsMonitor(actionDraft, scheduledResource)
               ? RemoteActionKind.MONITOR
@@ -142,16 +143,16 @@ final class RemoteNodeActions {
 
   private void addDependency(RemoteActionOrder fact, ActionDraft actionDraft) {
     taskDependencies.add(
-        fact.task().equals("start")
+        Task.START.matches(fact.task())
             ? TaskDependency.of(
                 orderingInput.resource(fact.resource()),
-                "start",
+                Task.START,
                 actionDraft,
                 fact.dependencyTypes())
             : TaskDependency.of(
                 actionDraft,
                 orderingInput.resource(fact.resource()),
-                fact.task(),
+                TaskName.of(fact.task()),
                 fact.dependencyTypes()));
   }
 }

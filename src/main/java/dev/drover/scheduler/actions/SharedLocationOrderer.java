@@ -4,6 +4,8 @@ import dev.drover.model.ResourceKind;
 import dev.drover.model.fact.BundleReplica;
 import dev.drover.model.fact.TaskOrderInSamePlace;
 import dev.drover.model.fact.UsesHostAttributes;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.facts.ColocationDomains;
 import dev.drover.scheduler.facts.DecisionInput;
@@ -76,7 +78,7 @@ final class SharedLocationOrderer {
       return;
     }
     Map<String, List<ActionDraft>> laterByDomain = new HashMap<>();
-    actionsOf(then, fact.nextTask())
+    actionsOf(then, TaskName.of(fact.nextTask()))
         .forEach(
             actionDraft ->
                 laterByDomain
@@ -84,7 +86,7 @@ final class SharedLocationOrderer {
                         targetDomain(fact.nodeAttribute(), actionDraft), p -> new ArrayList<>(1))
                     .add(actionDraft));
     if (!laterByDomain.isEmpty()) {
-      actionsOf(first, fact.firstTask())
+      actionsOf(first, TaskName.of(fact.firstTask()))
           .forEach(actionDraft -> addDependencies(actionDraft, laterByDomain, fact));
     }
   }
@@ -109,7 +111,7 @@ final class SharedLocationOrderer {
   private String targetDomain(String attribute, ActionDraft actionDraft) {
     ScheduledResource scheduledResource = Objects.requireNonNull(actionDraft.scheduledResource);
     String target =
-        actionDraft.task.equals("migrate_to")
+        actionDraft.task == Task.MIGRATE_TO
             ? orderingInput.placementOf(scheduledResource).node()
             : null;
     return nextDomains.domainOf(
@@ -118,7 +120,7 @@ final class SharedLocationOrderer {
         scheduledResource);
   }
 
-  private Stream<ActionDraft> actionsOf(ScheduledResource scheduledResource, String task) {
+  private Stream<ActionDraft> actionsOf(ScheduledResource scheduledResource, TaskName task) {
     return primitives(scheduledResource)
         .flatMap(primitive -> actions.of(primitive, task, 0).stream())
         .filter(actionDraft -> actionDraft.node != null);

@@ -1,6 +1,7 @@
 package dev.drover.scheduler.actions;
 
 import dev.drover.model.Role;
+import dev.drover.model.task.Task;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
 import dev.drover.scheduler.ordering.draft.ActionRegistry;
 import dev.drover.scheduler.resources.Placement;
@@ -133,7 +134,7 @@ final class StartStopPromoteActions {
 
   private ActionDraft createStart(boolean required) {
     ActionDraft start =
-        actions.findOrCreate(scheduledResource, "start", 0, placement.node(), false);
+        actions.findOrCreate(scheduledResource, Task.START, 0, placement.node(), false);
     // This includes unmanaged resources: their start is not executed, but it makes the group's
     // start required.
     start.required |= required && start.runnable;
@@ -148,7 +149,7 @@ final class StartStopPromoteActions {
       if (node.equals(primitiveState.migrationTarget()) && node.equals(placement.node())) {
         continue;
       }
-      ActionDraft stop = actions.findOrCreate(scheduledResource, "stop", 0, node, required);
+      ActionDraft stop = actions.findOrCreate(scheduledResource, Task.STOP, 0, node, required);
       if (placement.node() == null) {
         stop.reason = "node availability";
       } else if (restarting && actionRequests.stopUnexpected().contains(scheduledResource.id())) {
@@ -166,16 +167,17 @@ final class StartStopPromoteActions {
       return;
     }
     boolean runnable =
-        actions.of(scheduledResource, "start").stream()
+        actions.of(scheduledResource, Task.START).stream()
             .filter(actionDraft -> node.equals(actionDraft.node))
             .allMatch(actionDraft -> actionDraft.runnable);
     if (runnable) {
-      ActionDraft promote = actions.findOrCreate(scheduledResource, "promote", 0, node, required);
+      ActionDraft promote =
+          actions.findOrCreate(scheduledResource, Task.PROMOTE, 0, node, required);
       if (isKeptRunning(node, restarting)) {
         promote.pseudo = true;
       }
     } else {
-      actions.of(scheduledResource, "promote").stream()
+      actions.of(scheduledResource, Task.PROMOTE).stream()
           .filter(actionDraft -> node.equals(actionDraft.node))
           .forEach(actionDraft -> actionDraft.runnable = false);
     }
@@ -184,7 +186,7 @@ final class StartStopPromoteActions {
   private void createDemotion(boolean required, boolean restarting) {
     for (String node : primitiveState.activeNodes()) {
       if (!isKeptRunning(node, restarting)) {
-        actions.findOrCreate(scheduledResource, "demote", 0, node, required);
+        actions.findOrCreate(scheduledResource, Task.DEMOTE, 0, node, required);
       }
     }
   }

@@ -6,6 +6,7 @@ import dev.drover.model.fact.StartsAfterUnfencing;
 import dev.drover.model.fact.StopsBeforeUnfencing;
 import dev.drover.model.fact.StoredDeviceDigest;
 import dev.drover.model.fact.Unfence;
+import dev.drover.model.task.Task;
 import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
 import dev.drover.scheduler.ordering.draft.ActionRegistry;
@@ -80,14 +81,14 @@ final class UnfencingActions {
         taskDependencies.add(
             TaskDependency.of(
                 scheduledResource,
-                "stop",
+                Task.STOP,
                 unfencing,
                 EnumSet.of(DependencyType.ORDERED, DependencyType.SAME_NODE)));
         taskDependencies.add(
             TaskDependency.of(
                 unfencing,
                 scheduledResource,
-                "start",
+                Task.START,
                 EnumSet.of(
                     DependencyType.FIRST_REQUIRES_THEN_ON_SAME_NODE, DependencyType.SAME_NODE)));
       }
@@ -112,14 +113,14 @@ final class UnfencingActions {
         continue;
       }
       if (startingAfterUnfencing.contains(scheduledResource.id())) {
-        if (actionDraft.task.equals("start")) {
+        if (actionDraft.task == Task.START) {
           orderAfterUnfencing(actionDraft, scheduledResource, DependencyType.FIRST_REQUIRES_THEN);
-        } else if (actionDraft.task.equals("monitor") && actionDraft.intervalMs == 0) {
+        } else if (actionDraft.task == Task.MONITOR && actionDraft.intervalMs == 0) {
           orderAfterUnfencing(actionDraft, scheduledResource, DependencyType.ORDERED);
         }
       }
       if (stoppingBeforeUnfencing.contains(scheduledResource.id())
-          && actionDraft.task.equals("stop")) {
+          && actionDraft.task == Task.STOP) {
         actionDraft.addDependent(
             unfencingOf(actionDraft.node), EnumSet.of(DependencyType.THEN_REQUIRES_FIRST));
       }

@@ -12,6 +12,9 @@ import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.ClusterAssessment.ManagementMode;
 import dev.drover.model.plan.ClusterAssessment.NodeProblem;
 import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.plan.ResourceAssessment.FailureAssessment;
+import dev.drover.model.plan.ResourceAssessment.OperationAssessment;
+import dev.drover.model.task.TaskName;
 import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.facts.DecisionInput;
 import dev.drover.scheduler.facts.NodeTable;
@@ -28,7 +31,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Builds the cluster assessment that reports show. */
 public final class AssessmentBuilder {
@@ -129,15 +131,13 @@ public final class AssessmentBuilder {
     PrimitiveState state = primitiveStates.get(resource, PrimitiveState.STOPPED);
     Map<String, Role> roles = new LinkedHashMap<>();
     state.roles().forEach((node, role) -> roles.put(nodeName(node), role));
-    String pending = null;
-    String pendingNode = null;
+    OperationAssessment pending = null;
     Map<String, Integer> failedProbes = new TreeMap<>();
     for (EvaluatedHistories.EvaluatedHistory evaluatedHistory :
         historiesToShow.get(resource, List.of())) {
-      String task = evaluatedHistory.state().pendingTask();
-      if (task != null && pending == null) {
-        pending = pendingLabel(task);
-        pendingNode = nodeName(evaluatedHistory.history().node());
+      TaskName task = evaluatedHistory.state().pendingTask();
+      if (task != null && (pending == null || pending.label() == null)) {
+        pending = new OperationAssessment(task, nodeName(evaluatedHistory.history().node()));
       }
       for (RecordedResult result : evaluatedHistory.history().facts()) {
         if (result.isUnrunnableProbe() && onlineNodes.contains(evaluatedHistory.history().node())) {
@@ -156,20 +156,20 @@ public final class AssessmentBuilder {
         state.managed(),
         state.maintenance(),
         state.blocked(),
-        state.failed(),
-        stateBuilder.isFailureIgnored(resource.id()),
+        new FailureAssessment(
+            state.failed(),
+            stateBuilder.isFailureIgnored(resource.id()),
+            state.stopIfFailed(),
+            stateBuilder.failedOn(resource.id()).stream().map(this::nodeName).toList(),
+            failedProbes),
+        pending,
         isUnique(resource),
         isPromotable(resource),
         targetRoles.get(resource.id()),
-        pending,
         lockedTo == null ? null : nodeName(lockedTo),
         state.activeNodes().stream().map(this::nodeName).toList(),
         roles,
-        stateBuilder.failedOn(resource.id()).stream().map(this::nodeName).toList(),
         evaluatedHistories.historyName(resource),
-        state.stopIfFailed(),
-        pendingNode,
-        failedProbes,
         List.of(),
         null,
         List.of());
@@ -182,7 +182,7 @@ public final class AssessmentBuilder {
     List<String> activeOn =
         members.stream().flatMap(member -> member.activeOn().stream()).distinct().toList();
     Map<String, Integer> failedProbes = new TreeMap<>();
-    members.forEach(member -> failedProbes.putAll(member.failedProbes()));
+    members.forEach(member -> failedProbes.putAll(member.failures().probes()));
     boolean hasInstances = resource.cloneOptions() != null && resource.cloneOptions().max() > 0;
     return new ResourceAssessment(
         resource.id(),
@@ -194,20 +194,15 @@ public final class AssessmentBuilder {
         !stateBuilder.isUnmanaged(resource.id()),
         stateBuilder.isInMaintenance(resource.id()),
         stateBuilder.isBlocked(resource.id()),
-        false,
-        false,
+        new FailureAssessment(false, false, false, List.of(), failedProbes),
+        null,
         isUnique(resource),
         isPromotable(resource),
         targetRoles.get(resource.id()),
         null,
-        null,
         activeOn,
         Map.of(),
-        List.of(),
         null,
-        false,
-        null,
-        failedProbes,
         hasInstances && resource.isClone() ? configuredNodeNames() : List.of(),
         decisionInput.assessBundle(resource.id()),
         members);
@@ -235,17 +230,5 @@ public final class AssessmentBuilder {
     ScheduledResource clone =
         resource.kind() == ResourceKind.BUNDLE ? resource : resource.enclosingClone();
     return clone != null && clone.cloneOptions() != null && clone.cloneOptions().promotable();
-  }
-
-  private static @Nullable String pendingLabel(String task) {
-    return switch (task) {
-      case "start" -> "Starting";
-      case "stop" -> "Stopping";
-      case "migrate_to", "migrate_from" -> "Migrating";
-      case "promote" -> "Promoting";
-      case "demote" -> "Demoting";
-      case "monitor" -> "Monitoring";
-      default -> null;
-    };
   }
 }

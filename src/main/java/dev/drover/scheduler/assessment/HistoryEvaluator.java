@@ -8,6 +8,8 @@ import dev.drover.model.fact.OperationResultCodes;
 import dev.drover.model.fact.RecordedResult;
 import dev.drover.model.fact.RoleAfterOutcome;
 import dev.drover.model.fact.RoleAfterResult;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.facts.SortedHistory;
 import java.util.EnumMap;
 import java.util.List;
@@ -99,14 +101,14 @@ final class HistoryEvaluator {
     Role role = Role.UNKNOWN;
     OnFail response = OnFail.IGNORE;
     boolean startPending = false;
-    String pendingTask = null;
+    TaskName pendingTask = null;
     for (int i = 0; i < history.facts().size(); i++) {
       RecordedResult result = history.facts().get(i);
       ClassifiedResult.Outcome outcome = outcomes[result.number()];
       if (outcome == ClassifiedResult.Outcome.PENDING) {
-        startPending |= result.operation().equals("start");
+        startPending |= Task.START.matches(result.operation());
         if (pendingTask == null && !result.isProbe()) {
-          pendingTask = result.operation();
+          pendingTask = TaskName.of(result.operation());
         }
       }
       RoleAfterResult effect = findEffect(result, history.outcomes().get(i));

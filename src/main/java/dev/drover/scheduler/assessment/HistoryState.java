@@ -2,6 +2,7 @@ package dev.drover.scheduler.assessment;
 
 import dev.drover.model.Role;
 import dev.drover.model.fact.OnFail;
+import dev.drover.model.task.TaskName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,4 +14,4 @@ import org.jspecify.annotations.Nullable;
  * @param pendingTask the operation in progress that reports show, or null
  */
 public record HistoryState(
-    Role role, OnFail response, boolean startPending, @Nullable String pendingTask) {}
+    Role role, OnFail response, boolean startPending, @Nullable TaskName pendingTask) {}

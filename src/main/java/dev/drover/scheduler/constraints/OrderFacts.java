@@ -6,9 +6,9 @@ import dev.drover.model.config.ResourceSet;
 import dev.drover.model.fact.OrderPair;
 import dev.drover.model.fact.OrderPair.Kind;
 import dev.drover.model.fact.OrderPair.Symmetry;
+import dev.drover.model.task.Task;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -44,9 +44,7 @@ public final class OrderFacts {
     }
   }
 
-  private static final String START = "start";
-  private static final Map<String, String> INVERSES =
-      Map.of("start", "stop", "stop", "start", "promote", "demote", "demote", "promote");
+  private static final String START = Task.START.text();
 
   private final ConstraintNameResolver nameResolver;
   private final List<OrderPair> pairs = new ArrayList<>();
@@ -101,8 +99,8 @@ public final class OrderFacts {
     OrderedAction before = new OrderedAction(first.get(), firstAction, null);
     OrderedAction after = new OrderedAction(then.get(), thenAction, null);
     pairs.add(before.pairWith(after, order.id(), kind, symmetry, order.requireAll()));
-    String inverseFirst = INVERSES.get(firstAction);
-    String inverseThen = INVERSES.get(thenAction);
+    String inverseFirst = inverseOf(firstAction);
+    String inverseThen = inverseOf(thenAction);
     if (symmetry == Symmetry.FORWARD && inverseFirst != null && inverseThen != null) {
       pairs.add(
           after
@@ -174,7 +172,7 @@ public final class OrderFacts {
             symmetry);
       }
     }
-    String inverse = INVERSES.get(set.action());
+    String inverse = inverseOf(set.action());
     if (symmetry == Symmetry.FORWARD && definition.sequential() && inverse != null) {
       for (int i = 1; i < resources.size(); i++) {
         addPairs(
@@ -192,14 +190,14 @@ public final class OrderFacts {
   private void addPairsBetweenSets(
       String id, OrderedSet first, OrderedSet then, Kind kind, Symmetry symmetry) {
     boolean inverse = symmetry == Symmetry.INVERSE;
-    String firstAction = inverse ? INVERSES.get(first.action()) : first.action();
-    String thenAction = inverse ? INVERSES.get(then.action()) : then.action();
+    String firstAction = inverse ? inverseOf(first.action()) : first.action();
+    String thenAction = inverse ? inverseOf(then.action()) : then.action();
     if (firstAction == null || thenAction == null) {
       return;
     }
     // "Any member is enough" applies to starts and promotions only. All members must be stopped or
     // demoted.
-    boolean isStopOrDemote = firstAction.equals("stop") || firstAction.equals("demote");
+    boolean isStopOrDemote = Task.find(firstAction).isStopOrDemote();
     if (first.definition().requireAll() || isStopOrDemote) {
       addPairs(
           id,
@@ -256,5 +254,15 @@ public final class OrderFacts {
   private static Symmetry symmetry(Kind kind, @Nullable Boolean symmetrical) {
     boolean isAsymmetrical = kind == Kind.SERIALIZE || Boolean.FALSE.equals(symmetrical);
     return isAsymmetrical ? Symmetry.ASYMMETRICAL : Symmetry.FORWARD;
+  }
+
+  private static @Nullable String inverseOf(@Nullable String action) {
+    return switch (Task.find(action)) {
+      case START -> Task.STOP.text();
+      case STOP -> Task.START.text();
+      case PROMOTE -> Task.DEMOTE.text();
+      case DEMOTE -> Task.PROMOTE.text();
+      default -> null;
+    };
   }
 }

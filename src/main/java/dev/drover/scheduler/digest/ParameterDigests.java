@@ -3,6 +3,7 @@ package dev.drover.scheduler.digest;
 import dev.drover.model.AgentId;
 import dev.drover.model.fact.ParameterChange;
 import dev.drover.model.status.OperationRecord;
+import dev.drover.model.task.Task;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -121,11 +122,11 @@ public final class ParameterDigests {
   public static String operationToRepeat(OperationRecord record) {
     boolean runsWithStartParameters =
         record.intervalMs() == 0
-            && switch (record.operation()) {
-              case "monitor", "migrate_from", "promote" -> true;
+            && switch (record.operation().known()) {
+              case MONITOR, MIGRATE_FROM, PROMOTE -> true;
               default -> false;
             };
-    return runsWithStartParameters ? "start" : record.operation();
+    return (runsWithStartParameters ? Task.START : record.operation()).text();
   }
 
   private static HashedParameters allParameters(long intervalMs, DigestInput current) {

@@ -14,6 +14,7 @@ import dev.drover.model.plan.TransitionGraph;
 import dev.drover.model.plan.TransitionGraph.ActionDependency;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.task.Task;
 import dev.drover.scheduler.explanation.DecisionTracer.DecisionTrace;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -76,9 +77,8 @@ final class ExplanationContext {
   /** Finds starts, and the order of actions. A probe counts as a start, which follows it. */
   private void readTransition(TransitionGraph transition) {
     for (Action action : transition.executedActions()) {
-      boolean isStart = action.task().equals("start");
-      if (action.resource() != null
-          && (isStart || (action.task().equals("monitor") && action.intervalMs() == 0))) {
+      boolean isStart = action.task() == Task.START;
+      if (action.resource() != null && (isStart || action.isProbe())) {
         starts.merge(action.resource(), action, (known, other) -> isStart ? other : known);
       }
     }

@@ -7,6 +7,7 @@ import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
 import dev.drover.model.plan.TransitionGraph.ActionDependency;
+import dev.drover.model.task.Task;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -56,9 +57,8 @@ final class StartExplainer {
   }
 
   private static String describe(Action action) {
-    boolean isProbe = action.task().equals("monitor") && action.intervalMs() == 0;
     return "the %s of %s on %s"
-        .formatted(isProbe ? "probe" : action.task(), action.resource(), action.node());
+        .formatted(action.isProbe() ? Task.PROBE : action.task(), action.resource(), action.node());
   }
 
   /** Returns the actions that an action waits for, through actions without effect. */
@@ -90,7 +90,7 @@ final class StartExplainer {
     List<Action> actions = decision.transition().actions();
     Set<Integer> starts = new HashSet<>();
     for (Action action : actions) {
-      if (primitive.id().equals(action.resource()) && action.task().equals("start")) {
+      if (primitive.id().equals(action.resource()) && action.task() == Task.START) {
         starts.add(action.id());
       }
     }

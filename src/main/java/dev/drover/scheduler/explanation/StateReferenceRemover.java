@@ -14,6 +14,7 @@ import dev.drover.model.status.FailCount;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
+import dev.drover.model.status.ReportedMembership;
 import dev.drover.model.status.ResourceHistory;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,17 +98,18 @@ final class StateReferenceRemover {
                 node ->
                     node.name().equals(name)
                         ? new NodeState(
-                            node.id(),
-                            name,
-                            node.remote(),
-                            "true",
-                            "online",
-                            "member",
-                            "member",
-                            Map.of(),
-                            Map.of(),
-                            node.utilization(),
-                            List.of())
+                                node.id(),
+                                name,
+                                node.remote(),
+                                null,
+                                null,
+                                null,
+                                null,
+                                Map.of(),
+                                Map.of(),
+                                node.utilization(),
+                                List.of())
+                            .withMembership(ReportedMembership.ONLINE)
                         : node)
             .toList(),
         status.tickets());

@@ -6,6 +6,7 @@ import dev.drover.model.fact.FencingDeviceDigests;
 import dev.drover.model.fact.Operation;
 import dev.drover.model.fact.ParameterChange;
 import dev.drover.model.status.OperationRecord;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
 import dev.drover.scheduler.digest.ParameterDigests;
@@ -100,7 +101,7 @@ public final class AgentParameterResolver {
 
   /** Returns the parameters that an operation would run with now. */
   public DigestInput digestInput(
-      PrimitiveDefinition primitive, String task, long intervalMs, String nodeId) {
+      PrimitiveDefinition primitive, TaskName task, long intervalMs, String nodeId) {
     Operation operation = operations.findOrCreate(primitive, task, intervalMs);
     Map<String, String> operationParameters = Map.of();
     for (OperationConfig config : primitive.operations()) {

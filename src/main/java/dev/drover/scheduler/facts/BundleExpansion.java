@@ -11,6 +11,7 @@ import dev.drover.model.fact.BundleReplica;
 import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.model.plan.ResourceAssessment.BundleAssessment;
+import dev.drover.model.task.Task;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -162,7 +163,9 @@ final class BundleExpansion {
             new ContainerParameters(bundle.id(), container, bundledResource != null, addresses)
                 .forReplica(number),
             bundledResource == null ? List.of() : bundledResource.utilization(),
-            List.of(ImpliedConnections.createOperation(containerId, "monitor", "60s", null))));
+            List.of(
+                ImpliedConnections.createOperation(
+                    containerId, Task.MONITOR.text(), "60s", null))));
     String ip = addresses.get(number);
     String address = ip == null ? "" : addAddress(ip);
     if (bundledResource == null || !isReachable()) {
@@ -197,7 +200,7 @@ final class BundleExpansion {
             Map.of(),
             parameters,
             List.of(),
-            List.of(ImpliedConnections.createOperation(id, "monitor", "60s", null))));
+            List.of(ImpliedConnections.createOperation(id, Task.MONITOR.text(), "60s", null))));
     return id;
   }
 

@@ -34,7 +34,7 @@ final class DistinctOutcomes {
 
   /** Returns the outcome of a record. A degraded result counts as its healthy counterpart. */
   OperationResultCodes findOrAdd(OperationRecord record) {
-    String operation = OperationFacts.factName(record.operation(), record.intervalMs());
+    String operation = OperationFacts.factName(record.operation().text(), record.intervalMs());
     int exitCode = OcfExitCode.withoutDegraded(record.operation(), record.exitCode());
     if (!isOutcomeOf(lastIndex, operation, record, exitCode)) {
       lastIndex = 0;

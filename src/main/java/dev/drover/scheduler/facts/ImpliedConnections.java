@@ -7,6 +7,7 @@ import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.ResourceConfig.GuestNodeConfig;
 import dev.drover.model.config.ResourceConfig.OperationConfig;
 import dev.drover.model.config.SettingSet;
+import dev.drover.model.task.Task;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,7 @@ final class ImpliedConnections {
         List.of(),
         List.of(
             createMonitor(guest.node(), guest.monitorInterval()),
-            createOperation(guest.node(), "start", "0", guest.timeout())));
+            createOperation(guest.node(), Task.START.text(), "0", guest.timeout())));
   }
 
   /** Creates the connection to the guest node in a bundle's container. */
@@ -56,7 +57,7 @@ final class ImpliedConnections {
   }
 
   private static OperationConfig createMonitor(String node, String interval) {
-    return createOperation(node, "monitor", interval, "30s");
+    return createOperation(node, Task.MONITOR.text(), interval, "30s");
   }
 
   /** Creates a primitive with one set of meta options and one set of parameters. */

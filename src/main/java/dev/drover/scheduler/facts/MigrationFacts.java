@@ -6,6 +6,8 @@ import dev.drover.model.fact.RecordedResult;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,10 +22,8 @@ import org.jspecify.annotations.Nullable;
  * node names are missing or do not match the node that reported it.
  */
 final class MigrationFacts {
-  private static final String MIGRATE_TO = "migrate_to";
-  private static final String MIGRATE_FROM = "migrate_from";
-  private static final Set<String> CHANGES_STATE =
-      Set.of("start", "stop", MIGRATE_TO, MIGRATE_FROM);
+  private static final Set<TaskName> CHANGES_STATE =
+      Set.of(Task.START, Task.STOP, Task.MIGRATE_TO, Task.MIGRATE_FROM);
   private static final int NOT_RUNNING = 7;
 
   /** The exit code of an operation that has not finished. */
@@ -63,10 +63,10 @@ final class MigrationFacts {
       RecordedResult result,
       List<RecordedMigration> found) {
     String nodeName = nodes.nameOf(history.node());
-    if (record.operation().equals(MIGRATE_TO)
+    if (record.operation() == Task.MIGRATE_TO
         && nodeName.equalsIgnoreCase(record.migrateSource())) {
       found.add(createFromSource(history, record, result));
-    } else if (record.operation().equals(MIGRATE_FROM)
+    } else if (record.operation() == Task.MIGRATE_FROM
         && nodeName.equalsIgnoreCase(record.migrateTarget())) {
       found.add(createFromTarget(history, record, result));
     }
@@ -78,7 +78,7 @@ final class MigrationFacts {
     OperationRecord migrateFrom =
         findFirst(
             target,
-            MIGRATE_FROM,
+            Task.MIGRATE_FROM,
             other -> isSameNode(other.migrateSource(), record.migrateSource()));
     boolean isTargetRecordComparable =
         migrateFrom != null && (succeeded(record) || succeeded(migrateFrom));
@@ -99,7 +99,9 @@ final class MigrationFacts {
     SortedHistory source = historyOnNode(target, record.migrateSource());
     OperationRecord migrateTo =
         findFirst(
-            source, MIGRATE_TO, other -> isSameNode(other.migrateTarget(), record.migrateTarget()));
+            source,
+            Task.MIGRATE_TO,
+            other -> isSameNode(other.migrateTarget(), record.migrateTarget()));
     return new RecordedMigration(
         result,
         nodeId(record.migrateSource()),
@@ -129,7 +131,7 @@ final class MigrationFacts {
    * Returns whether a newer result exists that changed the resource's state or found it stopped.
    */
   private static boolean hasNewerResult(@Nullable SortedHistory history, OperationRecord since) {
-    OperationRecord monitor = findFirst(history, "monitor", other -> true);
+    OperationRecord monitor = findFirst(history, Task.MONITOR, other -> true);
     return hasNewerChange(history, since)
         || (monitor != null
             && monitor.exitCode() == NOT_RUNNING
@@ -154,11 +156,11 @@ final class MigrationFacts {
 
   /** Returns the first matching record in the order of the report, or null. */
   private static @Nullable OperationRecord findFirst(
-      @Nullable SortedHistory history, String operation, Predicate<OperationRecord> condition) {
+      @Nullable SortedHistory history, Task operation, Predicate<OperationRecord> condition) {
     return history == null
         ? null
         : history.recordedHistory().operations().stream()
-            .filter(record -> record.operation().equals(operation) && condition.test(record))
+            .filter(record -> record.operation() == operation && condition.test(record))
             .findFirst()
             .orElse(null);
   }

@@ -5,6 +5,8 @@ import dev.drover.model.config.ResourceConfig.OperationConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.DuplicateOperation;
 import dev.drover.model.fact.Operation;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
 import dev.drover.scheduler.facts.ResourceDefinitions.MapInterner;
@@ -33,7 +35,7 @@ public final class OperationFacts {
 
   /** Returns the name of an operation in facts: a monitor without an interval is a probe. */
   static String factName(String operation, long intervalMs) {
-    return operation.equals("monitor") && intervalMs == 0 ? "probe" : operation;
+    return intervalMs == 0 && Task.MONITOR.matches(operation) ? Task.PROBE.text() : operation;
   }
 
   /**
@@ -57,10 +59,10 @@ public final class OperationFacts {
   }
 
   /** Returns an operation with its options, and creates it if it is not configured. */
-  public Operation findOrCreate(PrimitiveDefinition primitive, String operation, long intervalMs) {
-    Operation found = find(primitive, factName(operation, intervalMs), intervalMs);
+  public Operation findOrCreate(PrimitiveDefinition primitive, TaskName task, long intervalMs) {
+    Operation found = find(primitive, factName(task.text(), intervalMs), intervalMs);
     if (found == null) {
-      found = createOperation(primitive, "", operation, intervalMs, null);
+      found = createOperation(primitive, "", task.text(), intervalMs, null);
       add(primitive, found);
     }
     return found;

@@ -5,6 +5,7 @@ import dev.drover.model.fact.RecordedResult;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
 import dev.drover.scheduler.resources.ScheduledResource;
 import java.util.List;
 import java.util.function.Function;
@@ -169,7 +170,7 @@ public final class SortedHistory {
     static int lastStop(List<OperationRecord> records) {
       int lastStop = -1;
       for (int i = 0; i < records.size(); i++) {
-        if (records.get(i).operation().equals("stop") && records.get(i).status() == 0) {
+        if (records.get(i).operation() == Task.STOP && records.get(i).status() == 0) {
           lastStop = i;
         }
       }
@@ -187,20 +188,20 @@ public final class SortedHistory {
       int lastStop = -1;
       for (int i = 0; i < records.size(); i++) {
         OperationRecord record = records.get(i);
-        switch (record.operation()) {
-          case "stop" -> {
+        switch (record.operation().known()) {
+          case STOP -> {
             if (record.status() == 0) {
               lastStop = i;
             }
           }
-          case "start", "migrate_from" -> lastStart = i;
-          case "monitor" -> {
+          case START, MIGRATE_FROM -> lastStart = i;
+          case MONITOR -> {
             if (lastSuccessfulMonitor <= lastStop
                 && (record.exitCode() == 0 || record.exitCode() == 8)) {
               lastSuccessfulMonitor = i;
             }
           }
-          case "promote", "demote" -> lastRoleChange = i;
+          case PROMOTE, DEMOTE -> lastRoleChange = i;
           default -> {}
         }
       }

@@ -2,6 +2,7 @@ package dev.drover.scheduler.ordering;
 
 import dev.drover.model.plan.ActionOrder;
 import dev.drover.model.plan.TransitionGraph;
+import dev.drover.model.task.Task;
 import dev.drover.scheduler.ordering.DependencyExpander.ResolvedDependency;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
 import dev.drover.scheduler.ordering.draft.ActionRegistry;
@@ -118,8 +119,10 @@ public final class ActionOrderer {
         ScheduledResource scheduledResource = migratable.get(i);
         ActionDraft start =
             actions.find(
-                scheduledResource, "start", resourceLookup.placementOf(scheduledResource).node());
-        ActionDraft migrateTo = actions.find(scheduledResource, "migrate_to", null);
+                scheduledResource,
+                Task.START,
+                resourceLookup.placementOf(scheduledResource).node());
+        ActionDraft migrateTo = actions.find(scheduledResource, Task.MIGRATE_TO, null);
         if (start != null && start.migratable && migrateTo != null && isInCycle(migrateTo)) {
           return start;
         }

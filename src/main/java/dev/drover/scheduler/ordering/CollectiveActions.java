@@ -1,5 +1,7 @@
 package dev.drover.scheduler.ordering;
 
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
 import dev.drover.scheduler.ordering.draft.ActionRegistry;
 import dev.drover.scheduler.ordering.draft.DependencyTypeBits;
@@ -70,16 +72,16 @@ public final class CollectiveActions {
     if (clone != null
         && clone.cloneOptions() != null
         && clone.cloneOptions().sendsNotifications()) {
-      NotificationBoundaries.create(actions, instance, "stop", null, fencing);
+      NotificationBoundaries.create(actions, instance, Task.STOP, null, fencing);
     }
   }
 
   private void createGroup(ScheduledResource group, boolean promotable) {
-    for (String task : new String[] {"start", "running", "stop", "stopped"}) {
+    for (TaskName task : List.of(Task.START, Task.RUNNING, Task.STOP, Task.STOPPED)) {
       actions.pseudoAction(group, task, false, true);
     }
     if (promotable) {
-      for (String task : new String[] {"demote", "demoted", "promote", "promoted"}) {
+      for (TaskName task : List.of(Task.DEMOTE, Task.DEMOTED, Task.PROMOTE, Task.PROMOTED)) {
         actions.pseudoAction(group, task, false, true);
       }
     }
@@ -88,20 +90,20 @@ public final class CollectiveActions {
   private void createClone(ScheduledResource clone) {
     TaskBoundaries startAndStop = createStartAndStop(clone);
     NotificationBoundaries startNotifications =
-        createNotifications(clone, "start", startAndStop.up, startAndStop.upDone);
+        createNotifications(clone, Task.START, startAndStop.up, startAndStop.upDone);
     NotificationBoundaries stopNotifications =
-        createNotifications(clone, "stop", startAndStop.down, startAndStop.downDone);
+        createNotifications(clone, Task.STOP, startAndStop.down, startAndStop.downDone);
     order(stopNotifications, startNotifications);
     if (!isPromotable(clone)) {
       return;
     }
     TaskBoundaries promoteAndDemote =
         createPromoteAndDemote(
-            clone, hasRequiredAction(clone, "promote"), hasRequiredAction(clone, "demote"));
+            clone, hasRequiredAction(clone, Task.PROMOTE), hasRequiredAction(clone, Task.DEMOTE));
     NotificationBoundaries promoteNotifications =
-        createNotifications(clone, "promote", promoteAndDemote.up, promoteAndDemote.upDone);
+        createNotifications(clone, Task.PROMOTE, promoteAndDemote.up, promoteAndDemote.upDone);
     NotificationBoundaries demoteNotifications =
-        createNotifications(clone, "demote", promoteAndDemote.down, promoteAndDemote.downDone);
+        createNotifications(clone, Task.DEMOTE, promoteAndDemote.down, promoteAndDemote.downDone);
     order(stopNotifications, promoteNotifications);
     order(startNotifications, promoteNotifications);
     order(demoteNotifications, promoteNotifications);
@@ -121,35 +123,36 @@ public final class CollectiveActions {
     boolean stopping = instances.stream().anyMatch(this::isStopping);
     boolean restarting =
         instances.stream().anyMatch(instance -> isStarting(instance) && isStopping(instance));
-    ActionDraft start = actions.pseudoAction(collective, "start", starting, true);
-    ActionDraft running = actions.pseudoAction(collective, "running", starting, active || starting);
-    ActionDraft stop = actions.pseudoAction(collective, "stop", stopping, true);
-    ActionDraft stopped = actions.pseudoAction(collective, "stopped", stopping, true);
+    ActionDraft start = actions.pseudoAction(collective, Task.START, starting, true);
+    ActionDraft running =
+        actions.pseudoAction(collective, Task.RUNNING, starting, active || starting);
+    ActionDraft stop = actions.pseudoAction(collective, Task.STOP, stopping, true);
+    ActionDraft stopped = actions.pseudoAction(collective, Task.STOPPED, stopping, true);
     stop.migratable |= !restarting;
     return new TaskBoundaries(start, running, stop, stopped);
   }
 
   private TaskBoundaries createPromoteAndDemote(
       ScheduledResource collective, boolean promoting, boolean demoting) {
-    ActionDraft promote = actions.pseudoAction(collective, "promote", promoting, true);
-    ActionDraft promoted = actions.pseudoAction(collective, "promoted", promoting, true);
-    ActionDraft demote = actions.pseudoAction(collective, "demote", demoting, true);
-    ActionDraft demoted = actions.pseudoAction(collective, "demoted", demoting, true);
+    ActionDraft promote = actions.pseudoAction(collective, Task.PROMOTE, promoting, true);
+    ActionDraft promoted = actions.pseudoAction(collective, Task.PROMOTED, promoting, true);
+    ActionDraft demote = actions.pseudoAction(collective, Task.DEMOTE, demoting, true);
+    ActionDraft demoted = actions.pseudoAction(collective, Task.DEMOTED, demoting, true);
     return new TaskBoundaries(promote, promoted, demote, demoted);
   }
 
   private boolean isStarting(ScheduledResource primitive) {
-    return actions.of(primitive, "start").stream()
+    return actions.of(primitive, Task.START).stream()
         .anyMatch(actionDraft -> actionDraft.required && actionDraft.runnable);
   }
 
   private boolean isStopping(ScheduledResource primitive) {
-    return actions.of(primitive, "stop").stream()
+    return actions.of(primitive, Task.STOP).stream()
         .anyMatch(
             actionDraft -> actionDraft.required && (actionDraft.pseudo || actionDraft.runnable));
   }
 
-  private boolean hasRequiredAction(ScheduledResource clone, String task) {
+  private boolean hasRequiredAction(ScheduledResource clone, TaskName task) {
     return clone
         .primitives()
         .flatMap(instance -> actions.of(instance, task).stream())
@@ -157,7 +160,7 @@ public final class CollectiveActions {
   }
 
   private @Nullable NotificationBoundaries createNotifications(
-      ScheduledResource clone, String task, ActionDraft action, ActionDraft completion) {
+      ScheduledResource clone, TaskName task, ActionDraft action, ActionDraft completion) {
     boolean notifies = clone.cloneOptions() != null && clone.cloneOptions().sendsNotifications();
     return notifies
         ? NotificationBoundaries.create(actions, clone, task, action, completion)

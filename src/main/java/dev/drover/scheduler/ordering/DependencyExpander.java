@@ -2,6 +2,8 @@ package dev.drover.scheduler.ordering;
 
 import dev.drover.model.Role;
 import dev.drover.model.fact.DependencyType;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
 import dev.drover.scheduler.ordering.draft.ActionRegistry;
 import dev.drover.scheduler.ordering.draft.DependencyTypeBits;
@@ -38,7 +40,7 @@ final class DependencyExpander {
       @Nullable ActionDraft thenAction,
       int types) {
 
-    boolean isFirstTask(String task) {
+    boolean isFirstTask(Task task) {
       return isTask(firstAction, firstTask, task);
     }
 
@@ -50,12 +52,12 @@ final class DependencyExpander {
       return thenTask == null ? List.of() : thenTask.actionDrafts();
     }
 
-    boolean isThenTask(String task) {
+    boolean isThenTask(Task task) {
       return isTask(thenAction, thenTask, task);
     }
 
     private static boolean isTask(
-        @Nullable ActionDraft actionDraft, @Nullable TaskReference taskReference, String task) {
+        @Nullable ActionDraft actionDraft, @Nullable TaskReference taskReference, Task task) {
       return actionDraft == null
           ? taskReference != null && taskReference.isTask(task)
           : actionDraft.intervalMs == 0 && actionDraft.isTask(task);
@@ -86,7 +88,7 @@ final class DependencyExpander {
 
   private void addDependencies(ResolvedDependency dependency, List<ResolvedDependency> afterStop) {
     addDependencies(dependency);
-    if (dependency.isFirstTask("stop")) {
+    if (dependency.isFirstTask(Task.STOP)) {
       afterStop.add(dependency);
     }
   }
@@ -105,7 +107,7 @@ final class DependencyExpander {
   }
 
   private @Nullable TaskReference taskReference(
-      @Nullable ScheduledResource scheduledResource, @Nullable String task) {
+      @Nullable ScheduledResource scheduledResource, @Nullable TaskName task) {
     return scheduledResource == null || task == null
         ? null
         : actions.taskReference(scheduledResource, task);
@@ -140,24 +142,29 @@ final class DependencyExpander {
     int ordered = DependencyTypeBits.ORDERED;
     int types = firstMigratable ? ordered | DependencyTypeBits.UNLESS_FIRST_MIGRATES : ordered;
     List<ResolvedDependency> migrationDependencies = new ArrayList<>(2);
-    if (dependency.isFirstTask("start") && dependency.isThenTask("start")) {
+    if (dependency.isFirstTask(Task.START) && dependency.isThenTask(Task.START)) {
       if (firstMigratable) {
         migrationDependencies.add(
-            migrationDependency(first, "migrate_from", then, "migrate_to", ordered));
+            migrationDependency(first, Task.MIGRATE_FROM, then, Task.MIGRATE_TO, ordered));
       }
-      migrationDependencies.add(migrationDependency(first, "start", then, "migrate_to", types));
-    } else if (dependency.isFirstTask("stop") && dependency.isThenTask("stop")) {
-      migrationDependencies.add(migrationDependency(first, "stop", then, "migrate_to", types));
-      if (isBeingMigrated(then)) {
-        migrationDependencies.add(migrationDependency(first, "stop", then, "migrate_from", types));
-      }
-    } else if (dependency.isFirstTask("promote") && dependency.isThenTask("start")) {
-      migrationDependencies.add(migrationDependency(first, "promote", then, "migrate_to", ordered));
-    } else if (dependency.isFirstTask("demote") && dependency.isThenTask("stop")) {
-      migrationDependencies.add(migrationDependency(first, "demote", then, "migrate_to", ordered));
+      migrationDependencies.add(
+          migrationDependency(first, Task.START, then, Task.MIGRATE_TO, types));
+    } else if (dependency.isFirstTask(Task.STOP) && dependency.isThenTask(Task.STOP)) {
+      migrationDependencies.add(
+          migrationDependency(first, Task.STOP, then, Task.MIGRATE_TO, types));
       if (isBeingMigrated(then)) {
         migrationDependencies.add(
-            migrationDependency(first, "demote", then, "migrate_from", ordered));
+            migrationDependency(first, Task.STOP, then, Task.MIGRATE_FROM, types));
+      }
+    } else if (dependency.isFirstTask(Task.PROMOTE) && dependency.isThenTask(Task.START)) {
+      migrationDependencies.add(
+          migrationDependency(first, Task.PROMOTE, then, Task.MIGRATE_TO, ordered));
+    } else if (dependency.isFirstTask(Task.DEMOTE) && dependency.isThenTask(Task.STOP)) {
+      migrationDependencies.add(
+          migrationDependency(first, Task.DEMOTE, then, Task.MIGRATE_TO, ordered));
+      if (isBeingMigrated(then)) {
+        migrationDependencies.add(
+            migrationDependency(first, Task.DEMOTE, then, Task.MIGRATE_FROM, ordered));
       }
     }
     return migrationDependencies;
@@ -165,9 +172,9 @@ final class DependencyExpander {
 
   private ResolvedDependency migrationDependency(
       ScheduledResource first,
-      String firstTask,
+      TaskName firstTask,
       ScheduledResource then,
-      String thenTask,
+      TaskName thenTask,
       int types) {
     return new ResolvedDependency(
         first,
@@ -213,8 +220,8 @@ final class DependencyExpander {
     }
     TaskAndInterval name = taskReference.name;
     Role role = resourceLookup.highestRole(first);
-    if ((role == Role.STOPPED && name.task().equals("stop"))
-        || (role == Role.UNPROMOTED && name.task().equals("demote"))) {
+    if ((role == Role.STOPPED && name.task() == Task.STOP)
+        || (role == Role.UNPROMOTED && name.task() == Task.DEMOTE)) {
       return List.of();
     }
     return List.of(actions.findOrCreate(first, name.task(), name.intervalMs(), null, false));

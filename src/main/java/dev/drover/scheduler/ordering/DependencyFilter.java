@@ -1,5 +1,6 @@
 package dev.drover.scheduler.ordering;
 
+import dev.drover.model.task.Task;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
 import dev.drover.scheduler.ordering.draft.ActionDraft.DependencyDraft;
 import dev.drover.scheduler.ordering.draft.DependencyTypeBits;
@@ -37,10 +38,12 @@ final class DependencyFilter {
     if (!actionDraft.runnable || (!actionDraft.required && !actionDraft.alwaysInGraph)) {
       return false;
     }
-    if (actionDraft.intervalMs == 0 && !actionDraft.isTask("monitor") && !actionDraft.managed) {
+    if (actionDraft.intervalMs == 0 && !actionDraft.isTask(Task.MONITOR) && !actionDraft.managed) {
       return false;
     }
-    if (actionDraft.pseudo || actionDraft.isTask("stonith") || actionDraft.isTask("do_shutdown")) {
+    if (actionDraft.pseudo
+        || actionDraft.isTask(Task.FENCE)
+        || actionDraft.isTask(Task.SHUT_DOWN)) {
       return true;
     }
     NodeAvailability node = resourceLookup.orderingInput.node(actionDraft.node);
@@ -66,7 +69,7 @@ final class DependencyFilter {
         && first.migratable) {
       return false;
     }
-    boolean isStop = first.isTask("stop");
+    boolean isStop = first.isTask(Task.STOP);
     if (types == DependencyTypeBits.ORDERED && first.migratable && isStop) {
       return false;
     }
@@ -105,7 +108,7 @@ final class DependencyFilter {
    * migration this is the target node; in other cases the first action must also be required.
    */
   private boolean isOnNodeOrTarget(ActionDraft actionDraft, ActionDraft first) {
-    if (actionDraft.scheduledResource != null && actionDraft.isTask("migrate_to")) {
+    if (actionDraft.scheduledResource != null && actionDraft.isTask(Task.MIGRATE_TO)) {
       return sameNode(first.node, resourceLookup.placementOf(actionDraft.scheduledResource).node());
     }
     return sameNode(first.node, actionDraft.node) && first.required;
@@ -195,7 +198,7 @@ final class DependencyFilter {
 
   private boolean formsMigrationCycle(ActionDraft actionDraft, DependencyDraft dependencyDraft) {
     return actionDraft.scheduledResource != null
-        && actionDraft.isTask("migrate_to")
+        && actionDraft.isTask(Task.MIGRATE_TO)
         && formsCycle(actionDraft, dependencyDraft);
   }
 }

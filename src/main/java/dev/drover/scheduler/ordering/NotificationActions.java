@@ -1,6 +1,8 @@
 package dev.drover.scheduler.ordering;
 
 import dev.drover.model.Role;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
 import dev.drover.scheduler.ordering.draft.ActionRegistry;
 import dev.drover.scheduler.ordering.draft.DependencyTypeBits;
@@ -64,7 +66,7 @@ final class NotificationActions {
       }
       for (ScheduledResource instance : instances) {
         addVariables(instance, variables);
-        if (hasAction || notificationBoundaries.task().equals("stop")) {
+        if (hasAction || notificationBoundaries.task() == Task.STOP) {
           createNotifications(instance, notificationBoundaries, variables);
         }
       }
@@ -81,7 +83,7 @@ final class NotificationActions {
   }
 
   private void addVariables(ScheduledResource instance, Map<String, String> variables) {
-    for (String task : new String[] {"start", "stop", "promote", "demote"}) {
+    for (TaskName task : List.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE)) {
       for (ActionDraft actionDraft : actions.of(instance, task)) {
         if (actionDraft.required && actionDraft.node != null) {
           variables.forEach(actionDraft::putParameter);
@@ -95,9 +97,7 @@ final class NotificationActions {
       NotificationBoundaries notificationBoundaries,
       Map<String, String> variables) {
     PrimitiveState primitiveState = resourceLookup.orderingInput.stateOf(instance);
-    boolean isDownTask =
-        notificationBoundaries.task().equals("stop")
-            || notificationBoundaries.task().equals("demote");
+    boolean isDownTask = notificationBoundaries.task().isStopOrDemote();
     if (isDownTask && primitiveState.role() != Role.STOPPED) {
       notifyActive(instance, primitiveState, notificationBoundaries, variables);
     } else if (!isDownTask) {
@@ -110,7 +110,7 @@ final class NotificationActions {
       PrimitiveState primitiveState,
       NotificationBoundaries notificationBoundaries,
       Map<String, String> variables) {
-    ActionDraft stop = actions.find(instance, "stop", null);
+    ActionDraft stop = actions.find(instance, Task.STOP, null);
     for (String node : primitiveState.activeNodes()) {
       NodeAvailability availability = resourceLookup.orderingInput.node(node);
       if (stop != null
@@ -125,7 +125,7 @@ final class NotificationActions {
           notificationBoundaries.preBegin(),
           notificationBoundaries.preEnd(),
           variables);
-      if (notificationBoundaries.task().equals("demote") || stop == null || !stop.required) {
+      if (notificationBoundaries.task() == Task.DEMOTE || stop == null || !stop.required) {
         notifyAfterwards(instance, node, notificationBoundaries, variables);
       }
     }
@@ -139,11 +139,11 @@ final class NotificationActions {
     if (node == null || resourceLookup.placementOf(instance).role() == Role.STOPPED) {
       return;
     }
-    ActionDraft start = actions.find(instance, "start", null);
+    ActionDraft start = actions.find(instance, Task.START, null);
     if (start != null && isBehindBlockedConnection(start)) {
       return;
     }
-    if (!notificationBoundaries.task().equals("start") || start == null || !start.required) {
+    if (notificationBoundaries.task() != Task.START || start == null || !start.required) {
       createNotifications(
           instance,
           node,
@@ -162,7 +162,7 @@ final class NotificationActions {
     NodeAvailability node = resourceLookup.orderingInput.node(actionDraft.node);
     ScheduledResource connection =
         node == null ? null : resourceLookup.orderingInput.resource(node.name());
-    ActionDraft start = connection == null ? null : actions.find(connection, "start", null);
+    ActionDraft start = connection == null ? null : actions.find(connection, Task.START, null);
     return start != null && !start.runnable;
   }
 
@@ -178,7 +178,7 @@ final class NotificationActions {
         notificationBoundaries.postEnd(),
         variables);
     for (ActionDraft actionDraft : new ArrayList<>(actions.of(instance))) {
-      if (actionDraft.intervalMs > 0 && !actionDraft.isTask("cancel")) {
+      if (actionDraft.intervalMs > 0 && !actionDraft.isTask(Task.CANCEL)) {
         notificationBoundaries.postEnd().addDependent(actionDraft, DependencyTypeBits.ORDERED);
       }
     }
@@ -199,7 +199,7 @@ final class NotificationActions {
       return;
     }
     String type = begin.parameters().getOrDefault("notify_type", "");
-    String task = begin.parameters().getOrDefault("notify_operation", "");
+    TaskName task = TaskName.of(begin.parameters().getOrDefault("notify_operation", ""));
     ActionDraft actionDraft =
         actions.findOrCreate(
             instance,

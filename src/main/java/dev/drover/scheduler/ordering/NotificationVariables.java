@@ -1,6 +1,8 @@
 package dev.drover.scheduler.ordering;
 
 import dev.drover.model.Role;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
 import dev.drover.scheduler.ordering.draft.ActionRegistry;
 import dev.drover.scheduler.ordering.draft.OrderingInput.NodeAvailability;
@@ -36,7 +38,7 @@ final class NotificationVariables {
     List<ScheduledResource> instances =
         clone.primitives().sorted(Comparator.comparing(ScheduledResource::id)).toList();
     Map<String, String> variables = new LinkedHashMap<>();
-    for (String task : List.of("stop", "start", "demote", "promote")) {
+    for (TaskName task : List.of(Task.STOP, Task.START, Task.DEMOTE, Task.PROMOTE)) {
       List<ActionDraft> actionDrafts =
           instances.stream()
               .map(instance -> executedAction(actions, resourceLookup, instance, task))
@@ -109,7 +111,7 @@ final class NotificationVariables {
       ActionRegistry actions,
       ResourceLookup resourceLookup,
       ScheduledResource instance,
-      String task) {
+      TaskName task) {
     return executedAction(actions, resourceLookup, instance, task) != null;
   }
 
@@ -121,12 +123,12 @@ final class NotificationVariables {
       ActionRegistry actions,
       ResourceLookup resourceLookup,
       ScheduledResource instance,
-      String task) {
+      TaskName task) {
     for (ActionDraft actionDraft : actions.of(instance, task)) {
       NodeAvailability node = resourceLookup.orderingInput.node(actionDraft.node);
       if (actionDraft.required
           && node != null
-          && (actionDraft.runnable || (task.equals("stop") && node.unclean()))) {
+          && (actionDraft.runnable || (task == Task.STOP && node.unclean()))) {
         return actionDraft;
       }
     }

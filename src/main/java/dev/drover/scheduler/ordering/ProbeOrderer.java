@@ -1,5 +1,7 @@
 package dev.drover.scheduler.ordering;
 
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.ordering.DependencyExpander.ResolvedDependency;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
 import dev.drover.scheduler.ordering.draft.ActionDraft.DependencyDraft;
@@ -87,7 +89,9 @@ final class ProbeOrderer {
    */
   private boolean areAllProbesRunnable() {
     for (ActionDraft actionDraft : actions.inCreationOrder()) {
-      if (!actionDraft.runnable && actionDraft.intervalMs == 0 && actionDraft.isTask("monitor")) {
+      if (!actionDraft.runnable
+          && actionDraft.intervalMs == 0
+          && actionDraft.isTask(Task.MONITOR)) {
         return false;
       }
     }
@@ -95,7 +99,7 @@ final class ProbeOrderer {
   }
 
   private List<ActionDraft> probesOf(ScheduledResource primitive) {
-    return actions.of(primitive, "monitor", 0);
+    return actions.of(primitive, Task.MONITOR, 0);
   }
 
   private void orderBeforeStartsAndRestarts(ScheduledResource primitive) {
@@ -128,7 +132,7 @@ final class ProbeOrderer {
     ScheduledResource outermost = primitive.outermostBelowBundle();
     if (start.scheduledResource != outermost
         || !ResourceLookup.hasInstances(outermost)
-        || !start.isTask("start")
+        || !start.isTask(Task.START)
         || DependencyTypeBits.hasAny(
             dependencyDraft.originalTypes, DependencyTypeBits.FIRST_MUST_RUN)) {
       return;
@@ -137,7 +141,7 @@ final class ProbeOrderer {
     for (int i = dependencyDrafts.size() - 1; i >= 0; i--) {
       ActionDraft instanceStart = dependencyDrafts.get(i).then;
       if (instanceStart.scheduledResource != null
-          && instanceStart.isTask("start")
+          && instanceStart.isTask(Task.START)
           && instanceStart.scheduledResource.outermostBelowBundle() == outermost
           && !isActive(instanceStart.scheduledResource)) {
         probe.addDependent(instanceStart, ORDERED_AND_MUST_RUN);
@@ -195,8 +199,10 @@ final class ProbeOrderer {
         || scheduledResource == primitive) {
       return;
     }
-    String reverseTask =
-        upAction.isTask("start") ? "stop" : upAction.isTask("promote") ? "demote" : null;
+    TaskName reverseTask =
+        upAction.isTask(Task.START)
+            ? Task.STOP
+            : upAction.isTask(Task.PROMOTE) ? Task.DEMOTE : null;
     if (reverseTask == null) {
       return;
     }
@@ -275,16 +281,16 @@ final class ProbeOrderer {
    * probe.
    */
   private static boolean isNodeAction(ActionDraft then) {
-    return then.isTask("stonith") || then.isTask("do_shutdown");
+    return then.isTask(Task.FENCE) || then.isTask(Task.SHUT_DOWN);
   }
 
   private static boolean mustWait(ActionDraft probe, ActionDraft then) {
     boolean sameNode = probe.node != null && probe.node.equals(then.node);
-    if (then.isTask("stonith")
+    if (then.isTask(Task.FENCE)
         && sameNode
         && "on".equals(then.parameters().get("stonith_action"))) {
       return false;
     }
-    return !then.isTask("do_shutdown") || probe.node == null || then.node == null || sameNode;
+    return !then.isTask(Task.SHUT_DOWN) || probe.node == null || then.node == null || sameNode;
   }
 }

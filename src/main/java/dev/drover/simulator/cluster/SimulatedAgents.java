@@ -9,6 +9,7 @@ import dev.drover.model.plan.Notification;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -74,7 +75,9 @@ public final class SimulatedAgents {
   /** Returns the name of an operation in scenario files. */
   static String operationName(Action action) {
     Notification notification = Notification.of(action.parameters());
-    return notification != null ? notification.label() : action.isProbe() ? "probe" : action.task();
+    return notification != null
+        ? notification.label()
+        : (action.isProbe() ? Task.PROBE : action.task()).text();
   }
 
   /** Returns whether the service is the connection to a remote node without power. */
@@ -93,10 +96,10 @@ public final class SimulatedAgents {
       Optional<String> migrationTarget) {
     Role currentRole = machines.machine(node).role(service);
     String cause = action.task() + " " + service + " on " + node;
-    switch (action.task()) {
-      case "monitor":
+    switch (action.task().known()) {
+      case MONITOR:
         return runMonitor(service, node);
-      case "start":
+      case START:
         if (isUnreachable(service)) {
           return OperationResult.exited(InjectedFaults.GENERIC_ERROR);
         }
@@ -112,16 +115,16 @@ public final class SimulatedAgents {
             currentRole.isActive() ? currentRole : promotable ? Role.UNPROMOTED : Role.STARTED,
             cause);
         break;
-      case "stop":
+      case STOP:
         setRole(node, service, Role.STOPPED, cause);
         break;
-      case "promote":
+      case PROMOTE:
         setRole(node, service, Role.PROMOTED, cause);
         break;
-      case "demote":
+      case DEMOTE:
         setRole(node, service, Role.UNPROMOTED, cause);
         break;
-      case "migrate_to":
+      case MIGRATE_TO:
         // Move the service at once, so that it never runs on both machines or on none.
         migrationTarget.ifPresent(target -> machines.migrateService(service, node, target, cause));
         break;

@@ -10,6 +10,7 @@ import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent.AgentSetsAttribute;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,11 +68,11 @@ public final class SimulatedMonitors {
   private boolean hasFailed(DueMonitor due) {
     return !agents
         .runMonitor(due.operation.resource(), due.node)
-        .isAsExpected("monitor", due.operation.exitCode());
+        .isAsExpected(Task.MONITOR, due.operation.exitCode());
   }
 
   private List<AgentSetsAttribute> changingWrites(DueMonitor due) {
-    return faults.attributeWrites(due.operation.resource(), "monitor", due.node).stream()
+    return faults.attributeWrites(due.operation.resource(), Task.MONITOR.text(), due.node).stream()
         .filter(write -> membership.wouldChange(due.partition, due.node, write))
         .toList();
   }
@@ -92,7 +93,7 @@ public final class SimulatedMonitors {
       String service = dueMonitor.operation.resource();
       if (services.contains(service)) {
         faults
-            .useFault(service, "monitor", dueMonitor.node)
+            .useFault(service, Task.MONITOR.text(), dueMonitor.node)
             .ifPresent(result -> reportInjectedFailure(dueMonitor, service, result));
       }
     }
@@ -108,7 +109,7 @@ public final class SimulatedMonitors {
     for (DueMonitor dueMonitor : findActiveMonitors()) {
       if (dueMonitor.operation.resource().equals(node)) {
         OperationResult result = agents.runMonitor(node, dueMonitor.node);
-        if (!result.isAsExpected("monitor", dueMonitor.operation.exitCode())) {
+        if (!result.isAsExpected(Task.MONITOR, dueMonitor.operation.exitCode())) {
           report(dueMonitor, result);
         }
       }
@@ -185,7 +186,7 @@ public final class SimulatedMonitors {
             .allMatch(
                 op -> OcfExitCode.withoutDegraded(op.operation(), op.exitCode()) != op.exitCode());
     return monitor.intervalMs() > 0
-        && monitor.operation().equals("monitor")
+        && monitor.operation() == Task.MONITOR
         && hasNoLaterFailure
         && !monitor.recordsLastFailure();
   }

@@ -7,6 +7,7 @@ import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import dev.drover.simulator.cluster.SimulatedAgents.SimulatedOperation;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent.AgentSetsAttribute;
 import java.time.Duration;
@@ -57,7 +58,7 @@ public final class SimulatedNodes {
   /** Starts an operation. As on a live node, a stop cancels the others of its resource. */
   void start(StartedAction started, OperationAssignment assignment, Partition assignedBy) {
     PlannedOperation planned = assignment.operation();
-    if (planned.entry().task().equals("stop")) {
+    if (planned.entry().task() == Task.STOP) {
       running.stream()
           .filter(
               other -> other.operation().instance().equals(planned.instance()) && isAlive(other))
@@ -165,7 +166,7 @@ public final class SimulatedNodes {
       operation.started.finish(
           !planned.isExpectedResult(result), result.exitCode(), machines.clock());
     }
-    if (planned.isExpectedResult(result) && planned.entry().task().equals("stop")) {
+    if (planned.isExpectedResult(result) && planned.entry().task() == Task.STOP) {
       stopGuestNodes(operation.started, planned.node());
     }
     send(partition.get(), operation, result);

@@ -92,7 +92,7 @@ final class DecisionTimeline {
                                 .computeIfAbsent(node, name -> new LinkedHashMap<>())
                                 .put(
                                     names.agentName(primitive.id()),
-                                    primitive.failedOn().contains(node)
+                                    primitive.failures().nodes().contains(node)
                                         ? "Failed"
                                         : role.label())));
     recorder.setServices(0, running, null);

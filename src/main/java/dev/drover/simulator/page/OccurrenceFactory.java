@@ -5,6 +5,8 @@ import dev.drover.controller.transition.FencingEffects;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.page.Timeline.Occurrence;
 import dev.drover.simulator.page.Timeline.OccurrenceKind;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Describes events and actions as a page lists them. */
 final class OccurrenceFactory {
   /** The tasks that change no service. */
-  private static final Set<String> ROUTINE_TASKS = Set.of("monitor", "notify", "cancel");
+  private static final Set<TaskName> ROUTINE_TASKS = Set.of(Task.MONITOR, Task.NOTIFY, Task.CANCEL);
 
   private OccurrenceFactory() {}
 
@@ -115,12 +117,12 @@ final class OccurrenceFactory {
       return isFencing(action) ? "fence (%s%s)".formatted(details.action(), delay) : "unfence";
     }
     String task =
-        switch (action.task()) {
-          case "monitor" -> action.intervalMs() == 0 ? "probe" : "monitor";
-          case "do_shutdown" -> "leave the cluster";
-          case "clear_failcount" -> "clear failures of";
-          case "lrm_delete" -> "delete the history of";
-          default -> action.task().replace('_', ' ');
+        switch (action.task().known()) {
+          case MONITOR -> (action.isProbe() ? Task.PROBE : Task.MONITOR).text();
+          case SHUT_DOWN -> "leave the cluster";
+          case CLEAR_FAIL_COUNT -> "clear failures of";
+          case DELETE_HISTORY -> "delete the history of";
+          default -> action.task().text().replace('_', ' ');
         };
     return service == null ? task : task + " " + service;
   }

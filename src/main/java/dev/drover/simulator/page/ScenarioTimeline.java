@@ -5,6 +5,7 @@ import dev.drover.model.Role;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.task.Task;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.AppliedEvent;
 import dev.drover.simulator.StepReport.DecisionRound;
@@ -130,7 +131,7 @@ final class ScenarioTimeline {
       String node = action.node();
       if (node != null
           && performed.succeeded()
-          && (OccurrenceFactory.isFencing(action) || action.task().equals("do_shutdown"))) {
+          && (OccurrenceFactory.isFencing(action) || action.task() == Task.SHUT_DOWN)) {
         losses.add(new NodeStateChange(performed.endTime(), node, AssessmentReport.OFFLINE_STATE));
       }
     }

@@ -10,6 +10,7 @@ import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
+import dev.drover.model.task.TaskName;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -72,7 +73,7 @@ public record StatusInjections(
    * @throws UnknownNameException if a change names an unknown node or resource
    */
   InjectionResult applyTo(
-      ClusterState state, ClusterAssessment assessment, Set<String> fatalTasks, Instant now)
+      ClusterState state, ClusterAssessment assessment, Set<TaskName> fatalTasks, Instant now)
       throws UnknownNameException {
     checkNodes(state, assessment);
     StatusDraft status = new StatusDraft(state);
@@ -192,7 +193,7 @@ public record StatusInjections(
    * @param exitCode the exit code of the agent
    */
   public record InjectedResult(
-      String resource, String task, long intervalMs, String node, int exitCode) {
+      String resource, TaskName task, long intervalMs, String node, int exitCode) {
     /** The syntax of an injected result, with an example. */
     public static final String SYNTAX =
         "RESOURCE_TASK_INTERVAL@NODE=RC, such as web_monitor_10000@node1=7";
@@ -211,15 +212,15 @@ public record StatusInjections(
       return Optional.of(
           new InjectedResult(
               matcher.group(1),
-              matcher.group(2),
+              TaskName.of(matcher.group(2)),
               Long.parseLong(matcher.group(3)),
               matcher.group(4),
               Integer.parseInt(matcher.group(5))));
     }
 
-    boolean matches(String resource, String task, long intervalMs, String node) {
+    boolean matches(String resource, TaskName task, long intervalMs, String node) {
       return this.resource.equalsIgnoreCase(resource)
-          && this.task.equalsIgnoreCase(task)
+          && this.task.text().equalsIgnoreCase(task.text())
           && this.intervalMs == intervalMs
           && this.node.equalsIgnoreCase(node);
     }

@@ -6,6 +6,7 @@ import dev.drover.format.yaml.OperationReader;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.model.plan.Notification;
+import dev.drover.model.task.Task;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import java.util.ArrayList;
@@ -74,7 +75,7 @@ final class AgentEventReader {
     String operation = readOperation(mapReader, true);
     return new AgentEvent.OperationFails(
         readResource(mapReader),
-        Objects.requireNonNullElse(operation, "monitor"),
+        Objects.requireNonNullElse(operation, Task.MONITOR.text()),
         readNode(mapReader),
         mapReader.integer("code", 1, 255, GENERIC_ERROR),
         readTimes(mapReader),
@@ -88,7 +89,7 @@ final class AgentEventReader {
     String operation = readOperation(mapReader, true);
     return new AgentEvent.OperationHangs(
         readResource(mapReader),
-        Objects.requireNonNullElse(operation, "monitor"),
+        Objects.requireNonNullElse(operation, Task.MONITOR.text()),
         readNode(mapReader),
         readTimes(mapReader));
   }
@@ -127,7 +128,7 @@ final class AgentEventReader {
     }
     return new AgentEvent.AgentSetsAttribute(
         readResource(mapReader),
-        Objects.requireNonNullElse(readOperation(mapReader, true), "start"),
+        Objects.requireNonNullElse(readOperation(mapReader, true), Task.START.text()),
         readNode(mapReader),
         target,
         mapReader.requiredText("name"),

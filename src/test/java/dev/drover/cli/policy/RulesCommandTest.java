@@ -167,12 +167,17 @@ class RulesCommandTest {
                 "A constraint",
                 "$c : ColocationPair()",
                 "$c.withInfluence(true).withPull($c.score())")
+            + rule.formatted(
+                "A factory",
+                "Node()",
+                "Colocation.of(\"c\", \"a\", \"b\", \"rack\", Score.of(80)).withInfluence(false)")
             + rule.formatted("A weaker one", "$c : Colocation()", "($c.withPull(Score.ZERO))"));
     assertEquals(0, run("rules", "weights", "--rules", temp.toString()));
     assertEquals(
         """
                        INFINITY  3-score/a.drl  A group
                             900  3-score/a.drl  Another
+                             80  3-score/a.drl  A factory
                              70  3-score/a.drl  A number
                 option x-weight  3-score/a.drl  An option
             score of Colocation  3-score/a.drl  A weaker one
@@ -188,6 +193,16 @@ class RulesCommandTest {
   void pageAboutFactsIsUpToDate() throws IOException {
     assertEquals(0, run("rules", "facts", "--markdown"));
     assertEquals(Files.readString(Path.of("docs/reference/facts.md")), out.toString());
+  }
+
+  @Test
+  void explainsFactWithItsFactoriesAndTheRulesThatCallThem() {
+    assertEquals(0, run("rules", "facts", "Standby"));
+    String text = out.toString();
+    assertTrue(
+        text.contains(
+            "factories:\n  Standby.of(node)  No failure caused it.\n  Standby.afterFailure(node)\nconcluded by:\n  1-assess/failures.drl:"),
+        text);
   }
 
   private int run(String... args) {

@@ -18,6 +18,8 @@ import dev.drover.model.AgentId;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -44,7 +46,7 @@ class MessageCodecTest {
                   "web",
                   "web",
                   new AgentId("ocf", "heartbeat", "Dummy"),
-                  "start",
+                  Task.START,
                   0,
                   0,
                   null,
@@ -260,5 +262,25 @@ class MessageCodecTest {
 
   private static byte[] json(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"reload-agent", "stonith", "backup", " START", ""})
+  void taskIsSentAsItsText(String text) throws IOException {
+    ClusterMessage start = new ClusterMessage.OperationAssignmentMessage(ASSIGNMENT);
+    String json =
+        new String(MessageCodec.encode(start), StandardCharsets.UTF_8)
+            .replace("\"task\":\"start\"", "\"task\":\"" + text + "\"");
+    ClusterMessage decoded =
+        MessageCodec.decodeMessage(
+            MessageCodec.kindOf(start), json.getBytes(StandardCharsets.UTF_8));
+    assertEquals(
+        TaskName.of(text),
+        ((ClusterMessage.OperationAssignmentMessage) decoded)
+            .assignment()
+            .operation()
+            .entry()
+            .task());
+    assertEquals(json, new String(MessageCodec.encode(decoded), StandardCharsets.UTF_8));
   }
 }

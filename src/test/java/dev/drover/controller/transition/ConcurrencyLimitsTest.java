@@ -9,6 +9,7 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.DecisionBuilder;
 import dev.drover.model.plan.ExecutionPolicy;
+import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,8 @@ import org.junit.jupiter.api.Test;
 
 class ConcurrencyLimitsTest {
   private static final List<RunningOperation> RUNNING =
-      List.of(new RunningOperation("start", "quay"), new RunningOperation("migrate_to", "dock"));
+      List.of(
+          new RunningOperation(Task.START, "quay"), new RunningOperation(Task.MIGRATE_TO, "dock"));
 
   private static ConcurrencyLimits limits(Map<ExecutionLimitKind, Integer> maximums) {
     return new ConcurrencyLimits(

@@ -8,6 +8,7 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -22,7 +23,7 @@ class FencingEffectsTest {
         ExecutorKind.FENCE,
         "stonith-quay",
         null,
-        "stonith",
+        Task.FENCE,
         0,
         "quay",
         true,

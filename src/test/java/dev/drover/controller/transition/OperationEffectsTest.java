@@ -11,6 +11,8 @@ import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -41,7 +43,8 @@ class OperationEffectsTest {
     return new PlannedOperation(
         "quay",
         false,
-        OperationHistoryWriter.HistoryEntry.simple("web", "web", null, task, intervalMs, 0),
+        OperationHistoryWriter.HistoryEntry.simple(
+            "web", "web", null, TaskName.of(task), intervalMs, 0),
         false,
         lockedSince,
         fatal,
@@ -192,7 +195,7 @@ class OperationEffectsTest {
     StatusDraft draft = new StatusDraft(state);
     OperationHistoryWriter.recordStart(draft.node("quay"), operation("stop", 0, null).entry(), NOW);
     OperationRecord stopping = quay(draft.toState()).history().get(0).operations().get(0);
-    assertEquals("stop", stopping.runningTask());
+    assertEquals(Task.STOP, stopping.runningTask());
     assertEquals(quay(state).history().get(0).operations(), List.of(stopping.followedBy(null)));
     OperationHistoryWriter.recordStart(
         draft.node("quay"), operation("start", 0, null).entry(), NOW);

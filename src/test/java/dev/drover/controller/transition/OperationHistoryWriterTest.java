@@ -9,6 +9,8 @@ import dev.drover.model.Role;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,8 @@ class OperationHistoryWriterTest {
               List.of()));
 
   private void recordResult(String task, long intervalMs, int expectedRc, int rc) {
-    HistoryEntry entry = HistoryEntry.simple("shop", "shop", null, task, intervalMs, expectedRc);
+    HistoryEntry entry =
+        HistoryEntry.simple("shop", "shop", null, TaskName.of(task), intervalMs, expectedRc);
     OperationHistoryWriter.recordResult(node, entry, OperationResult.exited(rc), NOW);
   }
 
@@ -96,7 +99,7 @@ class OperationHistoryWriterTest {
         new OperationRecord(
             "shop_start_0",
             "shop_start_0",
-            "start",
+            Task.START,
             0,
             -1,
             -1,
@@ -122,7 +125,7 @@ class OperationHistoryWriterTest {
   @Test
   void migrationRecordsSourceAndTarget() {
     HistoryEntry entry =
-        new HistoryEntry("shop", "shop", null, "migrate_to", 0, 0, null, "quay", "dock");
+        new HistoryEntry("shop", "shop", null, Task.MIGRATE_TO, 0, 0, null, "quay", "dock");
     OperationHistoryWriter.recordResult(node, entry, OperationResult.exited(0), NOW);
     OperationRecord record = node.operations("shop").get(0);
     assertEquals("shop_migrate_to_0", record.id());
@@ -133,7 +136,7 @@ class OperationHistoryWriterTest {
   @Test
   void notificationIsAlwaysRecordedAsSuccess() {
     HistoryEntry entry =
-        new HistoryEntry("shop", "shop", null, "notify", 0, 0, "pre_notify_start", null, null);
+        new HistoryEntry("shop", "shop", null, Task.NOTIFY, 0, 0, "pre_notify_start", null, null);
     OperationHistoryWriter.recordResult(node, entry, OperationResult.exited(1), NOW);
     assertEquals(
         List.of("shop_pre_notify_start_0 shop_notify_0 1 rc=0 of 0"), recordedOperations());
@@ -141,16 +144,16 @@ class OperationHistoryWriterTest {
 
   @Test
   void failCountGrowsUntilInfinity() {
-    FailureCounter.count(node, "shop", "monitor", 10_000, 7, false, NOW);
-    FailureCounter.count(node, "shop", "monitor", 10_000, 7, false, NOW);
+    FailureCounter.count(node, "shop", Task.MONITOR, 10_000, 7, false, NOW);
+    FailureCounter.count(node, "shop", Task.MONITOR, 10_000, 7, false, NOW);
     assertEquals(
         Map.of(
             "fail-count-shop#monitor_10000", "2",
             "last-failure-shop#monitor_10000", "1000",
             "#failure-times-shop#monitor_10000", "1000 1000"),
         node.attributes());
-    FailureCounter.count(node, "shop", "monitor", 10_000, 7, true, NOW);
-    FailureCounter.count(node, "shop", "monitor", 10_000, 7, false, NOW);
+    FailureCounter.count(node, "shop", Task.MONITOR, 10_000, 7, true, NOW);
+    FailureCounter.count(node, "shop", Task.MONITOR, 10_000, 7, false, NOW);
     assertEquals("INFINITY", node.attributes().get("fail-count-shop#monitor_10000"));
   }
 

@@ -19,6 +19,7 @@ import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.AgentId;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.TaskName;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -77,7 +78,12 @@ class AlertSenderTest {
         "a",
         false,
         HistoryEntry.simple(
-            "web", "web", new AgentId("ocf", "acme", "web"), task, intervalMs, expected),
+            "web",
+            "web",
+            new AgentId("ocf", "acme", "web"),
+            TaskName.of(task),
+            intervalMs,
+            expected),
         false,
         null,
         false,

@@ -27,6 +27,8 @@ import dev.drover.model.AgentId;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.preview.TransitionPreview;
 import dev.drover.transport.peer.Address;
@@ -149,11 +151,17 @@ class ClusterProblemFinderTest {
           AgentId agent = new AgentId("ocf", "acme", "web");
           OperationHistoryWriter.recordResult(
               status.node(node),
-              HistoryEntry.simple("web", "web", agent, task, intervalMs, 0),
+              HistoryEntry.simple("web", "web", agent, TaskName.of(task), intervalMs, 0),
               new OperationResult(OperationResult.DONE, exitCode, reason),
               EARLIER);
           FailureCounter.count(
-              status.node(node), "web", task, intervalMs, exitCode, intervalMs == 0, EARLIER);
+              status.node(node),
+              "web",
+              TaskName.of(task),
+              intervalMs,
+              exitCode,
+              intervalMs == 0,
+              EARLIER);
         });
   }
 
@@ -568,7 +576,7 @@ class ClusterProblemFinderTest {
         status ->
             OperationHistoryWriter.recordResult(
                 status.node("a"),
-                HistoryEntry.simple("web", "web", null, "monitor", 0, 7),
+                HistoryEntry.simple("web", "web", null, Task.MONITOR, 0, 7),
                 OperationResult.exited(0),
                 EARLIER));
     assertProblems();

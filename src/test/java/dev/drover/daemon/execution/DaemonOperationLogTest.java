@@ -11,6 +11,7 @@ import dev.drover.executor.AgentResult;
 import dev.drover.executor.FakeResourceAgent;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import dev.drover.model.AgentId;
+import dev.drover.model.task.TaskName;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -32,7 +33,13 @@ class DaemonOperationLogTest {
         FakeResourceAgent.createAssignment(new LeaderToken(3, 1, 42), task, "web", 0, "digest");
     AgentCall call =
         new AgentCall(
-            AGENT, "web", task, Duration.ZERO, Duration.ofSeconds(1), PARAMETERS, Map.of());
+            AGENT,
+            "web",
+            TaskName.of(task),
+            Duration.ZERO,
+            Duration.ofSeconds(1),
+            PARAMETERS,
+            Map.of());
     AgentResult result =
         AgentResult.fromProgramResult(
             call,

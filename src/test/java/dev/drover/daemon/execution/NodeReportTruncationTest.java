@@ -14,6 +14,7 @@ import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.model.AgentId;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -28,7 +29,8 @@ class NodeReportTruncationTest {
         new PlannedOperation(
             "a",
             false,
-            OperationHistoryWriter.HistoryEntry.simple("web", "web", DUMMY, "monitor", 10_000, 0),
+            OperationHistoryWriter.HistoryEntry.simple(
+                "web", "web", DUMMY, Task.MONITOR, 10_000, 0),
             false,
             null,
             true,

@@ -28,6 +28,7 @@ import dev.drover.model.AgentId;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import dev.drover.transport.Connection;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
@@ -118,7 +119,7 @@ class NodeWorkerTest {
   private static OperationAssignment stopOperation() {
     AgentId agent = new AgentId("ocf", "test", "service");
     OperationHistoryWriter.HistoryEntry entry =
-        OperationHistoryWriter.HistoryEntry.simple("web", "web", agent, "stop", 0, 0);
+        OperationHistoryWriter.HistoryEntry.simple("web", "web", agent, Task.STOP, 0, 0);
     PlannedOperation plannedOperation =
         new PlannedOperation("a", false, entry, false, null, false, Map.of());
     return new OperationAssignment(

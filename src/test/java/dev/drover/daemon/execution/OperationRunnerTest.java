@@ -15,6 +15,7 @@ import dev.drover.executor.StartRecord;
 import dev.drover.model.AgentId;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.TaskName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -93,7 +94,7 @@ class OperationRunnerTest {
       Map<String, String> parameters,
       @Nullable Set<String> operationParameters) {
     OperationHistoryWriter.HistoryEntry entry =
-        OperationHistoryWriter.HistoryEntry.simple("web", "web", agent, task, 0, 0);
+        OperationHistoryWriter.HistoryEntry.simple("web", "web", agent, TaskName.of(task), 0, 0);
     return new OperationAssignment(
         new LeaderToken(1, 1, 1),
         1,

@@ -8,6 +8,7 @@ import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.FakeResourceAgent;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,7 +103,7 @@ class ResourceOperationQueueTest {
     AgentCall call =
         ResourceOperationQueue.toAgentCall(FakeResourceAgent.createAssignment("start", "web"));
     assertEquals("web", call.resource());
-    assertEquals("start", call.task());
+    assertEquals(Task.START, call.task());
     assertEquals(Duration.ofSeconds(20), call.timeout());
     assertEquals(Map.of("p", "1"), call.parameters());
     assertEquals(Map.of("m", "2", "on_node", "a"), call.metaAttributes());

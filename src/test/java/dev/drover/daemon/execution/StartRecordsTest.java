@@ -8,6 +8,7 @@ import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
 import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.model.AgentId;
 import dev.drover.model.plan.PlannedAgentCall;
+import dev.drover.model.task.TaskName;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,7 @@ class StartRecordsTest {
 
   private static OperationAssignment assignment(
       String task, Map<String, String> parameters, Map<String, String> meta) {
-    HistoryEntry entry = HistoryEntry.simple("db", "db", AGENT, task, 0, 0);
+    HistoryEntry entry = HistoryEntry.simple("db", "db", AGENT, TaskName.of(task), 0, 0);
     return new OperationAssignment(
         new LeaderToken(1, 1, 1),
         1,

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.drover.executor.AgentCall;
 import dev.drover.model.AgentId;
+import dev.drover.model.task.TaskName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,7 @@ class ChecksTest {
         new AgentCall(
             AgentId.parse("ocf:simulated:service"),
             service,
-            task,
+            TaskName.of(task),
             Duration.ZERO,
             Duration.ofSeconds(20),
             Map.of(),

@@ -83,7 +83,7 @@ final class FaultInjector {
         var message =
             (ClusterMessage.OperationAssignmentMessage)
                 MessageCodec.decodeMessage(frame.kind(), frame.payload());
-        if (CHANGING_TASKS.contains(message.assignment().operation().entry().task())) {
+        if (CHANGING_TASKS.contains(message.assignment().operation().entry().task().text())) {
           usedLinks.put(receiver, link);
           triggered(Step.Trigger.ASSIGNMENT, receiver);
         }

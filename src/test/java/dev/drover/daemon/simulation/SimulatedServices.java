@@ -6,6 +6,7 @@ import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
 import dev.drover.virtual.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -97,7 +98,7 @@ final class SimulatedServices {
 
   ResourceAgent.RunningCall run(
       DaemonProcess daemon, AgentCall call, Consumer<AgentResult> whenEnded) {
-    if (call.task().equals("meta-data")) {
+    if (call.task() == Task.META_DATA) {
       return ResourceAgent.completeWithoutRunning(
           AgentResult.notSupported("no metadata"), whenEnded);
     }
@@ -127,7 +128,7 @@ final class SimulatedServices {
 
     private void begin() {
       during =
-          switch (call.task()) {
+          switch (call.task().text()) {
             case "start" ->
                 before == State.STARTED || before == State.PROMOTED ? null : State.STARTING;
             case "promote" -> before == State.STARTED ? State.PROMOTING : null;
@@ -136,13 +137,13 @@ final class SimulatedServices {
             default -> null;
           };
       if (during != null) {
-        cluster.agentCalled(machine.name, call.task(), service);
+        cluster.agentCalled(machine.name, call.task().text(), service);
         cluster.safety.check(machine, service, during);
         states.put(service, during);
         cluster.faults.triggered(Step.Trigger.OPERATION, machine.name);
       }
       boolean isSlow = during != null && cluster.setup.has(Setup.Feature.SLOW_AGENTS);
-      if (!hangingTasks.contains(call.task())) {
+      if (!hangingTasks.contains(call.task().text())) {
         step(
             callTimes.getOrDefault(
                 call.task() + " " + service,
@@ -168,14 +169,14 @@ final class SimulatedServices {
     }
 
     private void act() {
-      int exitCode = failingTasks.contains(call.task()) ? fail() : succeed();
+      int exitCode = failingTasks.contains(call.task().text()) ? fail() : succeed();
       during = null;
       Runnable exit =
           () ->
               step(
                   time.between(0, 30),
                   () -> end(AgentResult.completed(exitCode, "", Duration.ZERO)));
-      if (service.equals("db") && !call.task().equals("notify")) {
+      if (service.equals("db") && call.task() != Task.NOTIFY) {
         setPromotionScore(exit);
       } else {
         exit.run();
@@ -184,7 +185,7 @@ final class SimulatedServices {
 
     private int fail() {
       cluster.failedServices.add(service);
-      hasFailedToStop |= call.task().equals("stop");
+      hasFailedToStop |= call.task() == Task.STOP;
       if (during != null) {
         states.put(service, State.BROKEN);
       }
@@ -193,7 +194,7 @@ final class SimulatedServices {
 
     private int succeed() {
       State now = state(service);
-      if (call.task().equals("monitor")) {
+      if (call.task() == Task.MONITOR) {
         lastMonitors.put(service, time.millis());
         return switch (now) {
           case STOPPED, DEAD, STARTING -> OcfExitCode.NOT_RUNNING;
@@ -203,7 +204,7 @@ final class SimulatedServices {
         };
       }
       State after =
-          switch (call.task()) {
+          switch (call.task().text()) {
             case "start", "demote" -> during == null ? now : State.STARTED;
             case "promote" -> during == null ? now : State.PROMOTED;
             case "stop" -> State.STOPPED;
@@ -214,7 +215,7 @@ final class SimulatedServices {
         cluster.safety.check(machine, service, State.STARTING);
       }
       states.put(service, after);
-      boolean needsService = call.task().equals("promote") || call.task().equals("demote");
+      boolean needsService = call.task() == Task.PROMOTE || call.task() == Task.DEMOTE;
       return !needsService || after == State.STARTED || after == State.PROMOTED
           ? OcfExitCode.OK
           : after.isActive() ? OcfExitCode.GENERIC_ERROR : OcfExitCode.NOT_RUNNING;
@@ -225,7 +226,7 @@ final class SimulatedServices {
       State now = state(service);
       if (tools == null
           || !daemon.threads.isAlive()
-          || (!now.isActive() && call.task().equals("monitor"))) {
+          || (!now.isActive() && call.task() == Task.MONITOR)) {
         then.run();
         return;
       }

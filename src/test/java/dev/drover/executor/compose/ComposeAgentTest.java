@@ -13,6 +13,7 @@ import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.model.AgentId;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.TaskName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -476,6 +477,7 @@ class ComposeAgentTest {
 
   private AgentCall createCall(String type, String task, Duration timeout) {
     AgentId agent = new AgentId("compose", null, type);
-    return new AgentCall(agent, resource, task, Duration.ZERO, timeout, parameters, Map.of());
+    return new AgentCall(
+        agent, resource, TaskName.of(task), Duration.ZERO, timeout, parameters, Map.of());
   }
 }

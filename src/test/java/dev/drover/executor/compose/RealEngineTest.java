@@ -12,6 +12,7 @@ import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.process.TimeLimitedProgram;
 import dev.drover.model.AgentId;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.TaskName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -222,7 +223,13 @@ class RealEngineTest {
     new ComposeAgent(List.of(programs), supervisor, folder.resolve("state"), engine -> true)
         .start(
             new AgentCall(
-                agent, "shop-" + services, task, Duration.ZERO, TIMEOUT, parameters, Map.of()),
+                agent,
+                "shop-" + services,
+                TaskName.of(task),
+                Duration.ZERO,
+                TIMEOUT,
+                parameters,
+                Map.of()),
             result::complete);
     return result.join().operationResult();
   }

@@ -9,6 +9,7 @@ import dev.drover.executor.ResourceAgent.RunningCall;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.model.AgentId;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.TaskName;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -309,7 +310,7 @@ class SystemdAgentTest {
     return new AgentCall(
         new AgentId("systemd", null, type),
         "web",
-        task,
+        TaskName.of(task),
         Duration.ZERO,
         timeout,
         Map.of(),

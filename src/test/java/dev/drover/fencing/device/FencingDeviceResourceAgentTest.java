@@ -8,6 +8,7 @@ import dev.drover.fencing.FakeFenceAgents;
 import dev.drover.fencing.FencingTestSetup;
 import dev.drover.model.AgentId;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.TaskName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,7 @@ class FencingDeviceResourceAgentTest {
         new AgentCall(
             new AgentId("stonith", null, "fence_a"),
             "a",
-            task,
+            TaskName.of(task),
             Duration.ZERO,
             Duration.ofMinutes(1),
             Map.of(),

@@ -21,6 +21,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ReportedClusterStatus;
+import dev.drover.model.task.Task;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
@@ -367,7 +368,7 @@ class CibReaderTest {
         new OperationRecord(
             "a_last_0",
             "a_start_0",
-            "start",
+            Task.START,
             0,
             5,
             4,

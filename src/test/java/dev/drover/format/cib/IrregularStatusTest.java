@@ -2,7 +2,6 @@ package dev.drover.format.cib;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ResourceHistory;
 import java.io.ByteArrayInputStream;
@@ -40,7 +39,7 @@ class IrregularStatusTest {
             .get(0)
             .history();
     assertEquals(1, histories.size());
-    return histories.get(0).operations().stream().map(OperationRecord::operation).toList();
+    return histories.get(0).operations().stream().map(record -> record.operation().text()).toList();
   }
 
   @Test

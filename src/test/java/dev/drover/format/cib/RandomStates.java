@@ -28,6 +28,7 @@ import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -359,7 +360,7 @@ final class RandomStates {
     return new OperationRecord(
         id(),
         id(),
-        "monitor",
+        Task.MONITOR,
         random.nextInt(100_000),
         random.nextInt(100) - 1,
         random.nextInt(12) - 1,

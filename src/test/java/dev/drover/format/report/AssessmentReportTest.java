@@ -17,6 +17,7 @@ import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.NodeAssessmentBuilder;
 import dev.drover.model.plan.ResourceAssessment.BundleAssessment;
 import dev.drover.model.plan.ResourceAssessmentBuilder;
+import dev.drover.model.task.Task;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -105,15 +106,15 @@ class AssessmentReportTest {
     assertLine("Started a (unmanaged)", primitive("p").activeOn("a").unmanaged());
     assertLine("Started a (failure ignored)", primitive("p").activeOn("a").failureIgnored());
     assertLine("Stopped a (LOCKED)", primitive("p").lockedTo("a"));
-    assertLine("Starting a", primitive("p").pending("Starting", "a"));
-    assertLine("Started a (Monitoring)", primitive("p").activeOn("a").pending("Monitoring", "a"));
+    assertLine("Starting a", primitive("p").pending(Task.START, "a"));
+    assertLine("Started a (Monitoring)", primitive("p").activeOn("a").pending(Task.MONITOR, "a"));
     assertLine("Stopped (Not installed) ", primitive("p").failedProbe("a", 5));
     assertLine("ORPHANED Started a", primitive("p").activeOn("a").removed());
   }
 
   @Test
   void omitsPendingOperationsFromRevisedStatus() {
-    cluster.nodes(node("a")).resource(primitive("p").activeOn("a").pending("Stopping", "a"));
+    cluster.nodes(node("a")).resource(primitive("p").activeOn("a").pending(Task.STOP, "a"));
     assertTrue(AssessmentReport.currentStatus(cluster.assessment()).contains("\t Stopping a\n"));
     assertTrue(AssessmentReport.revisedStatus(cluster.assessment()).contains("\t Started a\n"));
   }

@@ -26,6 +26,7 @@ import dev.drover.model.plan.NodeAssessment.RecoveryWaitCondition;
 import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.reader.ScenarioReader;
@@ -342,11 +343,11 @@ class ClusterStatusReportTest {
   void writesResultsOfOperations() {
     assertEquals(
         "web start on a returned 'Not installed' (no binary) at 2026-03-01 12:00:00Z",
-        new FailedOperation("a", "web", "start", 0, new OperationResult(4, 5, "no binary"), NOW)
+        new FailedOperation("a", "web", Task.START, 0, new OperationResult(4, 5, "no binary"), NOW)
             .line());
     assertEquals(
         "web 1500ms-interval monitor on a could not be executed (Timed out: slow)",
-        new FailedOperation("a", "web", "monitor", 1500, new OperationResult(2, 1, "slow"), null)
+        new FailedOperation("a", "web", Task.MONITOR, 1500, new OperationResult(2, 1, "slow"), null)
             .line());
     assertEquals(
         "web: fail-count=INFINITY", new FailCountEntry("a", "web", Score.INFINITY, null).line());

@@ -22,6 +22,7 @@ import dev.drover.model.plan.Decision.AllocationScore;
 import dev.drover.model.plan.Decision.Derivation;
 import dev.drover.model.plan.DecisionBuilder;
 import dev.drover.model.plan.ResourceAssessment.BundleAssessment;
+import dev.drover.model.task.Task;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -89,7 +90,7 @@ class DecisionJsonTest {
         bundle(
             "v",
             parts,
-            primitive("box").activeOn("a").failed().lockedTo("a").pending("Stopping", "a")));
+            primitive("box").activeOn("a").failed().lockedTo("a").pending(Task.STOP, "a")));
     decisionBuilder.resource(
         cloneOf("c", primitive("c:0").activeOn("b", Role.PROMOTED).targetRole(Role.STOPPED))
             .promotable());

@@ -13,6 +13,7 @@ import dev.drover.model.AgentId;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.TaskName;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.regex.Pattern;
@@ -54,7 +55,7 @@ class PacemakerStatusXmlTest {
   private static void record(NodeDraft node, String task) {
     OperationHistoryWriter.recordResult(
         node,
-        OperationHistoryWriter.HistoryEntry.simple("db", "db", AGENT, task, 0, 0),
+        OperationHistoryWriter.HistoryEntry.simple("db", "db", AGENT, TaskName.of(task), 0, 0),
         OperationResult.exited(0),
         NOW);
   }

@@ -4,6 +4,8 @@ import dev.drover.model.Role;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision.ResourcePlacement;
 import dev.drover.model.plan.TransitionGraph.ActionDependency;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,7 +18,12 @@ public final class DecisionBuilder {
   /** One failed start or stop sets the fail count to INFINITY, as in the default rules. */
   private static final ExecutionPolicy EXECUTION_POLICY =
       new ExecutionPolicy(
-          Map.of(), Duration.ZERO, Duration.ZERO, Duration.ZERO, Set.of("start", "stop"), Set.of());
+          Map.of(),
+          Duration.ZERO,
+          Duration.ZERO,
+          Duration.ZERO,
+          Set.of(Task.START, Task.STOP),
+          Set.of());
 
   private final List<NodeAssessment> nodes = new ArrayList<>();
   private final List<ResourceAssessment> resources = new ArrayList<>();
@@ -94,7 +101,7 @@ public final class DecisionBuilder {
             kind,
             key,
             resource,
-            task,
+            TaskName.of(task),
             intervalMs,
             node,
             required,
@@ -134,7 +141,7 @@ public final class DecisionBuilder {
             kind,
             "stonith-" + node + "-" + method,
             null,
-            "stonith",
+            Task.FENCE,
             0,
             node,
             true,

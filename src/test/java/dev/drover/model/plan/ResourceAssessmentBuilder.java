@@ -4,6 +4,9 @@ import dev.drover.model.AgentId;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
 import dev.drover.model.plan.ResourceAssessment.BundleAssessment;
+import dev.drover.model.plan.ResourceAssessment.FailureAssessment;
+import dev.drover.model.plan.ResourceAssessment.OperationAssessment;
+import dev.drover.model.task.Task;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,11 +31,10 @@ public final class ResourceAssessmentBuilder {
   private boolean unique;
   private boolean promotable;
   private Role targetRole;
-  private String pendingOperation;
+  private OperationAssessment pending;
   private String lockedTo;
   private String historyName;
   private boolean stopsOnFailure;
-  private String pendingNode;
   private List<String> nodesWithoutInstance = List.of();
   private BundleAssessment bundle;
 
@@ -133,9 +135,8 @@ public final class ResourceAssessmentBuilder {
     return this;
   }
 
-  public ResourceAssessmentBuilder pending(String operation, String node) {
-    pendingOperation = operation;
-    pendingNode = node;
+  public ResourceAssessmentBuilder pending(Task task, String node) {
+    pending = new OperationAssessment(task, node);
     return this;
   }
 
@@ -170,20 +171,15 @@ public final class ResourceAssessmentBuilder {
         managed,
         maintenance,
         blocked,
-        failed,
-        failureIgnored,
+        new FailureAssessment(failed, failureIgnored, stopsOnFailure, List.of(), failedProbes),
+        pending,
         unique,
         promotable,
         targetRole,
-        pendingOperation,
         lockedTo,
         List.copyOf(roles.keySet()),
         roles,
-        List.of(),
         historyName,
-        stopsOnFailure,
-        pendingNode,
-        failedProbes,
         nodesWithoutInstance,
         bundle,
         members);

@@ -62,6 +62,24 @@ class DeclaredFactsTest {
         compile(rules).lines().findFirst().orElseThrow());
   }
 
+  @Test
+  void declaredFactMayBeNamedTask() {
+    String rules =
+        "import dev.drover.model.*;\ndeclare Task\n  node : String\nend\n"
+            + RuleFolderWriter.ruleText(
+                "One", "  Seen($n : node)", "  insertLogical(new Task($n));")
+            + RuleFolderWriter.ruleText(
+                "Two", "  Task($n : node)", "  insertLogical(new Usable($n));");
+    Path folder = RuleFolderWriter.writeFolder(temp, "1-a/a.drl", rules);
+    try (RuleSession session = TestRuleEngines.loadUncached(folder).openSession()) {
+      session.insertAll(List.of(new Seen("n1", true)));
+      session.fireStage("1-a");
+      assertEquals(
+          List.of("Task[node=n1]", "Usable[node=n1]"),
+          session.conclusions().stream().map(conclusion -> conclusion.fact().toString()).toList());
+    }
+  }
+
   private String compile(String rules) {
     RuleFolder folder = RuleFolder.read(RuleFolderWriter.writeFolder(temp, "1-a/a.drl", rules));
     return assertThrows(InvalidRulesException.class, () -> RuleCompiler.compile(folder))

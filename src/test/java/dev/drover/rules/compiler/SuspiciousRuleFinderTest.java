@@ -80,6 +80,28 @@ class SuspiciousRuleFinderTest {
     assertEquals(suggestion, problems.isEmpty() ? null : problems.get(0).suggestion());
   }
 
+  /** A null problem means that the rule is right. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '~',
+      value = {
+        "7-execute ~ Node($n : id) ~ Standby.of($n) ~ Standby",
+        "7-execute ~ Node() ~ WatchdogTimeout.automatic() ~ WatchdogTimeout",
+        "1-assess ~ Node($n : id) not Standby(node == $n) ~ Standby.of($n) ~ Standby",
+        "1-assess ~ Node($n : id) not Standby(byFailure == true) ~ Standby.afterFailure($n) ~ Standby",
+        "1-assess ~ Node($n : id) not Standby(byFailure == true) ~ Standby.of($n) ~",
+        "2-fence ~ Unclean($n : node, $r : reasonRank) ~ Unclean.because($n, $n, $r + 1) ~ Unclean",
+        "2-fence ~ Unclean($n : node, $r : reasonRank) ~ Unclean.because($n, $n, $r) ~",
+        "3-score ~ Resource($r : id) ~ Colocation.of($r, $r, $r, $r, Score.ZERO).withInfluence(false) ~ Colocation",
+        "3-score ~ Resource($r : id) ~ Colocation.of(\"own\", $r, $r, $r, Score.ZERO).withInfluence(false) ~"
+      })
+  void readsFactoriesLikeConstructors(String stage, String when, String fact, String problem) {
+    String rule = RuleFolderWriter.ruleText("Own", when, "insertLogical(" + fact + ");");
+    assertEquals(
+        problem == null ? List.of() : List.of(problem),
+        find(stage, rule).stream().map(RuleProblem::found).distinct().toList());
+  }
+
   @Test
   void rulesOfTheFirstReleaseDoNotCompete() throws Exception {
     assertEquals(

@@ -19,7 +19,8 @@ class FactUseTest {
   }
 
   private static FactUse use(String text) {
-    return FactUse.of(new FactDescription("ScoreOnNode", "Weight", "", List.of()), catalogue(text));
+    return FactUse.of(
+        new FactDescription("ScoreOnNode", "Weight", "", List.of(), List.of()), catalogue(text));
   }
 
   private static List<String> names(List<RuleDescription> rules) {
@@ -57,6 +58,20 @@ class FactUseTest {
     assertEquals(List.of("a", "b"), names(use.concludedBy()));
     assertEquals(List.of("c"), names(use.readBy()));
     assertEquals("3-score", use.stage());
+  }
+
+  @Test
+  void factoryConcludesFactButConstantDoesNot() {
+    FactUse use =
+        use(
+            """
+            rule "a" when Node($n : id) then insertLogical(ScoreOnNode.of("web", $n));
+            end
+            rule "b" when Node(id == ScoreOnNode.ANY) then insertLogical(Ban.of(ScoreOnNode.ANY));
+            end
+            """);
+    assertEquals(List.of("a"), names(use.concludedBy()));
+    assertEquals(List.of(), names(use.readBy()));
   }
 
   @Test

@@ -45,6 +45,8 @@ class RuleProblemTest {
         "insertLogical(new Usble($n));   | 6:21: found `Usble`, expected a fact that the file imports | did you mean `Usable`?",
         "insertLogical(new Usable($m));  | 6:28: found `$m`, expected a variable that a condition of this rule binds | did you mean `$n`?",
         "insertLogical(new Isolate($n));   | 6:17: found `new Isolate(String)`, expected `new Isolate(String node, int spares)` |",
+        "insertLogical(Standby.of($n));  | 6:17: found `Standby`, expected a fact that the file imports | add `import dev.drover.model.fact.Standby;`",
+        "insertLogical(dev.drover.model.fact.Standby.afterFailur($n)); | 6:47: found `afterFailur`, expected a field or method of `Standby` | did you mean `afterFailure`?",
         "insertLogical(new Usable($n))   | 5:1: found `then`, expected `;` in the conclusion |",
       })
   void reportsPositionOfWrongConclusion(String then, String problem, String suggestion) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.drover.model.AgentId;
 import dev.drover.model.fact.ParameterChange;
 import dev.drover.model.status.OperationRecord;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.digest.ParameterDigests.DigestInput;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -211,6 +212,20 @@ class ParameterDigestsTest {
       String operation, long intervalMs, Map<String, String> attributes) {
     String key = "address_" + operation + "_" + intervalMs;
     return new OperationRecord(
-        key, key, operation, intervalMs, 5, 0, 0, 0, "", 0, 0, "", null, null, attributes);
+        key,
+        key,
+        TaskName.of(operation),
+        intervalMs,
+        5,
+        0,
+        0,
+        0,
+        "",
+        0,
+        0,
+        "",
+        null,
+        null,
+        attributes);
   }
 }

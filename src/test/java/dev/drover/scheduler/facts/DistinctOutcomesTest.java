@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.drover.model.fact.OperationResultCodes;
 import dev.drover.model.status.OperationRecord;
+import dev.drover.model.task.TaskName;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,20 @@ class DistinctOutcomesTest {
 
   private static OperationRecord record(String operation, int rc, int expected) {
     return new OperationRecord(
-        "web_last_0", "", operation, 0, 1, 0, rc, expected, "", 0, 0, "", null, null, Map.of());
+        "web_last_0",
+        "",
+        TaskName.of(operation),
+        0,
+        1,
+        0,
+        rc,
+        expected,
+        "",
+        0,
+        0,
+        "",
+        null,
+        null,
+        Map.of());
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.drover.model.fact.RecordedMigration;
 import dev.drover.model.fact.RecordedMigration.TargetResult;
 import dev.drover.model.status.OperationRecord;
+import dev.drover.model.task.TaskName;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,7 @@ class MigrationFactsTest {
     return new OperationRecord(
         "vm_" + operation + "_0",
         "vm_" + operation + "_0",
-        operation,
+        TaskName.of(operation),
         0,
         callId,
         callId < 0 ? -1 : 0,

@@ -3,6 +3,7 @@ package dev.drover.scheduler.facts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.model.status.OperationRecord;
+import dev.drover.model.task.TaskName;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ class OperationRecordOrderTest {
     return new OperationRecord(
         "db_" + operation + "_0",
         "",
-        operation,
+        TaskName.of(operation),
         0,
         callId,
         0,

@@ -10,6 +10,7 @@ import dev.drover.model.fact.RecordedResult;
 import dev.drover.model.fact.RoleAfterOutcome;
 import dev.drover.model.fact.RoleAfterResult.Clears;
 import dev.drover.model.status.OperationRecord;
+import dev.drover.model.task.Task;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,6 @@ class RoutineHistoriesTest {
 
   private static OperationRecord probe(int rc, String id) {
     return new OperationRecord(
-        id, "vm_monitor_0", "monitor", 0, 1, 0, rc, 7, "", 0, 1, "", null, null, Map.of());
+        id, "vm_monitor_0", Task.MONITOR, 0, 1, 0, rc, 7, "", 0, 1, "", null, null, Map.of());
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.model.fact.DependencyType;
 import dev.drover.model.plan.TransitionGraph;
+import dev.drover.model.task.Task;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
 import dev.drover.scheduler.ordering.draft.TaskDependency;
 import dev.drover.scheduler.resources.ScheduledResource;
@@ -165,8 +166,8 @@ class ActionOrdererTest {
       cluster.setActive(scheduledResource, "n1");
       cluster.stop(scheduledResource, "n1", false);
       cluster.start(scheduledResource, "n2", true);
-      cluster.actions.findOrCreate(scheduledResource, "monitor", 10_000, "n2", true);
-      cluster.actions.findOrCreate(scheduledResource, "monitor", 0, "n1", true);
+      cluster.actions.findOrCreate(scheduledResource, Task.MONITOR, 10_000, "n2", true);
+      cluster.actions.findOrCreate(scheduledResource, Task.MONITOR, 0, "n1", true);
       cluster.addDependency(
           scheduledResource, "stop", scheduledResource, "start", DependencyType.INTERMEDIATE_STOP);
       cluster.addDependency(
@@ -186,14 +187,14 @@ class ActionOrdererTest {
       cluster.taskDependencies.add(
           TaskDependency.of(
               scheduledResource,
-              "stop",
+              Task.STOP,
               commonAction,
               Set.of(DependencyType.ORDERED, DependencyType.FIRST_REQUIRES_THEN)));
       cluster.taskDependencies.add(
           TaskDependency.of(
               commonAction,
               scheduledResource,
-              "start",
+              Task.START,
               Set.of(DependencyType.ORDERED, DependencyType.FIRST_MUST_RUN)));
     }
     TransitionGraph transitionGraph =

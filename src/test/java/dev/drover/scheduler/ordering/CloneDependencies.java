@@ -6,6 +6,7 @@ import static dev.drover.model.fact.DependencyType.ORDERED;
 import static dev.drover.model.fact.DependencyType.THEN_INCLUDES_FIRST;
 
 import dev.drover.model.fact.DependencyType;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.ordering.draft.TaskDependency;
 import dev.drover.scheduler.resources.ScheduledResource;
 import java.util.ArrayList;
@@ -87,6 +88,8 @@ final class CloneDependencies {
       String thenTask,
       DependencyType dependencyType,
       DependencyType... more) {
-    taskDependencies.add(TaskDependency.of(first, firstTask, then, thenTask, dependencyType, more));
+    taskDependencies.add(
+        TaskDependency.of(
+            first, TaskName.of(firstTask), then, TaskName.of(thenTask), dependencyType, more));
   }
 }

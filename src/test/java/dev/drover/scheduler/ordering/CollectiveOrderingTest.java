@@ -1,12 +1,15 @@
 package dev.drover.scheduler.ordering;
 
+import static dev.drover.model.fact.CloneOptionsBuilder.instances;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.model.fact.BundleReplica;
+import dev.drover.model.fact.CloneOptionsBuilder;
 import dev.drover.model.fact.DependencyType;
+import dev.drover.model.task.Task;
 import dev.drover.scheduler.ordering.ActionOrderer.OrderedActions;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
 import dev.drover.scheduler.ordering.draft.TaskDependency;
@@ -19,9 +22,8 @@ import org.junit.jupiter.api.Test;
 class CollectiveOrderingTest {
   private final OrderingFixture cluster = new OrderingFixture("n1", "n2");
 
-  private ScheduledResource[] cloneWithTwoInstances(
-      String id, boolean interleave, boolean notifies) {
-    ScheduledResource instances = cluster.addClone(id, interleave, false, notifies);
+  private ScheduledResource[] cloneWithTwoInstances(String id, CloneOptionsBuilder options) {
+    ScheduledResource instances = cluster.addClone(id, options, null);
     return new ScheduledResource[] {
       instances,
       cluster.addPrimitive(id + "0:0", instances),
@@ -69,7 +71,7 @@ class CollectiveOrderingTest {
       cluster.addDependency(
           scheduledResource, "stop", scheduledResource, "start", DependencyType.INTERMEDIATE_STOP);
     }
-    cluster.actions.findOrCreate(fs, "start", 0, "n1", true);
+    cluster.actions.findOrCreate(fs, Task.START, 0, "n1", true);
     addCollective(group);
     assertEquals(
         Set.of(
@@ -82,7 +84,7 @@ class CollectiveOrderingTest {
             "ip_start_0 n1",
             "ip_stop_0 n1"),
         OrderingFixture.executedActions(cluster.transitionGraph()));
-    assertEquals("required fs start", cluster.actions.find(ip, "start", null).reason);
+    assertEquals("required fs start", cluster.actions.find(ip, Task.START, null).reason);
   }
 
   @Test
@@ -121,7 +123,7 @@ class CollectiveOrderingTest {
    * instance.
    */
   private ActionDraft startOfCloneDependent(boolean instanceCanStart) {
-    ScheduledResource[] lock = cloneWithTwoInstances("lock", false, false);
+    ScheduledResource[] lock = cloneWithTwoInstances("lock", instances(9));
     cluster.setActive(lock[1], "n1");
     cluster.start(lock[1], "n1", false);
     ScheduledResource disk = cluster.addPrimitive("disk");
@@ -145,8 +147,8 @@ class CollectiveOrderingTest {
 
   @Test
   void interleavedInstanceWaitsForInstanceOnSameNode() {
-    ScheduledResource[] lock = cloneWithTwoInstances("lock", true, false);
-    ScheduledResource[] disk = cloneWithTwoInstances("disk", true, false);
+    ScheduledResource[] lock = cloneWithTwoInstances("lock", instances(9).interleaved());
+    ScheduledResource[] disk = cloneWithTwoInstances("disk", instances(9).interleaved());
     cluster.start(lock[1], "n1", true);
     cluster.start(lock[2], "n2", true);
     cluster.start(disk[1], "n2", true);
@@ -168,8 +170,8 @@ class CollectiveOrderingTest {
 
   @Test
   void interleavedInstanceWithoutPartnerLosesPlacement() {
-    ScheduledResource[] lock = cloneWithTwoInstances("lock", true, false);
-    ScheduledResource[] disk = cloneWithTwoInstances("disk", true, false);
+    ScheduledResource[] lock = cloneWithTwoInstances("lock", instances(9).interleaved());
+    ScheduledResource[] disk = cloneWithTwoInstances("disk", instances(9).interleaved());
     cluster.start(lock[1], "n1", true);
     cluster.start(disk[1], "n1", true);
     ActionDraft startWithoutPartner = cluster.start(disk[2], "n2", true);
@@ -191,8 +193,8 @@ class CollectiveOrderingTest {
 
   @Test
   void nonInterleavedInstanceWaitsForWholeClone() {
-    ScheduledResource[] lock = cloneWithTwoInstances("lock", false, false);
-    ScheduledResource[] disk = cloneWithTwoInstances("disk", false, false);
+    ScheduledResource[] lock = cloneWithTwoInstances("lock", instances(9));
+    ScheduledResource[] disk = cloneWithTwoInstances("disk", instances(9));
     cluster.start(lock[1], "n1", true);
     cluster.start(lock[2], "n2", true);
     cluster.start(disk[1], "n1", true);
@@ -212,7 +214,7 @@ class CollectiveOrderingTest {
 
   @Test
   void instancesAreNotifiedBeforeAndAfterStart() {
-    ScheduledResource[] store = cloneWithTwoInstances("store", false, true);
+    ScheduledResource[] store = cloneWithTwoInstances("store", instances(9).notifying());
     cluster.setActive(store[1], "n1");
     cluster.place(store[1], "n1");
     cluster.start(store[2], "n2", true);
@@ -231,7 +233,7 @@ class CollectiveOrderingTest {
             "store_running_0",
             "store_start_0"),
         OrderingFixture.executedActions(ordered.transitionGraph()));
-    ActionDraft notification = cluster.actions.find(store[1], "notify", "n1");
+    ActionDraft notification = cluster.actions.find(store[1], Task.NOTIFY, "n1");
     assertEquals("store0:1", notification.parameters().get("notify_start_resource"));
     assertEquals("n1", notification.parameters().get("notify_active_uname"));
     assertEquals(" ", notification.parameters().get("notify_stop_resource"));
@@ -241,7 +243,8 @@ class CollectiveOrderingTest {
    * Creates a clone whose first instance restarts on n1 and whose second instance only stops on n2.
    */
   private ScheduledResource[] stoppingClone(String id) {
-    ScheduledResource[] instances = cloneWithTwoInstances(id, true, true);
+    ScheduledResource[] instances =
+        cloneWithTwoInstances(id, instances(9).interleaved().notifying());
     cluster.setActive(instances[1], "n1");
     cluster.setActive(instances[2], "n2");
     cluster.stop(instances[1], "n1", false);
@@ -288,11 +291,11 @@ class CollectiveOrderingTest {
   void probeRunsBeforeStartAndDependentRestart() {
     ScheduledResource web = cluster.addPrimitive("web");
     ScheduledResource log = cluster.addPrimitive("log");
-    ActionDraft probe = cluster.actions.findOrCreate(web, "monitor", 0, "n2", true);
+    ActionDraft probe = cluster.actions.findOrCreate(web, Task.MONITOR, 0, "n2", true);
     cluster.start(log, "n1", true);
     cluster.taskDependencies.add(
         TaskDependency.of(
-            probe, web, "start", Set.of(DependencyType.ORDERED, DependencyType.FIRST_MUST_RUN)));
+            probe, web, Task.START, Set.of(DependencyType.ORDERED, DependencyType.FIRST_MUST_RUN)));
     cluster.start(web, "n1", true);
     cluster.setActive(log, "n1");
     cluster.stop(log, "n1", true);
@@ -311,14 +314,14 @@ class CollectiveOrderingTest {
 
   @Test
   void dependentOfBundleWaitsForServiceInContainer() {
-    cluster.addNode("box-0", true, false);
+    cluster.addNode("box-0");
     ScheduledResource bundle = cluster.addBundle("box");
     ScheduledResource container = cluster.addPrimitive("box-docker-0", bundle);
-    ScheduledResource innerClone = cluster.addClone("box-clone", false, false, false, bundle);
+    ScheduledResource innerClone = cluster.addClone("box-clone", instances(9), bundle);
     ScheduledResource service = cluster.addPrimitive("web:0", innerClone);
     cluster.bundles.put(
         "box", List.of(new BundleReplica("box", "box-docker-0", "", "box-0", "web:0")));
-    ScheduledResource[] disk = cloneWithTwoInstances("disk", true, false);
+    ScheduledResource[] disk = cloneWithTwoInstances("disk", instances(9).interleaved());
     cluster.start(container, "n1", true);
     cluster.start(service, "box-0", true);
     cluster.start(disk[1], "n1", true);
@@ -337,21 +340,22 @@ class CollectiveOrderingTest {
         DependencyType.FIRST_MUST_RUN);
     Set<String> edges = OrderingFixture.dependencies(cluster.transitionGraph());
     assertTrue(edges.contains("web:0_start_0 box-0 -> disk0:0_start_0 n1"), edges::toString);
-    assertTrue(cluster.actions.find(bundle, "start", null).required);
-    assertTrue(cluster.actions.find(innerClone, "start", null).required);
+    assertTrue(cluster.actions.find(bundle, Task.START, null).required);
+    assertTrue(cluster.actions.find(innerClone, Task.START, null).required);
   }
 
   @Test
   void demotionOfServiceDoesNotRequireDemotionOfBundle() {
-    cluster.addNode("box-0", true, false);
+    cluster.addNode("box-0");
     ScheduledResource bundle = cluster.addBundle("box");
-    ScheduledResource innerClone = cluster.addClone("box-clone", false, false, false, bundle);
+    ScheduledResource innerClone = cluster.addClone("box-clone", instances(9), bundle);
     ScheduledResource service = cluster.addPrimitive("db:0", innerClone);
     cluster.bundles.put(
         "box", List.of(new BundleReplica("box", "box-docker-0", "", "box-0", "db:0")));
-    cluster.actions.findOrCreate(service, "demote", 0, "box-0", true);
-    ActionDraft demotionOfClone = cluster.actions.pseudoAction(innerClone, "demote", false, true);
-    ActionDraft demotionOfBundle = cluster.actions.pseudoAction(bundle, "demote", false, true);
+    cluster.actions.findOrCreate(service, Task.DEMOTE, 0, "box-0", true);
+    ActionDraft demotionOfClone =
+        cluster.actions.pseudoAction(innerClone, Task.DEMOTE, false, true);
+    ActionDraft demotionOfBundle = cluster.actions.pseudoAction(bundle, Task.DEMOTE, false, true);
     cluster.orderActions();
     assertTrue(demotionOfClone.required);
     assertFalse(demotionOfBundle.required);

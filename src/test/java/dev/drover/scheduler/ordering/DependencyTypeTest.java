@@ -1,5 +1,6 @@
 package dev.drover.scheduler.ordering;
 
+import static dev.drover.scheduler.resources.PrimitiveStateBuilder.activeOn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -8,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.fact.DependencyType;
+import dev.drover.model.task.Task;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
 import dev.drover.scheduler.ordering.draft.TaskDependency;
 import dev.drover.scheduler.resources.ScheduledResource;
@@ -132,7 +134,7 @@ class DependencyTypeTest {
 
   @Test
   void unmanagedResourceIsNotStoppedForUnrunnableStart() {
-    cluster.setState(web, Role.STARTED, List.of("n1"), false, false, false);
+    cluster.setState(web, activeOn("n1").unmanaged());
     ActionDraft stop = cluster.stop(web, "n1", false);
     cluster.start(web, "n1", false).runnable = false;
     cluster.addDependency(web, "stop", web, "start", DependencyType.INTERMEDIATE_STOP);
@@ -142,7 +144,7 @@ class DependencyTypeTest {
 
   @Test
   void blockedStopBlocksThen() {
-    cluster.setState(db, Role.STARTED, List.of("n1"), false, true, true);
+    cluster.setState(db, activeOn("n1").unmanaged().failed().blocked());
     cluster.stop(db, "n1", false).runnable = false;
     ActionDraft then = cluster.stop(web, "n1", true);
     cluster.addDependency(db, "stop", web, "stop", DependencyType.THEN_REQUIRES_FIRST);
@@ -152,9 +154,9 @@ class DependencyTypeTest {
 
   @Test
   void stopOfPromotedResourceRequiresDemotion() {
-    ActionDraft demote = cluster.actions.findOrCreate(web, "demote", 0, "n1", false);
+    ActionDraft demote = cluster.actions.findOrCreate(web, Task.DEMOTE, 0, "n1", false);
     cluster.stop(web, "n1", true);
-    cluster.setState(web, Role.PROMOTED, List.of("n1"), true, false, false);
+    cluster.setState(web, activeOn("n1").role(Role.PROMOTED));
     cluster.addDependency(web, "demote", web, "stop", DependencyType.PROMOTED_THEN_REQUIRES_FIRST);
     cluster.transitionGraph();
     assertTrue(demote.required);
@@ -162,9 +164,9 @@ class DependencyTypeTest {
 
   @Test
   void stopOfUnpromotedResourceDoesNotRequireDemotion() {
-    ActionDraft demote = cluster.actions.findOrCreate(web, "demote", 0, "n1", false);
+    ActionDraft demote = cluster.actions.findOrCreate(web, Task.DEMOTE, 0, "n1", false);
     cluster.stop(web, "n1", true);
-    cluster.setState(web, Role.UNPROMOTED, List.of("n1"), true, false, false);
+    cluster.setState(web, activeOn("n1").role(Role.UNPROMOTED));
     cluster.addDependency(web, "demote", web, "stop", DependencyType.PROMOTED_THEN_REQUIRES_FIRST);
     cluster.transitionGraph();
     assertFalse(demote.required);
@@ -215,8 +217,8 @@ class DependencyTypeTest {
 
   @Test
   void unrunnableMigrateFromBlocksMigrateTo() {
-    ActionDraft migrateTo = cluster.actions.findOrCreate(web, "migrate_to", 0, "n1", true);
-    ActionDraft migrateFrom = cluster.actions.findOrCreate(web, "migrate_from", 0, "n2", true);
+    ActionDraft migrateTo = cluster.actions.findOrCreate(web, Task.MIGRATE_TO, 0, "n1", true);
+    ActionDraft migrateFrom = cluster.actions.findOrCreate(web, Task.MIGRATE_FROM, 0, "n2", true);
     migrateFrom.migratable = true;
     migrateFrom.runnable = false;
     cluster.addDependency(
@@ -227,7 +229,7 @@ class DependencyTypeTest {
 
   @Test
   void blockedMigrationTurnsPseudoStartIntoRealStart() {
-    ActionDraft migrateTo = cluster.actions.findOrCreate(web, "migrate_to", 0, "n1", true);
+    ActionDraft migrateTo = cluster.actions.findOrCreate(web, Task.MIGRATE_TO, 0, "n1", true);
     ActionDraft start = cluster.start(web, "n2", true);
     start.pseudo = true;
     start.migratable = true;
@@ -242,7 +244,7 @@ class DependencyTypeTest {
 
   @Test
   void requiredStopCancelsReload() {
-    ActionDraft reload = cluster.actions.findOrCreate(web, "reload-agent", 0, "n1", true);
+    ActionDraft reload = cluster.actions.findOrCreate(web, Task.RELOAD_AGENT, 0, "n1", true);
     cluster.stop(web, "n1", true);
     cluster.addDependency(
         web, "reload-agent", web, "stop", DependencyType.REQUIRED_THEN_CANCELS_FIRST);
@@ -261,7 +263,7 @@ class DependencyTypeTest {
       cluster.taskDependencies.add(
           TaskDependency.of(
               scheduledResource,
-              "start",
+              Task.START,
               anyOf,
               Set.of(DependencyType.ANY_N_OF, DependencyType.FIRST_INCLUDES_THEN)));
     }
@@ -286,7 +288,7 @@ class DependencyTypeTest {
   @Test
   void requiresOnSameNodeIgnoresActionWithoutNode() {
     cluster.start(db, "n1", true);
-    ActionDraft withoutNode = cluster.actions.findOrCreate(web, "start", 0, null, false);
+    ActionDraft withoutNode = cluster.actions.findOrCreate(web, Task.START, 0, null, false);
     cluster.addDependency(
         db,
         "start",
@@ -319,7 +321,7 @@ class DependencyTypeTest {
     cluster.migratable.add("web");
     cluster.start(db, "n1", true);
     cluster.place(web, "n2");
-    cluster.actions.findOrCreate(web, "migrate_to", 0, "n1", true);
+    cluster.actions.findOrCreate(web, Task.MIGRATE_TO, 0, "n1", true);
     cluster.addDependency(db, "start", web, "start", DependencyType.FIRST_REQUIRES_THEN);
     assertEquals(
         Set.of("db_start_0 n1 -> web_migrate_to_0 n1"),

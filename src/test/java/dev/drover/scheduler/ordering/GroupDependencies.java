@@ -9,6 +9,7 @@ import static dev.drover.model.fact.DependencyType.THEN_INCLUDES_FIRST;
 import static dev.drover.model.fact.DependencyType.THEN_REQUIRES_FIRST;
 
 import dev.drover.model.fact.DependencyType;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.ordering.draft.OrderingInput;
 import dev.drover.scheduler.ordering.draft.TaskDependency;
 import dev.drover.scheduler.resources.ScheduledResource;
@@ -136,6 +137,8 @@ final class GroupDependencies {
       String thenTask,
       DependencyType dependencyType,
       DependencyType... more) {
-    taskDependencies.add(TaskDependency.of(first, firstTask, then, thenTask, dependencyType, more));
+    taskDependencies.add(
+        TaskDependency.of(
+            first, TaskName.of(firstTask), then, TaskName.of(thenTask), dependencyType, more));
   }
 }

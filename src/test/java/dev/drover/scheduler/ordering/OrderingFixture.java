@@ -6,11 +6,14 @@ import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.fact.BundleReplica;
 import dev.drover.model.fact.CloneOptions;
+import dev.drover.model.fact.CloneOptionsBuilder;
 import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.ColocationPair;
 import dev.drover.model.fact.DependencyType;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.TransitionGraph;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.ordering.ActionOrderer.OrderedActions;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
 import dev.drover.scheduler.ordering.draft.ActionRegistry;
@@ -19,6 +22,7 @@ import dev.drover.scheduler.ordering.draft.OrderingInput.NodeAvailability;
 import dev.drover.scheduler.ordering.draft.TaskDependency;
 import dev.drover.scheduler.resources.Placement;
 import dev.drover.scheduler.resources.PrimitiveState;
+import dev.drover.scheduler.resources.PrimitiveStateBuilder;
 import dev.drover.scheduler.resources.ScheduledResource;
 import dev.drover.scheduler.resources.ValuesByResource;
 import java.util.ArrayList;
@@ -60,15 +64,22 @@ public final class OrderingFixture {
 
   public OrderingFixture(String... nodeNames) {
     for (String name : nodeNames) {
-      addNode(name, true, false);
+      addNode(name);
     }
   }
 
-  public void addNode(String name, boolean online, boolean unclean) {
+  void addNode(String name) {
+    addNode(name, true);
+  }
+
+  public void addOfflineNode(String name) {
+    addNode(name, false);
+  }
+
+  private void addNode(String name, boolean online) {
     nodes.put(
         name,
-        new NodeAvailability(
-            name, name, NodeKind.MEMBER, online, false, unclean, false, true, null));
+        new NodeAvailability(name, name, NodeKind.MEMBER, online, false, false, false, true, null));
   }
 
   public ScheduledResource addPrimitive(String id, @Nullable ScheduledResource parent) {
@@ -102,18 +113,9 @@ public final class OrderingFixture {
             resourcesById.size(), id, id, ResourceKind.BUNDLE, null, null, null, false, Map.of()));
   }
 
-  ScheduledResource addClone(String id, boolean interleave, boolean ordered, boolean notifies) {
-    return addClone(id, interleave, ordered, notifies, null);
-  }
-
   ScheduledResource addClone(
-      String id,
-      boolean interleave,
-      boolean ordered,
-      boolean notifies,
-      @Nullable ScheduledResource parent) {
-    CloneOptions cloneOptions =
-        new CloneOptions(id, 9, 1, 0, 0, 0, false, false, interleave, ordered, notifies);
+      String id, CloneOptionsBuilder options, @Nullable ScheduledResource parent) {
+    CloneOptions cloneOptions = options.build();
     return addResource(
         new ScheduledResource(
             resourcesById.size(),
@@ -136,22 +138,11 @@ public final class OrderingFixture {
   }
 
   void setActive(ScheduledResource scheduledResource, String node) {
-    setState(scheduledResource, Role.STARTED, List.of(node), true, false, false);
+    setState(scheduledResource, PrimitiveStateBuilder.activeOn(node));
   }
 
-  public void setState(
-      ScheduledResource scheduledResource,
-      Role role,
-      List<String> activeNodes,
-      boolean managed,
-      boolean failed,
-      boolean blocked) {
-    Map<String, Role> roles = new HashMap<>();
-    activeNodes.forEach(node -> roles.put(node, role));
-    primitiveStates.put(
-        scheduledResource,
-        new PrimitiveState(
-            role, activeNodes, roles, managed, false, failed, blocked, false, false, null, null));
+  public void setState(ScheduledResource scheduledResource, PrimitiveStateBuilder state) {
+    primitiveStates.put(scheduledResource, state.build());
   }
 
   void place(ScheduledResource scheduledResource, String node) {
@@ -176,11 +167,11 @@ public final class OrderingFixture {
 
   public ActionDraft start(ScheduledResource scheduledResource, String node, boolean required) {
     place(scheduledResource, node);
-    return actions.findOrCreate(scheduledResource, "start", 0, node, required);
+    return actions.findOrCreate(scheduledResource, Task.START, 0, node, required);
   }
 
   public ActionDraft stop(ScheduledResource scheduledResource, String node, boolean required) {
-    return actions.findOrCreate(scheduledResource, "stop", 0, node, required);
+    return actions.findOrCreate(scheduledResource, Task.STOP, 0, node, required);
   }
 
   void addDependency(
@@ -190,7 +181,9 @@ public final class OrderingFixture {
       String thenTask,
       DependencyType dependencyType,
       DependencyType... more) {
-    taskDependencies.add(TaskDependency.of(first, firstTask, then, thenTask, dependencyType, more));
+    taskDependencies.add(
+        TaskDependency.of(
+            first, TaskName.of(firstTask), then, TaskName.of(thenTask), dependencyType, more));
   }
 
   OrderedActions orderActions() {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.model.fact.DependencyType;
+import dev.drover.model.task.Task;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
 import dev.drover.scheduler.ordering.draft.DependencyTypeBits;
 import dev.drover.scheduler.resources.ScheduledResource;
@@ -24,7 +25,7 @@ class ProbeOrdererTest {
     web = cluster.addPrimitive("web");
     db = cluster.addPrimitive("db");
     cluster.setActive(db, "n2");
-    probe = cluster.actions.findOrCreate(web, "monitor", 0, "n1", true);
+    probe = cluster.actions.findOrCreate(web, Task.MONITOR, 0, "n1", true);
   }
 
   private boolean waitsForProbe(ActionDraft actionDraft) {
@@ -70,7 +71,7 @@ class ProbeOrdererTest {
   @Test
   void sameNodeDependencyWaitsForProbeOnThatNodeOnly() {
     ActionDraft stop = cluster.stop(db, "n2", true);
-    ActionDraft probeOnSameNode = cluster.actions.findOrCreate(web, "monitor", 0, "n2", true);
+    ActionDraft probeOnSameNode = cluster.actions.findOrCreate(web, Task.MONITOR, 0, "n2", true);
     cluster.addDependency(
         web, "stop", db, "stop", DependencyType.ORDERED, DependencyType.SAME_NODE);
     assertTrue(waitsForProbe(stop));

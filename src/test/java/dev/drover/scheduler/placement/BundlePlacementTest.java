@@ -1,5 +1,6 @@
 package dev.drover.scheduler.placement;
 
+import static dev.drover.model.fact.CloneOptionsBuilder.instances;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -20,10 +21,10 @@ import org.junit.jupiter.api.Test;
 class BundlePlacementTest {
   private static TestCluster webBundle(int replicas, int promotedMax) {
     TestCluster cluster = TestCluster.withNodes("n1", "n2");
-    CloneOptions containerOptions = TestCluster.cloneOptions(replicas, 1, 0, true, false);
+    CloneOptions containerOptions = instances(replicas).unique().build();
     ScheduledResource bundle =
         TestCluster.createResource("web", "web", ResourceKind.BUNDLE, null, containerOptions);
-    CloneOptions instanceOptions = TestCluster.cloneOptions(replicas, 1, promotedMax, false, false);
+    CloneOptions instanceOptions = instances(replicas).promoted(promotedMax).build();
     List<BundleReplica> replicaResources = new ArrayList<>();
     for (int i = 0; i < replicas; i++) {
       String container = "web-docker-" + i;

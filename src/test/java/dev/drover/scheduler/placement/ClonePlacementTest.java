@@ -1,5 +1,7 @@
 package dev.drover.scheduler.placement;
 
+import static dev.drover.model.fact.CloneOptionsBuilder.instances;
+import static dev.drover.scheduler.placement.PlacementOptionsBuilder.defaults;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.model.ResourceKind;
@@ -11,7 +13,6 @@ import dev.drover.model.fact.PromotionCriterion;
 import dev.drover.model.plan.Decision.AllocationScore;
 import dev.drover.scheduler.placement.PlacementInput.NodePreference;
 import dev.drover.scheduler.placement.PlacementInput.PlacementNode;
-import dev.drover.scheduler.placement.PlacementInput.PlacementOptions;
 import dev.drover.scheduler.placement.PlacementInput.PlacementRestriction;
 import dev.drover.scheduler.resources.ScheduledResource;
 import java.util.List;
@@ -22,17 +23,14 @@ import org.junit.jupiter.api.Test;
 class ClonePlacementTest {
   @Test
   void placesOneInstanceOnEachNode() {
-    TestCluster cluster =
-        TestCluster.withNodes("n1", "n2")
-            .clone("c", TestCluster.cloneOptions(3, 1, 0, false, false), "web");
+    TestCluster cluster = TestCluster.withNodes("n1", "n2").clone("c", instances(3).build(), "web");
     assertEquals("web:0@n1 web:1@n2 web:2@-", cluster.describePlacement());
   }
 
   @Test
   void keepsActiveInstancesOnTheirNodes() {
     TestCluster cluster =
-        TestCluster.withNodes("n1", "n2", "n3")
-            .clone("c", TestCluster.cloneOptions(2, 1, 0, false, false), "web");
+        TestCluster.withNodes("n1", "n2", "n3").clone("c", instances(2).build(), "web");
     cluster.active("web:0", Role.STARTED, "n3").active("web:1", Role.STARTED, "n1");
     assertEquals("web:0@n3 web:1@n1", cluster.describePlacement());
   }
@@ -40,8 +38,7 @@ class ClonePlacementTest {
   @Test
   void movesOnlyOneInstanceToABetterNode() {
     TestCluster cluster =
-        TestCluster.withNodes("n1", "n2", "n3")
-            .clone("c", TestCluster.cloneOptions(2, 1, 0, false, false), "web");
+        TestCluster.withNodes("n1", "n2", "n3").clone("c", instances(2).build(), "web");
     cluster
         .active("web:0", Role.STARTED, "n1")
         .active("web:1", Role.STARTED, "n2")
@@ -53,16 +50,14 @@ class ClonePlacementTest {
   void placesUniqueInstancesUpToTheMaximumOfANode() {
     TestCluster cluster =
         TestCluster.withNodes("n1", "n2")
-            .clone("c", TestCluster.cloneOptions(5, 2, 0, true, false), "web");
+            .clone("c", instances(5).perNode(2).unique().build(), "web");
     assertEquals("web:0@n1 web:1@n2 web:2@n1 web:3@n2 web:4@-", cluster.describePlacement());
     assertEquals("no available node may run it", cluster.place().reasons().get("web:4"));
   }
 
   @Test
   void placesNoMoreInstancesThanTheMaximum() {
-    TestCluster cluster =
-        TestCluster.withNodes("n1", "n2")
-            .clone("c", TestCluster.cloneOptions(1, 1, 0, false, false), "web");
+    TestCluster cluster = TestCluster.withNodes("n1", "n2").clone("c", instances(1).build(), "web");
     TestCluster.createResource("web:1", "web", ResourceKind.PRIMITIVE, cluster.roots.get(0), null);
     assertEquals("web:0@n1 web:1@-", cluster.describePlacement());
     assertEquals(
@@ -91,9 +86,7 @@ class ClonePlacementTest {
 
   @Test
   void placesNoRemovedInstanceAndRecordsNoScoreForIt() {
-    TestCluster cluster =
-        TestCluster.withNodes("n1", "n2")
-            .clone("c", TestCluster.cloneOptions(2, 1, 0, false, false), "web");
+    TestCluster cluster = TestCluster.withNodes("n1", "n2").clone("c", instances(2).build(), "web");
     new ScheduledResource(
         TestCluster.nextResourceNumber(),
         "web:2",
@@ -116,7 +109,7 @@ class ClonePlacementTest {
   void placesDependentOnTheNodeOfAnInstance() {
     TestCluster cluster =
         TestCluster.withNodes("n1", "n2", "n3")
-            .clone("c", TestCluster.cloneOptions(2, 1, 0, false, false), "fs")
+            .clone("c", instances(2).build(), "fs")
             .primitive("web");
     cluster
         .prefers("c", "n1", "-INFINITY")
@@ -128,10 +121,9 @@ class ClonePlacementTest {
   @Test
   void pairsInstancesOfInterleavedClonesByNode() {
     TestCluster cluster =
-        TestCluster.withNodes("n1", "n2", "n3")
-            .clone("base", TestCluster.cloneOptions(2, 1, 0, false, false), "fs");
+        TestCluster.withNodes("n1", "n2", "n3").clone("base", instances(2).build(), "fs");
     cluster
-        .clone("top", TestCluster.cloneOptions(3, 1, 0, false, true), "web")
+        .clone("top", instances(3).interleaved().build(), "web")
         .colocate("top", "base", "INFINITY");
     cluster.prefers("base", "n2", "-INFINITY");
     assertEquals("fs:0@n1 fs:1@n3 web:0@n1 web:1@n3 web:2@-", cluster.describePlacement());
@@ -139,9 +131,7 @@ class ClonePlacementTest {
 
   @Test
   void keepsOtherInstanceOnItsNodeIfOneIsBanned() {
-    TestCluster cluster =
-        TestCluster.withNodes("n1", "n2")
-            .clone("c", TestCluster.cloneOptions(2, 1, 0, false, false), "web");
+    TestCluster cluster = TestCluster.withNodes("n1", "n2").clone("c", instances(2).build(), "web");
     cluster.active("web:0", Role.STARTED, "n1").active("web:1", Role.STARTED, "n2");
     cluster.preferences.add(
         new NodePreference(
@@ -155,7 +145,7 @@ class ClonePlacementTest {
     cluster.nodes.add(
         new PlacementNode("n1", "n1", false, false, true, null, null, Map.of(), Map.of(), 0, true));
     cluster.node("n2", false, Map.of(), Map.of()).node("n3", true, Map.of(), Map.of());
-    cluster.clone("c", TestCluster.cloneOptions(2, 1, 0, true, false), "web");
+    cluster.clone("c", instances(2).unique().build(), "web");
     cluster.active("web:0", Role.STARTED, "n1").active("web:1", Role.STARTED, "n2");
     assertEquals("web:0@- web:1@n3", cluster.describePlacement());
   }
@@ -164,8 +154,7 @@ class ClonePlacementTest {
   void placesMembersOfAClonedGroupTogether() {
     TestCluster cluster = TestCluster.withNodes("n1", "n2");
     ScheduledResource clone =
-        TestCluster.createResource(
-            "c", "c", ResourceKind.CLONE, null, TestCluster.cloneOptions(2, 1, 0, false, false));
+        TestCluster.createResource("c", "c", ResourceKind.CLONE, null, instances(2).build());
     TestCluster.group("g", ":0", clone, "a", "b");
     TestCluster.group("g", ":1", clone, "a", "b");
     cluster.roots.add(clone);
@@ -175,8 +164,7 @@ class ClonePlacementTest {
   @Test
   void promotesTheHighestPromotionScore() {
     TestCluster cluster =
-        TestCluster.withNodes("n1", "n2")
-            .clone("c", TestCluster.cloneOptions(2, 1, 1, false, false), "db");
+        TestCluster.withNodes("n1", "n2").clone("c", instances(2).promoted(1).build(), "db");
     cluster.active("db:0", Role.UNPROMOTED, "n1").active("db:1", Role.UNPROMOTED, "n2");
     cluster.promotionScore("db:0", "n1", "5").promotionScore("db:1", "n2", "10");
     assertEquals("db:0@n1/Unpromoted db:1@n2/Promoted", cluster.describePlacement());
@@ -185,8 +173,7 @@ class ClonePlacementTest {
   @Test
   void keepsThePromotedInstanceOnEqualScores() {
     TestCluster cluster =
-        TestCluster.withNodes("n1", "n2")
-            .clone("c", TestCluster.cloneOptions(2, 1, 1, false, false), "db");
+        TestCluster.withNodes("n1", "n2").clone("c", instances(2).promoted(1).build(), "db");
     cluster.active("db:0", Role.UNPROMOTED, "n1").active("db:1", Role.PROMOTED, "n2");
     cluster.promotionScore("db:0", "n1", "10").promotionScore("db:1", "n2", "10");
     assertEquals("db:0@n1/Unpromoted db:1@n2/Promoted", cluster.describePlacement());
@@ -231,16 +218,13 @@ class ClonePlacementTest {
   @Test
   void promotesWithoutPromotionScoreOnlyByConstraint() {
     TestCluster cluster =
-        TestCluster.withNodes("n1", "n2")
-            .clone("c", TestCluster.cloneOptions(2, 1, 1, false, false), "db");
+        TestCluster.withNodes("n1", "n2").clone("c", instances(2).promoted(1).build(), "db");
     assertEquals("db:0@n1/Unpromoted db:1@n2/Unpromoted", cluster.describePlacement());
     cluster.promotedPreferences.add(
         new NodePreference(
             "c", "n2", new Score(50), NodePreference.PreferenceScope.LOCATION_CONSTRAINT, "test"));
     assertEquals("db:0@n1/Unpromoted db:1@n2/Promoted", cluster.describePlacement());
-    cluster.options(
-        "c",
-        new PlacementOptions(0, 0, null, null, false, true, 0, true, false, false, true, Map.of()));
+    cluster.options("c", defaults().groupColocation(0).neverPromoted().build());
     assertEquals(
         "db:0@n1/Unpromoted db:1@n2/Unpromoted",
         cluster.describePlacement(),
@@ -251,13 +235,11 @@ class ClonePlacementTest {
   void promotesNoFrozenInstance() {
     TestCluster cluster =
         TestCluster.withNodes("n1")
-            .clone("c", TestCluster.cloneOptions(1, 1, 1, false, false), "db")
+            .clone("c", instances(1).promoted(1).build(), "db")
             .promotionScore("db:0", "n1", "5");
     cluster.active("db:0", Role.UNPROMOTED, "n1");
     assertEquals("db:0@n1/Promoted", cluster.describePlacement());
-    cluster.options(
-        "db:0",
-        new PlacementOptions(0, 0, null, null, true, true, 0, true, false, false, false, Map.of()));
+    cluster.options("db:0", defaults().frozen().groupColocation(0).build());
     assertEquals("db:0@n1/Unpromoted", cluster.describePlacement());
   }
 
@@ -265,7 +247,7 @@ class ClonePlacementTest {
   void placesDependentWithPromotedInstanceAndCountsItsScores() {
     TestCluster cluster =
         TestCluster.withNodes("n1", "n2")
-            .clone("c", TestCluster.cloneOptions(2, 1, 1, false, false), "db")
+            .clone("c", instances(2).promoted(1).build(), "db")
             .primitive("ip");
     cluster.promotionScore("db:0", "n1", "10").promotionScore("db:1", "n2", "5");
     cluster.active("db:0", Role.UNPROMOTED, "n1").active("db:1", Role.UNPROMOTED, "n2");
@@ -279,7 +261,7 @@ class ClonePlacementTest {
   void recordsPromotionScores() {
     TestCluster cluster =
         TestCluster.withNodes("n1")
-            .clone("c", TestCluster.cloneOptions(2, 1, 1, false, false), "db")
+            .clone("c", instances(2).promoted(1).build(), "db")
             .promotionScore("db:0", "n1", "10");
     assertEquals(
         "[db:0 n1 10, db:1  -INFINITY]",

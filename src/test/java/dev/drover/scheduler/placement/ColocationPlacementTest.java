@@ -1,5 +1,6 @@
 package dev.drover.scheduler.placement;
 
+import static dev.drover.scheduler.placement.PlacementOptionsBuilder.defaults;
 import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -8,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.fact.Colocation;
-import dev.drover.scheduler.placement.PlacementInput.PlacementOptions;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
@@ -183,10 +183,7 @@ class ColocationPlacementTest {
         TestCluster.withNodes("n1", "n2").group("g", "ip", "fs", "web").prefers("g", "n2", "10");
     assertEquals("ip@n2 fs@n2 web@n2", cluster.describePlacement());
     cluster.prefers("fs", "n1", "-INFINITY").prefers("fs", "n2", "-INFINITY");
-    cluster.options(
-        "fs",
-        new PlacementOptions(
-            0, 0, null, null, false, true, 0, false, false, false, false, Map.of()));
+    cluster.options("fs", defaults().groupColocation(0).nonCritical().build());
     assertEquals("ip@n2 fs@- web@-", cluster.describePlacement());
   }
 
@@ -215,20 +212,14 @@ class ColocationPlacementTest {
   @Test
   void spreadsMembersOfANonCollocatedGroup() {
     TestCluster cluster = TestCluster.withNodes("n1", "n2").group("g", "a", "b");
-    cluster.options(
-        "g",
-        new PlacementOptions(
-            0, 0, null, null, false, true, 0, true, false, false, false, Map.of()));
+    cluster.options("g", defaults().groupColocation(0).build());
     assertEquals("a@n1 b@n2", cluster.describePlacement());
   }
 
   @Test
   void separatesMembersThatRatherShareANodeIfTheyCannot() {
     TestCluster cluster = TestCluster.withNodes("n1", "n2").group("g", "a", "b");
-    cluster.options(
-        "g",
-        new PlacementOptions(
-            0, 0, null, null, false, true, 1000, true, false, false, false, Map.of()));
+    cluster.options("g", defaults().groupColocation(1000).build());
     assertEquals("a@n1 b@n1", cluster.describePlacement());
     cluster.prefers("b", "n1", "-INFINITY");
     assertEquals("a@n2 b@n2", cluster.describePlacement());

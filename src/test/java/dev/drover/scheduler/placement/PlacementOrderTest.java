@@ -1,5 +1,6 @@
 package dev.drover.scheduler.placement;
 
+import static dev.drover.model.fact.CloneOptionsBuilder.instances;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.model.Role;
@@ -30,8 +31,8 @@ class PlacementOrderTest {
     TestCluster cluster =
         TestCluster.withNodes("n1", "n2", "n3", "n4").group("g", "g1", "g2", "g3");
     cluster
-        .clone("c", TestCluster.cloneOptions(3, 1, 1, false, true), "db")
-        .clone("d", TestCluster.cloneOptions(4, 1, 0, false, false), "fs");
+        .clone("c", instances(3).promoted(1).interleaved().build(), "db")
+        .clone("d", instances(4).build(), "fs");
     List<String> ids = new ArrayList<>(List.of("g", "c", "d"));
     for (int i = 0; i < 8; i++) {
       cluster.primitive("p" + i);

@@ -1,5 +1,6 @@
 package dev.drover.scheduler.placement;
 
+import static dev.drover.scheduler.placement.PlacementOptionsBuilder.defaults;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -124,9 +125,7 @@ class PrimitivePlacementTest {
   @Test
   void considersOnlyPreferredNodesInAnOptInCluster() {
     TestCluster cluster = TestCluster.withNodes("n1", "n2").primitive("web", "db");
-    PlacementOptions optIn =
-        new PlacementOptions(
-            0, 0, null, null, false, false, 0, true, false, false, false, Map.of());
+    PlacementOptions optIn = defaults().optIn().groupColocation(0).build();
     cluster.options("web", optIn).options("db", optIn).prefers("web", "n2", "0");
     assertEquals("web@n2 db@-", cluster.describePlacement());
     assertEquals(
@@ -142,9 +141,7 @@ class PrimitivePlacementTest {
             "web", "n1", new Score(100), NodePreference.PreferenceScope.ALLOWED_NODES_ONLY, "test");
     cluster.preferences.add(sticky);
     assertEquals("web@n1", cluster.prefers("web", "n2", "50").describePlacement());
-    PlacementOptions optIn =
-        new PlacementOptions(
-            0, 0, null, null, false, false, 0, true, false, false, false, Map.of());
+    PlacementOptions optIn = defaults().optIn().groupColocation(0).build();
     assertEquals("web@n2", cluster.options("web", optIn).describePlacement());
   }
 

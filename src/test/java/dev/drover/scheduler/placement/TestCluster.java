@@ -1,5 +1,7 @@
 package dev.drover.scheduler.placement;
 
+import static dev.drover.scheduler.placement.PlacementOptionsBuilder.defaults;
+
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
@@ -27,9 +29,6 @@ import org.jspecify.annotations.Nullable;
 /** Builds the input of placement for tests. The id of each node is its name. */
 final class TestCluster {
   static final PlacementStrategy FEWEST_RESOURCES = new PlacementStrategy(false, false, true);
-
-  /** The score that makes the members of a group share a node. */
-  private static final int TOGETHER = ScoreArrays.INFINITY;
 
   private static final AtomicInteger RESOURCE_NUMBERS = new AtomicInteger();
 
@@ -105,12 +104,6 @@ final class TestCluster {
     return this;
   }
 
-  static CloneOptions cloneOptions(
-      int max, int nodeMax, int promotedMax, boolean unique, boolean interleave) {
-    return new CloneOptions(
-        "", max, nodeMax, promotedMax, 1, 0, unique, promotedMax > 0, interleave, false, false);
-  }
-
   TestCluster active(String id, Role role, String... nodeIds) {
     Map<String, Role> roles = new LinkedHashMap<>();
     for (String node : nodeIds) {
@@ -160,31 +153,19 @@ final class TestCluster {
   }
 
   TestCluster priority(String id, int priority) {
-    return options(
-        id,
-        new PlacementOptions(
-            priority, 0, null, null, false, true, TOGETHER, true, false, false, false, Map.of()));
+    return options(id, defaults().priority(priority).build());
   }
 
   TestCluster restrict(String id, PlacementRestriction restriction) {
-    return options(
-        id,
-        new PlacementOptions(
-            0, 0, null, restriction, false, true, TOGETHER, true, false, false, false, Map.of()));
+    return options(id, defaults().restriction(restriction).build());
   }
 
   TestCluster requireCapacity(String id, Map<String, Integer> capacity) {
-    return options(
-        id,
-        new PlacementOptions(
-            0, 0, null, null, false, true, TOGETHER, true, false, false, false, capacity));
+    return options(id, defaults().capacity(capacity).build());
   }
 
   TestCluster limitRole(String id, Role role) {
-    return options(
-        id,
-        new PlacementOptions(
-            0, 0, role, null, false, true, TOGETHER, true, false, false, false, Map.of()));
+    return options(id, defaults().roleLimit(role).build());
   }
 
   TestCluster options(String id, PlacementOptions placementOptions) {

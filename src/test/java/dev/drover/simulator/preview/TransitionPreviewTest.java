@@ -13,6 +13,8 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.DecisionBuilder;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.simulator.TestClusters;
 import dev.drover.simulator.preview.StatusInjections.InjectedResult;
 import dev.drover.simulator.preview.StatusInjections.UnknownNameException;
@@ -24,7 +26,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class TransitionPreviewTest {
-  private static final Set<String> FATAL_TASKS = Set.of("start", "stop");
+  private static final Set<TaskName> FATAL_TASKS = Set.of(Task.START, Task.STOP);
 
   private static final Instant NOW = Instant.ofEpochSecond(1_000);
 
@@ -58,7 +60,8 @@ class TransitionPreviewTest {
                 .dependency(1, 2, true));
     assertEquals(Transition.State.COMPLETE, result.transitionState());
     assertEquals(List.of(7, 0), result.executed().stream().map(ExecutedAction::exitCode).toList());
-    assertEquals("start", stateOf(result, "quay").history().get(0).operations().get(0).operation());
+    assertEquals(
+        Task.START, stateOf(result, "quay").history().get(0).operations().get(0).operation());
   }
 
   @Test
@@ -99,10 +102,10 @@ class TransitionPreviewTest {
   @Test
   void parsesInjectedResults() {
     assertEquals(
-        new InjectedResult("my_vm", "migrate_to", 0, "quay", 1),
+        new InjectedResult("my_vm", Task.MIGRATE_TO, 0, "quay", 1),
         InjectedResult.parse("my_vm_migrate_to_0@quay=1").orElseThrow());
     assertEquals(
-        new InjectedResult("shop", "monitor", 10_000, "quay", 7),
+        new InjectedResult("shop", Task.MONITOR, 10_000, "quay", 7),
         InjectedResult.parse("shop_monitor_10000@quay=7").orElseThrow());
     assertTrue(InjectedResult.parse("shop_monitor@quay=7").isEmpty());
   }
@@ -119,7 +122,7 @@ class TransitionPreviewTest {
             List.of(),
             List.of(),
             List.of(),
-            List.of(new InjectedResult("shop", "monitor", 10_000, "quay", 7)));
+            List.of(new InjectedResult("shop", Task.MONITOR, 10_000, "quay", 7)));
     StatusInjections.InjectionResult applied =
         injections.applyTo(state, decision().assessment(), FATAL_TASKS, NOW);
     Map<String, NodeState> nodes = new HashMap<>();

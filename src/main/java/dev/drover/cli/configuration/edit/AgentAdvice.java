@@ -7,6 +7,7 @@ import dev.drover.format.yaml.OperationReader;
 import dev.drover.model.AgentId;
 import dev.drover.model.DurationParser;
 import dev.drover.model.Role;
+import dev.drover.model.task.Task;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -21,7 +22,7 @@ public final class AgentAdvice {
   /** The advice of an agent whose metadata are unavailable. */
   public static final AgentAdvice NONE = new AgentAdvice(List.of(), false, true);
 
-  private static final String MONITOR = "monitor";
+  private static final String MONITOR = Task.MONITOR.text();
   private static final String INTERVAL = "interval";
 
   /** Actions that are not part of running a resource. */
@@ -55,8 +56,8 @@ public final class AgentAdvice {
     monitor.put("timeout", timeout);
     return new AgentAdvice(
         List.of(
-            new NamedOperation("start", Map.of("timeout", timeout)),
-            new NamedOperation("stop", Map.of("timeout", timeout)),
+            new NamedOperation(Task.START.text(), Map.of("timeout", timeout)),
+            new NamedOperation(Task.STOP.text(), Map.of("timeout", timeout)),
             new NamedOperation(MONITOR, monitor)),
         false,
         false);

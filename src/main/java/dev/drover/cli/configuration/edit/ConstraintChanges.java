@@ -1,6 +1,7 @@
 package dev.drover.cli.configuration.edit;
 
 import dev.drover.format.InputException;
+import dev.drover.format.configuration.ConstraintWords;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.Score;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConstraintChanges {
   private static final String SECTION = "constraints";
-  private static final Set<String> ACTIONS = Set.of("start", "stop", "promote", "demote");
+  private static final Set<String> ACTIONS = Set.copyOf(ConstraintWords.ACTIONS);
   private static final Set<String> ROLES =
       Set.of("stopped", "started", "promoted", "unpromoted", "master", "slave");
 

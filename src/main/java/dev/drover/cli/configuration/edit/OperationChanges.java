@@ -6,6 +6,7 @@ import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.DurationParser;
 import dev.drover.model.Role;
+import dev.drover.model.task.Task;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +21,7 @@ final class OperationChanges {
   /** An operation that a command names, with its settings. */
   record NamedOperation(String name, Map<String, String> settings) {}
 
-  private static final String MONITOR = "monitor";
+  private static final String MONITOR = Task.MONITOR.text();
   private static final String INTERVAL = "interval";
   private static final String ROLE = "role";
   private static final String NAME = "operation";

@@ -5,6 +5,7 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.task.Task;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -54,12 +55,12 @@ final class ActionNames {
     if (nodeName == null) {
       return action.key();
     }
-    return switch (action.task()) {
-      case "notify" ->
+    return switch (action.task().known()) {
+      case NOTIFY ->
           nodeName
               + notificationSuffix(
                   parameters.get("notify_type"), parameters.get("notify_operation"));
-      case "notified" -> nodeName + "_notified_0";
+      case NOTIFIED -> nodeName + "_notified_0";
       default -> nodeName + keySuffix(action);
     };
   }
@@ -105,12 +106,12 @@ final class ActionNames {
     String host =
         action.node() == null && action.kind() != ExecutorKind.PSEUDO ? "<none>" : action.node();
     String name = graphKey(action);
-    if (action.task().equals("cancel")) {
+    if (action.task() == Task.CANCEL) {
       name = "Cancel " + name;
-    } else if (action.task().equals("stonith")) {
+    } else if (action.task() == Task.FENCE) {
       name = "stonith '" + action.parameters().get("stonith_action") + "'";
     } else if (action.resource() == null && host != null) {
-      name = action.task();
+      name = action.task().text();
     }
     return host == null ? name : name + " " + host;
   }

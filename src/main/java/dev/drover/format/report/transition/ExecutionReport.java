@@ -3,6 +3,7 @@ package dev.drover.format.report.transition;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutedAction;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.task.Task;
 import java.util.List;
 
 /** Writes the actions that were carried out as text, one line for each, in order. */
@@ -28,7 +29,7 @@ public final class ExecutionReport {
       case PSEUDO ->
           "Pseudo action:   "
               + names.executorKey(action)
-              + (action.task().equals("stonith") && action.node() != null
+              + (action.task() == Task.FENCE && action.node() != null
                   ? " on " + action.node()
                   : "");
       case FENCE ->

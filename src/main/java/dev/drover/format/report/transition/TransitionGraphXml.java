@@ -9,6 +9,7 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.TransitionGraph.ActionDependency;
+import dev.drover.model.task.Task;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -77,7 +78,7 @@ public final class TransitionGraphXml {
     if (resource != null && resource.agent() != null && action.kind() != ExecutorKind.PSEUDO) {
       xml.writeEmptyElement("primitive", primitiveAttributes(action, resource.agent()));
     }
-    if (action.task().equals(Action.UPDATE_MAINTENANCE)) {
+    if (action.task() == Task.UPDATE_MAINTENANCE) {
       xml.writeEmptyElement("attributes", Map.of());
       writeMaintenanceNodes(action.parameters());
       xml.endElement();
@@ -123,14 +124,14 @@ public final class TransitionGraphXml {
   private Map<String, String> actionAttributes(Action action) {
     Map<String, String> attributes = new LinkedHashMap<>();
     attributes.put("id", Integer.toString(action.id()));
-    attributes.put("operation", action.task());
+    attributes.put("operation", action.task().text());
     String key = names.executorKey(action);
     attributes.put("operation_key", key);
     if (!key.equals(action.key())) {
       attributes.put("internal_operation_key", action.key());
     }
     if (action.node() != null
-        && (action.kind() != ExecutorKind.PSEUDO || action.task().equals("stonith"))) {
+        && (action.kind() != ExecutorKind.PSEUDO || action.task() == Task.FENCE)) {
       attributes.put("on_node", action.node());
       attributes.put("on_node_uuid", nodeId(action.node()));
     }
@@ -167,8 +168,8 @@ public final class TransitionGraphXml {
       return nodeIds;
     }
     boolean fences =
-        action.task().equals("stonith") && !"on".equals(action.parameters().get("stonith_action"));
-    if (fences || action.task().equals("do_shutdown")) {
+        action.task() == Task.FENCE && !"on".equals(action.parameters().get("stonith_action"));
+    if (fences || action.task() == Task.SHUT_DOWN) {
       nodeIds.add(nodeId(node));
     }
     if (fences) {
@@ -178,7 +179,7 @@ public final class TransitionGraphXml {
           .sorted()
           .forEach(nodeIds::add);
     }
-    if (action.task().equals("stop") && isRemoteConnection(action) && !followsMigration(action)) {
+    if (action.task() == Task.STOP && isRemoteConnection(action) && !followsMigration(action)) {
       nodeIds.add(nodeId(String.valueOf(action.resource())));
     }
     return nodeIds;
@@ -208,6 +209,6 @@ public final class TransitionGraphXml {
             before ->
                 before != null
                     && String.valueOf(before.resource()).equals(stop.resource())
-                    && before.task().equals("migrate_from"));
+                    && before.task() == Task.MIGRATE_FROM);
   }
 }

@@ -2,6 +2,8 @@ package dev.drover.scheduler.ordering.draft;
 
 import dev.drover.model.fact.DependencyType;
 import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.resources.ScheduledResource;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,7 +34,7 @@ public final class ActionDraft {
   public final ActionsWithKey actionsWithKey;
 
   public final @Nullable ScheduledResource scheduledResource;
-  public String task;
+  public TaskName task;
   public final long intervalMs;
 
   /**
@@ -89,7 +91,7 @@ public final class ActionDraft {
       ExecutorKind kind,
       ActionsWithKey actionsWithKey,
       @Nullable ScheduledResource scheduledResource,
-      String task,
+      TaskName task,
       long intervalMs,
       @Nullable String node) {
     this.id = id;
@@ -224,8 +226,8 @@ public final class ActionDraft {
     dependencies = dependencyDrafts;
   }
 
-  public boolean isTask(String name) {
-    return task.equals(name);
+  public boolean isTask(Task other) {
+    return task == other;
   }
 
   @Override

@@ -1,6 +1,8 @@
 package dev.drover.scheduler.ordering.draft;
 
 import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.ordering.draft.OrderingInput.NodeAvailability;
 import dev.drover.scheduler.resources.PrimitiveState;
 import dev.drover.scheduler.resources.ScheduledResource;
@@ -36,7 +38,7 @@ public final class ActionRegistry {
   }
 
   /** Returns the key of a resource's action, such as {@code web_monitor_10000}. */
-  public static String key(String resource, String task, long intervalMs) {
+  public static String key(String resource, TaskName task, long intervalMs) {
     return resource + "_" + task + "_" + intervalMs;
   }
 
@@ -46,7 +48,7 @@ public final class ActionRegistry {
    */
   public ActionDraft findOrCreate(
       ScheduledResource scheduledResource,
-      String task,
+      TaskName task,
       long intervalMs,
       @Nullable String node,
       boolean required) {
@@ -68,7 +70,7 @@ public final class ActionRegistry {
   public ActionDraft findOrCreate(
       ScheduledResource scheduledResource,
       String key,
-      String task,
+      TaskName task,
       long intervalMs,
       @Nullable String node,
       boolean required) {
@@ -81,7 +83,7 @@ public final class ActionRegistry {
       ResourceActionIndex actionIndex,
       ActionsWithKey sameKey,
       ScheduledResource scheduledResource,
-      String task,
+      TaskName task,
       long intervalMs,
       @Nullable String node,
       boolean required) {
@@ -92,10 +94,9 @@ public final class ActionRegistry {
               all.size() + 1, kindOf(task), sameKey, scheduledResource, task, intervalMs, node);
       actionDraft.required = required;
       actionDraft.managed = actionIndex.state.managed();
-      hasStopOrDemotion |=
-          scheduledResource.isPrimitive() && (task.equals("stop") || task.equals("demote"));
-      hasProbe |= intervalMs == 0 && task.equals("monitor");
-      actionDraft.runsWithoutNode = task.equals("lrm_delete");
+      hasStopOrDemotion |= scheduledResource.isPrimitive() && task.isStopOrDemote();
+      hasProbe |= intervalMs == 0 && task == Task.MONITOR;
+      actionDraft.runsWithoutNode = task == Task.DELETE_HISTORY;
       all.add(actionDraft);
       inCreationOrder.add(actionDraft);
       actionIndex.add(actionDraft, sameKey);
@@ -111,7 +112,7 @@ public final class ActionRegistry {
    * @param runnable true to mark it runnable, false to leave it unchanged
    */
   public ActionDraft pseudoAction(
-      ScheduledResource scheduledResource, String task, boolean required, boolean runnable) {
+      ScheduledResource scheduledResource, TaskName task, boolean required, boolean runnable) {
     return pseudoAction(
         scheduledResource, key(scheduledResource.id(), task, 0), task, required, runnable);
   }
@@ -120,7 +121,7 @@ public final class ActionRegistry {
   public ActionDraft pseudoAction(
       ScheduledResource scheduledResource,
       String key,
-      String task,
+      TaskName task,
       boolean required,
       boolean runnable) {
     ActionDraft actionDraft = findOrCreate(scheduledResource, key, task, 0, null, required);
@@ -136,7 +137,7 @@ public final class ActionRegistry {
     ActionDraft actionDraft = actionsWithoutResource.get(name);
     return actionDraft != null
         ? actionDraft
-        : addWithoutResource(ExecutorKind.PSEUDO, name, name, null);
+        : addWithoutResource(ExecutorKind.PSEUDO, name, TaskName.of(name), null);
   }
 
   /** Finds or creates the pseudo action that marks when a node has free capacity again. */
@@ -151,7 +152,7 @@ public final class ActionRegistry {
    * Finds or creates an action that the cluster itself executes on a node, such as {@code
    * do_shutdown-NAME}.
    */
-  public ActionDraft clusterAction(String task, String node, boolean required) {
+  public ActionDraft clusterAction(TaskName task, String node, boolean required) {
     String key = task + "-" + orderingInput.nodeName(node);
     ActionDraft found = actionsWithoutResource.get(key);
     ActionDraft actionDraft =
@@ -171,7 +172,7 @@ public final class ActionRegistry {
     String key = "stonith-" + orderingInput.nodeName(node) + "-" + fencingOperation;
     ActionDraft found = actionsWithoutResource.get(key);
     ActionDraft actionDraft =
-        found != null ? found : addWithoutResource(ExecutorKind.FENCE, key, "stonith", node);
+        found != null ? found : addWithoutResource(ExecutorKind.FENCE, key, Task.FENCE, node);
     if (found == null) {
       actionDraft.putParameter("stonith_action", fencingOperation);
     }
@@ -196,11 +197,11 @@ public final class ActionRegistry {
 
   /** Turns a recurring operation that runs on a node into its cancellation. */
   public ActionDraft changeToCancel(
-      ScheduledResource scheduledResource, String task, long intervalMs, String node) {
+      ScheduledResource scheduledResource, TaskName task, long intervalMs, String node) {
     ActionDraft actionDraft = findOrCreate(scheduledResource, task, intervalMs, node, true);
-    actionsOf(scheduledResource).changeTask(actionDraft, "cancel");
-    actionDraft.putParameter("operation", task);
-    actionDraft.task = "cancel";
+    actionsOf(scheduledResource).changeTask(actionDraft, Task.CANCEL);
+    actionDraft.putParameter("operation", task.text());
+    actionDraft.task = Task.CANCEL;
     actionDraft.required = true;
     return actionDraft;
   }
@@ -251,7 +252,7 @@ public final class ActionRegistry {
   }
 
   /** Returns a resource's own actions of a task, with any interval and key, oldest first. */
-  public List<ActionDraft> of(ScheduledResource scheduledResource, String task) {
+  public List<ActionDraft> of(ScheduledResource scheduledResource, TaskName task) {
     ResourceActionIndex actionIndex = actionsByResource.get(scheduledResource);
     return actionIndex == null ? List.of() : actionIndex.ofTask(task);
   }
@@ -265,7 +266,7 @@ public final class ActionRegistry {
   }
 
   /** Returns a resource's own actions of a task with an interval, oldest first. */
-  public List<ActionDraft> of(ScheduledResource scheduledResource, String task, long intervalMs) {
+  public List<ActionDraft> of(ScheduledResource scheduledResource, TaskName task, long intervalMs) {
     ResourceActionIndex actionIndex = actionsByResource.get(scheduledResource);
     return actionIndex == null ? List.of() : actionIndex.withKey(task, intervalMs).actionDrafts();
   }
@@ -273,10 +274,10 @@ public final class ActionRegistry {
   /**
    * Returns the reference to a resource's task.
    *
-   * @param text the task as in a {@link TaskDependency}
+   * @param written the task as in a {@link TaskDependency}
    */
-  public TaskReference taskReference(ScheduledResource scheduledResource, String text) {
-    return actionsOf(scheduledResource).taskReference(text);
+  public TaskReference taskReference(ScheduledResource scheduledResource, TaskName written) {
+    return actionsOf(scheduledResource).taskReference(written);
   }
 
   /** Returns a resource's own actions with a key, oldest first. */
@@ -290,7 +291,7 @@ public final class ActionRegistry {
    * @param node the node of the action, or null for any
    */
   public @Nullable ActionDraft find(
-      ScheduledResource scheduledResource, String task, @Nullable String node) {
+      ScheduledResource scheduledResource, TaskName task, @Nullable String node) {
     List<ActionDraft> candidates = of(scheduledResource, task);
     for (int i = candidates.size() - 1; i >= 0; i--) {
       ActionDraft actionDraft = candidates.get(i);
@@ -338,7 +339,7 @@ public final class ActionRegistry {
     } else if (!actionDraft.runsWithoutNode
         && ((!node.online() && (!node.isGuest() || node.mustReset())) || node.pending())) {
       actionDraft.runnable = false;
-    } else if (!isStartOrPromote(actionDraft.task)
+    } else if (!actionDraft.task.isStartOrPromote()
         || orderingInput.requiringNothing().contains(scheduledResource.id())) {
       actionDraft.reason = null;
       actionDraft.runnable = !node.isGuest() || node.fenceable();
@@ -362,19 +363,15 @@ public final class ActionRegistry {
     return lastNode;
   }
 
-  private static boolean isStartOrPromote(String task) {
-    return task.equals("start") || task.equals("promote");
-  }
-
-  private static ExecutorKind kindOf(String task) {
-    return switch (task) {
-      case "clear_failcount", "lrm_delete" -> ExecutorKind.CLUSTER;
+  private static ExecutorKind kindOf(TaskName task) {
+    return switch (task.known()) {
+      case CLEAR_FAIL_COUNT, DELETE_HISTORY -> ExecutorKind.CLUSTER;
       default -> ExecutorKind.RESOURCE;
     };
   }
 
   private ActionDraft addWithoutResource(
-      ExecutorKind kind, String key, String task, @Nullable String node) {
+      ExecutorKind kind, String key, TaskName task, @Nullable String node) {
     ActionDraft actionDraft =
         new ActionDraft(all.size() + 1, kind, new ActionsWithKey(key), null, task, 0, node);
     all.add(actionDraft);

@@ -1,5 +1,6 @@
 package dev.drover.scheduler.ordering.draft;
 
+import dev.drover.model.task.TaskName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +23,7 @@ public final class ActionsWithKey {
   @Nullable ActionsWithKey next;
 
   /** The task of a non-recurring action with its default key; null for other keys. */
-  @Nullable String nonRecurringTask;
+  @Nullable TaskName nonRecurringTask;
 
   private final List<ActionDraft> actionDrafts = new ArrayList<>(2);
   private int withoutNodeCount;
@@ -31,7 +32,7 @@ public final class ActionsWithKey {
   /** One bit for the hash code of each node that has an action; several nodes may share a bit. */
   private long nodeHashBits;
 
-  private @Nullable String timeoutTask;
+  private @Nullable TaskName timeoutTask;
   private Map<String, String> timeouts = Map.of();
 
   ActionsWithKey(String key) {

@@ -1,5 +1,7 @@
 package dev.drover.scheduler.ordering.draft;
 
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.resources.ScheduledResource;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record NotificationBoundaries(
     ScheduledResource collective,
-    String task,
+    TaskName task,
     @Nullable ActionDraft preBegin,
     @Nullable ActionDraft preEnd,
     ActionDraft postBegin,
@@ -33,7 +35,7 @@ public record NotificationBoundaries(
   public static NotificationBoundaries create(
       ActionRegistry actions,
       ScheduledResource collective,
-      String task,
+      TaskName task,
       @Nullable ActionDraft action,
       ActionDraft completion) {
     ActionDraft preBegin = null;
@@ -66,8 +68,8 @@ public record NotificationBoundaries(
       ScheduledResource collective,
       String type,
       ActionDraft notifiedAction,
-      String task) {
-    String name = type.startsWith("confirmed") ? "notified" : "notify";
+      TaskName task) {
+    Task name = type.startsWith("confirmed") ? Task.NOTIFIED : Task.NOTIFY;
     ActionDraft actionDraft =
         actions.pseudoAction(
             collective,
@@ -76,9 +78,9 @@ public record NotificationBoundaries(
             notifiedAction.required,
             false);
     actionDraft.putParameter("notify_key_type", type);
-    actionDraft.putParameter(KEY_OPERATION, notifiedAction.task);
+    actionDraft.putParameter(KEY_OPERATION, notifiedAction.task.text());
     actionDraft.putParameter("notify_type", type.endsWith("pre") ? "pre" : "post");
-    actionDraft.putParameter("notify_operation", task);
+    actionDraft.putParameter("notify_operation", task.text());
     return actionDraft;
   }
 
@@ -89,7 +91,7 @@ public record NotificationBoundaries(
     return preBegin == null;
   }
 
-  public static String key(ScheduledResource scheduledResource, String type, String task) {
-    return ActionRegistry.key(scheduledResource.id(), type + "_notify_" + task, 0);
+  public static String key(ScheduledResource scheduledResource, String type, TaskName task) {
+    return ActionRegistry.key(scheduledResource.id(), TaskName.of(type + "_notify_" + task), 0);
   }
 }

@@ -1,5 +1,6 @@
 package dev.drover.scheduler.ordering.draft;
 
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.ordering.draft.TaskReference.TaskAndInterval;
 import dev.drover.scheduler.resources.PrimitiveState;
 import dev.drover.scheduler.resources.ScheduledResource;
@@ -18,11 +19,11 @@ final class ResourceActionIndex {
 
   /** The actions of a task, with any interval and key. */
   private static final class TaskActions {
-    final String name;
+    final TaskName name;
     final List<ActionDraft> actionDrafts = new ArrayList<>(2);
     @Nullable TaskActions next;
 
-    TaskActions(String name) {
+    TaskActions(TaskName name) {
       this.name = name;
     }
   }
@@ -38,7 +39,7 @@ final class ResourceActionIndex {
   }
 
   /** Returns the actions of a task and interval with their default key; there may be none. */
-  ActionsWithKey withKey(String task, long intervalMs) {
+  ActionsWithKey withKey(TaskName task, long intervalMs) {
     if (intervalMs != 0) {
       return withKey(ActionRegistry.key(scheduledResource.id(), task, intervalMs));
     }
@@ -68,29 +69,32 @@ final class ResourceActionIndex {
   /**
    * Returns the reference to a task.
    *
-   * @param text the task as in a {@link TaskDependency}
+   * @param written the task as in a {@link TaskDependency}
    */
-  TaskReference taskReference(String text) {
+  TaskReference taskReference(TaskName written) {
     for (TaskReference candidate = taskReferences; candidate != null; candidate = candidate.next) {
-      if (candidate.text.equals(text)) {
+      if (candidate.written.equals(written)) {
         return candidate;
       }
     }
-    TaskAndInterval name = TaskAndInterval.parse(scheduledResource.id(), text);
+    TaskAndInterval name = TaskAndInterval.parse(scheduledResource.id(), written);
     TaskReference taskReference =
         new TaskReference(
-            scheduledResource, text, name, withKey(name.task(), name.intervalMs()).actionDrafts());
+            scheduledResource,
+            written,
+            name,
+            withKey(name.task(), name.intervalMs()).actionDrafts());
     taskReference.next = taskReferences;
     taskReferences = taskReference;
     return taskReference;
   }
 
-  List<ActionDraft> ofTask(String name) {
+  List<ActionDraft> ofTask(TaskName name) {
     TaskActions task = task(name);
     return task == null ? List.of() : task.actionDrafts;
   }
 
-  private @Nullable TaskActions task(String name) {
+  private @Nullable TaskActions task(TaskName name) {
     for (TaskActions candidate = firstTask; candidate != null; candidate = candidate.next) {
       if (candidate.name.equals(name)) {
         return candidate;
@@ -112,7 +116,7 @@ final class ResourceActionIndex {
     sameKey.add(actionDraft);
   }
 
-  private void add(ActionDraft actionDraft, String name) {
+  private void add(ActionDraft actionDraft, TaskName name) {
     TaskActions task = task(name);
     if (task == null) {
       task = new TaskActions(name);
@@ -123,7 +127,7 @@ final class ResourceActionIndex {
   }
 
   /** Moves an action to another task. */
-  void changeTask(ActionDraft actionDraft, String task) {
+  void changeTask(ActionDraft actionDraft, TaskName task) {
     ofTask(actionDraft.task).remove(actionDraft);
     add(actionDraft, task);
   }

@@ -1,6 +1,7 @@
 package dev.drover.scheduler.ordering.draft;
 
 import dev.drover.model.fact.DependencyType;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.resources.ScheduledResource;
 import java.util.EnumSet;
 import java.util.Set;
@@ -18,18 +19,18 @@ import org.jspecify.annotations.Nullable;
  */
 public record TaskDependency(
     @Nullable ScheduledResource first,
-    @Nullable String firstTask,
+    @Nullable TaskName firstTask,
     @Nullable ActionDraft firstAction,
     @Nullable ScheduledResource then,
-    @Nullable String thenTask,
+    @Nullable TaskName thenTask,
     @Nullable ActionDraft thenAction,
     Set<DependencyType> types) {
   /** Makes all of a resource's actions of a task wait for those of another. */
   public static TaskDependency of(
       ScheduledResource first,
-      String firstTask,
+      TaskName firstTask,
       ScheduledResource then,
-      String thenTask,
+      TaskName thenTask,
       DependencyType dependencyType,
       DependencyType... more) {
     return of(first, firstTask, then, thenTask, EnumSet.of(dependencyType, more));
@@ -41,9 +42,9 @@ public record TaskDependency(
    */
   public static TaskDependency of(
       @Nullable ScheduledResource first,
-      String firstTask,
+      TaskName firstTask,
       @Nullable ScheduledResource then,
-      String thenTask,
+      TaskName thenTask,
       Set<DependencyType> dependencyTypes) {
     return new TaskDependency(first, firstTask, null, then, thenTask, null, dependencyTypes);
   }
@@ -52,7 +53,7 @@ public record TaskDependency(
   public static TaskDependency of(
       ActionDraft first,
       @Nullable ScheduledResource then,
-      String thenTask,
+      TaskName thenTask,
       Set<DependencyType> dependencyTypes) {
     return new TaskDependency(null, null, first, then, thenTask, null, dependencyTypes);
   }
@@ -60,7 +61,7 @@ public record TaskDependency(
   /** Makes one action wait for all of a resource's actions of a task. */
   public static TaskDependency of(
       @Nullable ScheduledResource first,
-      String firstTask,
+      TaskName firstTask,
       ActionDraft then,
       Set<DependencyType> dependencyTypes) {
     return new TaskDependency(first, firstTask, null, null, null, then, dependencyTypes);

@@ -1,5 +1,7 @@
 package dev.drover.scheduler.ordering.draft;
 
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.resources.ScheduledResource;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -14,7 +16,7 @@ public final class TaskReference {
   final ScheduledResource scheduledResource;
 
   /** The task as in a {@link TaskDependency}. */
-  final String text;
+  final TaskName written;
 
   public final TaskAndInterval name;
 
@@ -31,17 +33,17 @@ public final class TaskReference {
    */
   TaskReference(
       ScheduledResource scheduledResource,
-      String text,
+      TaskName written,
       TaskAndInterval name,
       List<ActionDraft> actionDrafts) {
     this.scheduledResource = scheduledResource;
-    this.text = text;
+    this.written = written;
     this.name = name;
     this.actionDrafts = actionDrafts;
   }
 
-  public boolean isTask(String task) {
-    return name.intervalMs() == 0 && name.task().equals(task);
+  public boolean isTask(Task task) {
+    return name.intervalMs() == 0 && name.task() == task;
   }
 
   /** Returns the actions that exist so far, oldest first. Callers must not change the list. */
@@ -50,32 +52,29 @@ public final class TaskReference {
   }
 
   /** A task and its interval. */
-  public record TaskAndInterval(String task, long intervalMs) {
+  public record TaskAndInterval(TaskName task, long intervalMs) {
     private static final Pattern KEY_WITH_INTERVAL = Pattern.compile("(.+)_(\\d{1,18})");
-    private static final List<String> TASKS_WITH_UNDERSCORE =
-        List.of("migrate_to", "migrate_from", "clear_failcount", "lrm_delete");
+    private static final List<TaskName> TASKS_WITH_UNDERSCORE =
+        List.of(Task.MIGRATE_TO, Task.MIGRATE_FROM, Task.CLEAR_FAIL_COUNT, Task.DELETE_HISTORY);
 
     /** Parses a task, or a key such as {@code web_monitor_10000}. */
-    static TaskAndInterval parse(String resource, String text) {
-      // fast path: nearly all texts are tasks
-      if (!Character.isDigit(text.charAt(text.length() - 1))) {
-        return new TaskAndInterval(text, 0);
-      }
-      Matcher matcher = KEY_WITH_INTERVAL.matcher(text);
-      if (!matcher.matches()) {
-        return new TaskAndInterval(text, 0);
+    static TaskAndInterval parse(String resource, TaskName written) {
+      Matcher matcher = written instanceof Task ? null : KEY_WITH_INTERVAL.matcher(written.text());
+      if (matcher == null || !matcher.matches()) {
+        return new TaskAndInterval(written, 0);
       }
       String name = matcher.group(1);
-      return new TaskAndInterval(taskOf(resource, name), Long.parseLong(matcher.group(2)));
+      return new TaskAndInterval(
+          TaskName.of(taskOf(resource, name)), Long.parseLong(matcher.group(2)));
     }
 
     private static String taskOf(String resource, String name) {
       if (name.startsWith(resource + "_")) {
         return name.substring(resource.length() + 1);
       }
-      for (String task : TASKS_WITH_UNDERSCORE) {
+      for (TaskName task : TASKS_WITH_UNDERSCORE) {
         if (name.endsWith("_" + task)) {
-          return task;
+          return task.text();
         }
       }
       int notify = name.indexOf("_notify_");

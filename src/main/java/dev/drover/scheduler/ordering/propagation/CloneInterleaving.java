@@ -1,5 +1,7 @@
 package dev.drover.scheduler.ordering.propagation;
 
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
 import dev.drover.scheduler.ordering.draft.ActionRegistry;
 import dev.drover.scheduler.ordering.draft.DependencyTypeBits;
@@ -18,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  * node. Otherwise the dependency applies to the clone as a whole and to all of its instances.
  */
 public final class CloneInterleaving {
-  private static final Set<String> ROLE_CHANGES =
-      Set.of("promote", "promoted", "demote", "demoted");
+  private static final Set<TaskName> ROLE_CHANGES =
+      Set.of(Task.PROMOTE, Task.PROMOTED, Task.DEMOTE, Task.DEMOTED);
 
-  private static final Set<String> COMPLETED_DOWN_TASKS = Set.of("stopped", "demoted");
+  private static final Set<TaskName> COMPLETED_DOWN_TASKS = Set.of(Task.STOPPED, Task.DEMOTED);
 
   private record InstanceIndexKey(ScheduledResource collective, boolean current) {}
 
@@ -75,7 +77,7 @@ public final class CloneInterleaving {
         || !ResourceLookup.hasInstances(thenResource)) {
       return false;
     }
-    boolean isDownTask = then.isTask("stop") || then.isTask("demote");
+    boolean isDownTask = then.task.isStopOrDemote();
     return ResourceLookup.interleaves(isDownTask ? firstResource : thenResource);
   }
 
@@ -109,7 +111,7 @@ public final class CloneInterleaving {
       @Nullable String node,
       int affectedFlags,
       int type) {
-    String firstTask = CollectiveTaskNames.instanceTask(first, firstClone);
+    TaskName firstTask = CollectiveTaskNames.instanceTask(first, firstClone);
     boolean isDownTask = COMPLETED_DOWN_TASKS.contains(CollectiveTaskNames.notifiedTask(first));
     int changed = FlagPropagation.NO_CHANGE;
     for (ScheduledResource thenInstance : resourceLookup.instances(thenClone)) {
@@ -125,7 +127,10 @@ public final class CloneInterleaving {
       }
       ActionDraft firstAction =
           findInstanceAction(
-              firstInstance, firstTask, node, !first.isTask("stop") && !first.isTask("stopped"));
+              firstInstance,
+              firstTask,
+              node,
+              !first.isTask(Task.STOP) && !first.isTask(Task.STOPPED));
       ActionDraft thenAction =
           findInstanceAction(thenInstance, then.task, node, ROLE_CHANGES.contains(then.task));
       if (firstAction == null || thenAction == null) {
@@ -152,7 +157,7 @@ public final class CloneInterleaving {
    * service inside.
    */
   private @Nullable ActionDraft findInstanceAction(
-      ScheduledResource instance, String task, @Nullable String node, boolean ofService) {
+      ScheduledResource instance, TaskName task, @Nullable String node, boolean ofService) {
     ScheduledResource service = ofService ? resourceLookup.serviceIn(instance) : null;
     return service == null ? actions.find(instance, task, node) : actions.find(service, task, null);
   }
@@ -205,9 +210,9 @@ public final class CloneInterleaving {
       changed |= resourceLookup.placementOf(primitive).node() != null;
       resourceLookup.cancelPlacement(primitive);
       for (ActionDraft actionDraft : actions.of(primitive)) {
-        if (actionDraft.isTask("stop")) {
+        if (actionDraft.isTask(Task.STOP)) {
           actionDraft.required = true;
-        } else if (actionDraft.isTask("start")
+        } else if (actionDraft.isTask(Task.START)
             || (actionDraft.intervalMs > 0 && !isMonitorForStopped(actionDraft))) {
           actionDraft.runnable = false;
         }

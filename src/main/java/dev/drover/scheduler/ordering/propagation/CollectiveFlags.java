@@ -1,5 +1,7 @@
 package dev.drover.scheduler.ordering.propagation;
 
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
 import dev.drover.scheduler.ordering.draft.ActionRegistry;
 import dev.drover.scheduler.ordering.draft.ResourceLookup;
@@ -15,8 +17,8 @@ final class CollectiveFlags {
   private static final int NOTHING_TO_DO =
       ActionFlags.OPTIONAL | ActionFlags.RUNNABLE | ActionFlags.PSEUDO;
 
-  private static final Set<String> TASKS_OF_SERVICE =
-      Set.of("promote", "promoted", "demote", "demoted", "notify", "notified");
+  private static final Set<TaskName> TASKS_OF_SERVICE =
+      Set.of(Task.PROMOTE, Task.PROMOTED, Task.DEMOTE, Task.DEMOTED, Task.NOTIFY, Task.NOTIFIED);
 
   private final ActionRegistry actions;
   private final ResourceLookup resourceLookup;
@@ -80,13 +82,13 @@ final class CollectiveFlags {
    */
   boolean anyStopsWithoutRestart(
       ActionDraft actionDraft, ScheduledResource collective, @Nullable String node) {
-    if (!CollectiveTaskNames.instanceTask(actionDraft, collective).equals("start")) {
+    if (CollectiveTaskNames.instanceTask(actionDraft, collective) != Task.START) {
       return false;
     }
     for (ScheduledResource instance : actingInstances(actionDraft, collective)) {
       for (ScheduledResource primitive : instance.primitives().toList()) {
-        ActionDraft start = actions.find(primitive, "start", node);
-        ActionDraft stop = actions.find(primitive, "stop", node);
+        ActionDraft start = actions.find(primitive, Task.START, node);
+        ActionDraft stop = actions.find(primitive, Task.STOP, node);
         if (start != null
             && start.required
             && !start.runnable
@@ -114,7 +116,7 @@ final class CollectiveFlags {
 
   private IntStream flagsOfInstances(
       ActionDraft actionDraft, ScheduledResource collective, @Nullable String node) {
-    String task = CollectiveTaskNames.instanceTask(actionDraft, collective);
+    TaskName task = CollectiveTaskNames.instanceTask(actionDraft, collective);
     return actingInstances(actionDraft, collective).stream()
         .map(instance -> actions.find(instance, task, instance.isPrimitive() ? node : null))
         .filter(Objects::nonNull)
@@ -124,11 +126,11 @@ final class CollectiveFlags {
   private int groupFlags(ActionDraft actionDraft, ScheduledResource group, @Nullable String node) {
     int flags = NOTHING_TO_DO;
     for (ScheduledResource member : group.members()) {
-      String task =
+      TaskName task =
           member.isPrimitive() ? CollectiveTaskNames.beginOf(actionDraft.task) : actionDraft.task;
       ActionDraft memberAction = actions.find(member, task, node);
       if (memberAction == null) {
-        if (!task.equals("stop") && !task.equals("demote")) {
+        if (!task.isStopOrDemote()) {
           flags &= ~ActionFlags.RUNNABLE;
         }
         continue;
@@ -161,7 +163,7 @@ final class CollectiveFlags {
 
   private int cloneOrBundleFlags(
       ActionDraft actionDraft, ScheduledResource collective, @Nullable String node) {
-    String task = CollectiveTaskNames.instanceTask(actionDraft, collective);
+    TaskName task = CollectiveTaskNames.instanceTask(actionDraft, collective);
     int flags = NOTHING_TO_DO;
     boolean anyRunnable = false;
     for (ScheduledResource instance : actingInstances(actionDraft, collective)) {

@@ -1,5 +1,7 @@
 package dev.drover.scheduler.ordering.propagation;
 
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
 import dev.drover.scheduler.ordering.draft.NotificationBoundaries;
 import dev.drover.scheduler.ordering.draft.ResourceLookup;
@@ -11,50 +13,40 @@ import java.util.Map;
  * an end, such as {@code start} and {@code running}.
  */
 final class CollectiveTaskNames {
-  private static final Map<String, String> END_BY_BEGIN =
+  private static final Map<TaskName, TaskName> BEGIN_BY_END =
       Map.of(
-          "start",
-          "running",
-          "stop",
-          "stopped",
-          "promote",
-          "promoted",
-          "demote",
-          "demoted",
-          "notify",
-          "notified");
-  private static final Map<String, String> BEGIN_BY_END =
-      Map.of("running", "start", "stopped", "stop", "promoted", "promote", "demoted", "demote");
+          Task.RUNNING,
+          Task.START,
+          Task.STOPPED,
+          Task.STOP,
+          Task.PROMOTED,
+          Task.PROMOTE,
+          Task.DEMOTED,
+          Task.DEMOTE);
 
   private CollectiveTaskNames() {}
 
   /** Returns the task whose end this task marks, or the task itself if there is none. */
-  static String beginOf(String task) {
+  static TaskName beginOf(TaskName task) {
     return BEGIN_BY_END.getOrDefault(task, task);
   }
 
-  /** Returns the task that marks the end of this task, or the task itself if there is none. */
-  static String endOf(String task) {
-    return END_BY_BEGIN.getOrDefault(task, task);
-  }
-
-  static boolean hasEnd(String task) {
-    return END_BY_BEGIN.containsKey(task) || BEGIN_BY_END.containsKey(task);
+  static boolean hasEnd(TaskName task) {
+    return !task.end().equals(task) || BEGIN_BY_END.containsKey(task);
   }
 
   /** Returns the task of an action; for a notification, the task that it announces. */
-  static String notifiedTask(ActionDraft actionDraft) {
-    return actionDraft
-        .parameters()
-        .getOrDefault(NotificationBoundaries.KEY_OPERATION, actionDraft.task);
+  static TaskName notifiedTask(ActionDraft actionDraft) {
+    String announced = actionDraft.parameters().get(NotificationBoundaries.KEY_OPERATION);
+    return announced == null ? actionDraft.task : TaskName.of(announced);
   }
 
   /**
    * Returns the instances' task that corresponds to a collective's action; for a notification, to
    * the task that it announces.
    */
-  static String instanceTask(ActionDraft actionDraft, ScheduledResource collective) {
-    String task = notifiedTask(actionDraft);
+  static TaskName instanceTask(ActionDraft actionDraft, ScheduledResource collective) {
+    TaskName task = notifiedTask(actionDraft);
     boolean primitives =
         ResourceLookup.isBundle(collective)
             || (!collective.members().isEmpty() && collective.members().get(0).isPrimitive());

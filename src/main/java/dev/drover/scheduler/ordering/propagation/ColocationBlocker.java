@@ -2,6 +2,8 @@ package dev.drover.scheduler.ordering.propagation;
 
 import dev.drover.model.Role;
 import dev.drover.model.fact.Colocation;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
 import dev.drover.scheduler.ordering.draft.ActionRegistry;
 import dev.drover.scheduler.ordering.draft.ResourceLookup;
@@ -44,11 +46,11 @@ final class ColocationBlocker {
   }
 
   void blockDependents(ActionDraft actionDraft) {
-    boolean isStart = actionDraft.isTask("start");
+    boolean isStart = actionDraft.isTask(Task.START);
     if (actionDraft.runnable
         || actionDraft.scheduledResource == null
         || byPrimary.isEmpty()
-        || !(isStart || actionDraft.isTask("promote"))) {
+        || !(isStart || actionDraft.isTask(Task.PROMOTE))) {
       return;
     }
     ScheduledResource primary = actionDraft.scheduledResource.outermost();
@@ -63,7 +65,7 @@ final class ColocationBlocker {
       if (dependent == null || (!isStart && colocation.primaryRole() != Role.PROMOTED)) {
         continue;
       }
-      String task = colocation.dependentRole() == Role.PROMOTED ? "promote" : "start";
+      TaskName task = colocation.dependentRole() == Role.PROMOTED ? Task.PROMOTE : Task.START;
       block(dependent, task, "colocation with " + actionDraft.scheduledResource.id());
     }
   }
@@ -81,7 +83,7 @@ final class ColocationBlocker {
     return byPrimary.getOrDefault(primary.id(), List.of());
   }
 
-  private void block(ScheduledResource scheduledResource, String task, String reason) {
+  private void block(ScheduledResource scheduledResource, TaskName task, String reason) {
     List<ActionDraft> actionDrafts = actions.of(scheduledResource, task);
     for (int i = actionDrafts.size() - 1; i >= 0; i--) {
       ActionDraft actionDraft = actionDrafts.get(i);

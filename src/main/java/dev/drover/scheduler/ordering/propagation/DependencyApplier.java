@@ -1,6 +1,7 @@
 package dev.drover.scheduler.ordering.propagation;
 
 import dev.drover.model.Role;
+import dev.drover.model.task.Task;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
 import dev.drover.scheduler.ordering.draft.ActionDraft.DependencyDraft;
 import dev.drover.scheduler.ordering.draft.ActionRegistry;
@@ -306,7 +307,7 @@ final class DependencyApplier {
         || first.managed
         || !resourceLookup.isBlocked(first.scheduledResource)
         || first.runnable
-        || !first.isTask("stop")
+        || !first.isTask(Task.STOP)
         || !then.runnable) {
       return FlagPropagation.NO_CHANGE;
     }
@@ -439,11 +440,11 @@ final class DependencyApplier {
     }
     if (!then.required) {
       Role role = resourceLookup.highestRole(then.scheduledResource);
-      if (role == Role.STOPPED && then.isTask("stop")) {
+      if (role == Role.STOPPED && then.isTask(Task.STOP)) {
         return;
       }
       if (role.isActive()
-          && then.isTask("start")
+          && then.isTask(Task.START)
           && runsOnlyOn(then.scheduledResource, then.node)) {
         return;
       }

@@ -1,5 +1,7 @@
 package dev.drover.scheduler.ordering.propagation;
 
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.ordering.draft.ActionDraft;
 import dev.drover.scheduler.ordering.draft.ActionDraft.DependencyDraft;
 import dev.drover.scheduler.ordering.draft.ActionRegistry;
@@ -256,7 +258,7 @@ public final class FlagPropagation {
   private @Nullable String nodeOf(ActionDraft actionDraft) {
     if (actionDraft.scheduledResource != null
         && actionDraft.scheduledResource.isGroup()
-        && actionDraft.isTask("start")) {
+        && actionDraft.isTask(Task.START)) {
       return resourceLookup.nextNode(actionDraft.scheduledResource);
     }
     return actionDraft.node;
@@ -275,12 +277,12 @@ public final class FlagPropagation {
         || then.scheduledResource == scheduledResource
         || ResourceLookup.contains(scheduledResource, then.scheduledResource)
         || first.intervalMs > 0
-        || first.isTask("notify")
-        || first.isTask("notified")
+        || first.isTask(Task.NOTIFY)
+        || first.isTask(Task.NOTIFIED)
         || !CollectiveTaskNames.hasEnd(first.task)) {
       return first;
     }
-    String endTask = CollectiveTaskNames.endOf(first.task);
+    TaskName endTask = first.task.end();
     if (scheduledResource.cloneOptions() != null
         && scheduledResource.cloneOptions().sendsNotifications()) {
       ActionDraft notified =
@@ -288,7 +290,7 @@ public final class FlagPropagation {
               actions.withKey(
                   scheduledResource,
                   ActionRegistry.key(
-                      scheduledResource.id(), "confirmed-post_notify_" + endTask, 0)));
+                      scheduledResource.id(), TaskName.of("confirmed-post_notify_" + endTask), 0)));
       return notified == null ? first : notified;
     }
     ActionDraft actionToWaitFor = last(actions.of(scheduledResource, endTask, 0));

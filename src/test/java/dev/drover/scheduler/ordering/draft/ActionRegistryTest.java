@@ -1,5 +1,6 @@
 package dev.drover.scheduler.ordering.draft;
 
+import static dev.drover.scheduler.resources.PrimitiveStateBuilder.activeOn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
@@ -7,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.model.Role;
+import dev.drover.model.task.Task;
 import dev.drover.scheduler.ordering.OrderingFixture;
 import dev.drover.scheduler.resources.ScheduledResource;
 import java.util.List;
@@ -44,7 +45,7 @@ class ActionRegistryTest {
 
   @Test
   void actionWithoutNodeIsAssignedToFirstRequestedNode() {
-    ActionDraft actionDraft = cluster.actions.findOrCreate(web, "start", 0, null, true);
+    ActionDraft actionDraft = cluster.actions.findOrCreate(web, Task.START, 0, null, true);
     assertFalse(actionDraft.runnable);
     assertSame(actionDraft, cluster.start(web, "n2", true));
     assertTrue(actionDraft.runnable);
@@ -53,15 +54,15 @@ class ActionRegistryTest {
 
   @Test
   void actionOnOfflineNodeIsUnrunnable() {
-    cluster.addNode("n3", false, false);
+    cluster.addOfflineNode("n3");
     assertFalse(cluster.start(web, "n3", true).runnable);
   }
 
   @Test
   void unmanagedResourceIsOnlyMonitored() {
-    cluster.setState(web, Role.STARTED, List.of("n1"), false, false, false);
+    cluster.setState(web, activeOn("n1").unmanaged());
     assertFalse(cluster.stop(web, "n1", true).required);
-    assertTrue(cluster.actions.findOrCreate(web, "monitor", 10_000, "n1", true).required);
+    assertTrue(cluster.actions.findOrCreate(web, Task.MONITOR, 10_000, "n1", true).required);
   }
 
   @Test

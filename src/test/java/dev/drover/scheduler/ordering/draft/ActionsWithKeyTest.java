@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.ordering.ParametersWithTimeouts;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,12 +59,12 @@ class ActionsWithKeyTest {
 
   private Map<String, String> timeoutsOf(ActionDraft actionDraft) {
     timeoutRequests.add(actionDraft);
-    return Map.of("timeout", actionDraft.task);
+    return Map.of("timeout", actionDraft.task.text());
   }
 
   private ActionDraft addAction(String task, String node) {
     ActionDraft actionDraft =
-        new ActionDraft(1, ExecutorKind.RESOURCE, starts, null, task, 0, node);
+        new ActionDraft(1, ExecutorKind.RESOURCE, starts, null, TaskName.of(task), 0, node);
     starts.add(actionDraft);
     return actionDraft;
   }
