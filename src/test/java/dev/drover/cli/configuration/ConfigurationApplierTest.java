@@ -120,7 +120,8 @@ class ConfigurationApplierTest {
 
     String other = marked.replace("monitor: 1s", "monitor: 2s");
     String rejected = apply(other, NORMAL);
-    assertTrue(rejected.startsWith("1 c.yaml was read at the state " + first.mark()), rejected);
+    assertTrue(
+        rejected.startsWith("1 error: c.yaml was read at the state " + first.mark()), rejected);
     assertTrue(rejected.contains("score: 50 -> 60"), rejected);
 
     String merged = apply(other, MERGED);

@@ -57,7 +57,7 @@ class TestCommandTest {
   @Test
   void missingFileHasAnExitCodeOfItsOwn() {
     assertEquals(
-        "66\nmissing.yaml: file not found\n",
+        "66\nerror: missing.yaml: file not found\n",
         run("test", folder.resolve("missing.yaml").toString()));
   }
 
@@ -100,7 +100,7 @@ class TestCommandTest {
     Files.writeString(folder.resolve("broken.yaml"), "scenario: x\nsteps: y\n");
     Path report = folder.resolve("report.xml");
     String result = run("test", folder.toString(), "--junit", report.toString());
-    assertTrue(result.startsWith("65\nbroken.yaml:1:1: found"), result);
+    assertTrue(result.startsWith("65\nerror: broken.yaml:1:1: found"), result);
     assertTrue(result.endsWith("1 of 2 scenarios failed, 1 file could not be read\n"), result);
     String xml = Files.readString(report);
     assertTrue(xml.contains("web.feature\" tests=\"1\" failures=\"1\" errors=\"0\""), xml);
