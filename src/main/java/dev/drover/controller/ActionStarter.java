@@ -106,9 +106,7 @@ final class ActionStarter {
     Optional<OperationAssignment> assignment =
         operationTracker.assignOperation(action, withDigest, call, transition.token);
     if (assignment.isPresent()) {
-      current.addEvent(
-          new EventLine(
-              EventLine.operationRequested(operation, action.reason()), false, transition.token));
+      current.addEvent(EventLine.operationRequested(operation, action.reason(), transition.token));
       OperationHistoryWriter.recordStart(
           status.node(operation.node(), operation.remoteNode()), operation.entry(), now);
       if (round != null) {

@@ -21,8 +21,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isProblem whether an operator should look at it
  * @param decision the decision that the event belongs to; null if it belongs to none
+ * @param requested the operation whose assignment this line reports; null for other events
  */
-public record EventLine(String text, boolean isProblem, @Nullable LeaderToken decision) {
+public record EventLine(
+    String text,
+    boolean isProblem,
+    @Nullable LeaderToken decision,
+    @Nullable PlannedOperation requested) {
+  /** Creates the line of an event other than the assignment of an operation. */
+  public EventLine(String text, boolean isProblem, @Nullable LeaderToken decision) {
+    this(text, isProblem, decision, null);
+  }
+
   /** Creates the line of an event that belongs to no decision. */
   public static EventLine info(String text) {
     return new EventLine(text, false, null);
@@ -38,13 +48,11 @@ public record EventLine(String text, boolean isProblem, @Nullable LeaderToken de
     return decision == null ? text : text + " " + decision.logText();
   }
 
-  /** Describes an operation that was assigned to its node, without the reason. */
-  public static String operationRequested(PlannedOperation operation) {
-    return subject(operation) + " requested";
-  }
-
-  static String operationRequested(PlannedOperation operation, @Nullable String reason) {
-    return operationRequested(operation) + details(reason);
+  /** Describes an operation that was assigned to its node. */
+  static EventLine operationRequested(
+      PlannedOperation operation, @Nullable String reason, LeaderToken decision) {
+    return new EventLine(
+        subject(operation) + " requested" + details(reason), false, decision, operation);
   }
 
   /** Describes the result of an operation that belongs to a decision. */

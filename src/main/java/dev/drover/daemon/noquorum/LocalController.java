@@ -49,9 +49,6 @@ public final class LocalController implements ActionDispatcher {
   private final Consumer<String> rebootOrPowerOff;
   private final ClusterController controller;
 
-  /** Match the event lines that give the reasons of the started operations. */
-  private final List<String> unloggedOperations = new ArrayList<>();
-
   /** Results and event lines for this node's next leader, in their order. */
   private final List<Consumer<ClusterController>> eventsForLeader = new ArrayList<>();
 
@@ -178,16 +175,11 @@ public final class LocalController implements ActionDispatcher {
   @Override
   public void startOperation(OperationAssignment assignment) {
     PlannedOperation operation = assignment.operation();
-    boolean isLocal = operation.node().equals(context.node());
-    if (isLocal && purpose.allows(operation.entry())) {
-
-      if (purpose == Purpose.PEER_FENCING) {
-        unloggedOperations.add(EventLine.operationRequested(operation));
-      }
+    if (mayRun(operation)) {
       nodeWorker.executor().startOperation(assignment);
     } else if (purpose != Purpose.PEER_FENCING) {
       String reason =
-          isLocal
+          operation.node().equals(context.node())
               ? "a node that shuts down without a leader starts nothing"
               : operation.node() + " is unreachable";
       OperationReport rejection =
@@ -198,6 +190,10 @@ public final class LocalController implements ActionDispatcher {
               new OperationResult(OperationResult.ERROR, 1, reason));
       context.loop().execute(() -> resultReceived(rejection));
     }
+  }
+
+  private boolean mayRun(PlannedOperation operation) {
+    return operation.node().equals(context.node()) && purpose.allows(operation.entry());
   }
 
   @Override
@@ -239,7 +235,7 @@ public final class LocalController implements ActionDispatcher {
     for (EventLine line : eventLines) {
       if (purpose != Purpose.PEER_FENCING) {
         context.logger().log(line);
-      } else if (unloggedOperations.removeIf(line.text()::startsWith)) {
+      } else if (line.requested() != null && mayRun(line.requested())) {
         context.logger().log(line);
         eventsForLeader.add(
             leader -> leader.changeStatus(status -> {}, line, context.clock().instant()));
