@@ -1,12 +1,12 @@
-Feature: A node that fails costs a pause, never two of the same
+Feature: Failover never runs the validator twice
 
-  Two machines keep one validator up. The active one runs Peer, the other the citizen Ctz. Whatever fails, Peer never
-  runs twice, and it comes back by itself as long as one machine is known to be safe.
+  Two machines run one validator. The active one runs Peer, the other the citizen Ctz. Whatever fails, Peer never
+  runs twice, and it recovers automatically as long as one machine is known to be safe.
 
   Background:
     Given the cluster in "scenarios/validator-pair/cluster.yaml"
 
-  Scenario: Both groups run, each on a machine of its own
+  Scenario: Each group runs on its own machine
     Then "Peer" runs on "pcmk1"
     And "Ctz" runs on "pcmk2"
     And "VIP1" was started on "pcmk1" before "peerservice" was started there
@@ -20,13 +20,13 @@ Feature: A node that fails costs a pause, never two of the same
     And "Ctz" runs nowhere
     And "Peer" was never active twice
 
-  Scenario: The active machine stops answering but goes on working
+  Scenario: The active machine stops answering but keeps running
     When node "pcmk1" stops answering
     Then node "pcmk1" was fenced before "peerservice" was started on "pcmk2"
     And "Peer" was never active twice
-    And the reason for "pcmk1" speaks of "no longer part of the cluster"
+    And the reason for "pcmk1" contains "no longer part of the cluster"
 
-  Scenario: A repaired machine does not pull the peer back
+  Scenario: The peer does not fail back to a repaired machine
     When node "pcmk1" loses power
     Then "Peer" runs on "pcmk2"
     When node "pcmk1" comes up
@@ -34,25 +34,25 @@ Feature: A node that fails costs a pause, never two of the same
     And "peerservice" was not stopped
     And "Ctz" runs on "pcmk1"
 
-  Scenario: Without a working fence device nothing is risked
-    When fence device "fence-pcmk1" breaks
+  Scenario: Failover waits until fencing succeeds
+    When fencing device "fence-pcmk1" fails
     And node "pcmk1" loses power
     Then "Peer" runs nowhere
     And node "pcmk1" is unclean
     And "VIP1" was not started on "pcmk2"
-    When fence device "fence-pcmk1" is mended
+    When fencing device "fence-pcmk1" is repaired
     Then node "pcmk1" was fenced before "VIP1" was started on "pcmk2"
     And "Peer" runs on "pcmk2"
 
-  Scenario: A person may say that a machine is off
-    When fence device "fence-pcmk1" breaks
+  Scenario: An operator confirms that a machine is off
+    When fencing device "fence-pcmk1" fails
     And node "pcmk1" loses power
     Then "Peer" runs nowhere
-    When somebody confirms that node "pcmk1" is off
+    When an operator confirms that node "pcmk1" is off
     Then "Peer" runs on "pcmk2"
 
-  Scenario: Two machines that no longer hear each other
-    When "pcmk1" and "pcmk2" no longer hear each other
+  Scenario: The active machine wins a network partition
+    When "pcmk1" and "pcmk2" lose contact
     Then node "pcmk2" was fenced
     And node "pcmk1" was not fenced
     And "Peer" runs on "pcmk1"

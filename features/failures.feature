@@ -1,6 +1,6 @@
-Feature: A resource that fails is brought back, and moved where that does not help
+Feature: A failed resource is restarted, and moved if it keeps failing
 
-  Scenario Outline: What a failed monitor means is for the operator to say: <on-fail>
+  Scenario Outline: A monitor fails with on-fail=<on-fail>
     Given the cluster
       """
       options: {fencing-enabled: false}
@@ -24,7 +24,7 @@ Feature: A resource that fails is brought back, and moved where that does not he
       | ignore  | was not stopped                                     |
       | standby | was stopped on "a" before "web" was started on "b"  |
 
-  Scenario: A resource that fails too often goes elsewhere, and stays there
+  Scenario: A resource that reaches its migration threshold moves, and does not fail back
     Given the cluster in "scenarios/validator-pair/cluster.yaml"
     When the monitor of "peerservice" fails on "pcmk1"
     Then "peerservice" was stopped on "pcmk1" before "peerservice" was started there
@@ -39,16 +39,16 @@ Feature: A resource that fails is brought back, and moved where that does not he
     Then "Peer" runs on "pcmk2"
     And "peerservice" was not stopped
 
-  Scenario: A resource that cannot be stopped takes its machine with it
+  Scenario: A failed stop leads to fencing
     Given the cluster in "scenarios/validator-pair/cluster.yaml"
-    When the stop of "peerservice" fails on "pcmk1" whenever it is tried
+    When the stop of "peerservice" fails on "pcmk1" every time
     And the monitor of "peerservice" fails on "pcmk1"
     Then node "pcmk1" was fenced before "peerservice" was started on "pcmk2"
     And "Peer" was never active twice
 
-  Scenario: A service that dies is found by its next monitor
+  Scenario: The next monitor detects a dead service
     Given the cluster in "scenarios/validator-pair/cluster.yaml"
-    When "peerservice" dies without notice
+    When "peerservice" dies
     Then "peerservice" runs nowhere
     And nothing was done
     When 60 seconds pass

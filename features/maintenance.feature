@@ -1,38 +1,38 @@
-Feature: People work on a cluster without it working against them
+Feature: Maintenance does not trigger recovery or fencing
 
   Background:
     Given the cluster in "scenarios/validator-pair/cluster.yaml"
 
-  Scenario: A machine that is shut down hands its resources over first
+  Scenario: Resources move before their machine shuts down
     When node "pcmk1" is shut down
     Then "Peer" runs on "pcmk2"
     And "VIP1" was stopped on "pcmk1" before "VIP1" was started on "pcmk2"
     And node "pcmk1" is offline
     And node "pcmk1" was not fenced
 
-  Scenario: A machine in standby runs nothing and comes back for what is free
-    When node "pcmk1" is given "standby" as "true"
+  Scenario: A machine in standby runs nothing, and takes over stopped resources afterwards
+    When attribute "standby" of node "pcmk1" is set to "true"
     Then "Peer" runs on "pcmk2"
     And "Ctz" runs nowhere
     And node "pcmk1" is in standby
-    When node "pcmk1" is given "standby" as ""
+    When attribute "standby" of node "pcmk1" is set to ""
     Then "Ctz" runs on "pcmk1"
     And "peerservice" was not stopped
 
-  Scenario: In maintenance mode the cluster keeps its hands off
-    When the cluster is given "maintenance-mode" as "true"
+  Scenario: The cluster does not act in maintenance mode
+    When cluster option "maintenance-mode" is set to "true"
     Then "peerservice" was not stopped
-    When "peerservice" dies without notice
+    When "peerservice" dies
     And 300 seconds pass
     Then "peerservice" was not started
-    When the cluster is given "maintenance-mode" as ""
+    When cluster option "maintenance-mode" is set to ""
     Then "peerservice" runs on "pcmk1"
 
-  Scenario Outline: A resource is <state> as long as its target role says so
-    When resource "<resource>" is given "target-role" as "<role>"
+  Scenario Outline: <resource> stays <state> while its target role is <role>
+    When option "target-role" of resource "<resource>" is set to "<role>"
     Then "<service>" was stopped on "<node>"
     And "<service>" runs nowhere
-    When resource "<resource>" is given "target-role" as ""
+    When option "target-role" of resource "<resource>" is set to ""
     Then "<service>" runs on "<node>"
 
     Examples:
@@ -40,11 +40,11 @@ Feature: People work on a cluster without it working against them
       | stopped | Peer     | Stopped | peerservice | pcmk1 |
       | stopped | Ctz      | Stopped | ctzservice  | pcmk2 |
 
-  Scenario: Without quorum everything stops, and starts again with it
+  Scenario: Resources stop when quorum is lost, and start when it is regained
     When quorum is lost
     Then "Peer" runs nowhere
     And "Ctz" runs nowhere
     And node "pcmk2" was not fenced
-    When quorum is back
+    When quorum is regained
     Then "Peer" runs on "pcmk1"
     And "Peer" was never active twice

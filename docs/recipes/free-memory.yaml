@@ -18,7 +18,7 @@ steps:
     then:
       - {runs: web, on: node2}
       - {runs: db, on: node3}
-  - step: the node with the most memory is taken out
+  - step: the node with the most memory is put in standby
     when: [{standby: node2}]
     then: [{runs: web, on: node3}]
   - step: its return, and more free memory elsewhere, move nothing

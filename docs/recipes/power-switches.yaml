@@ -16,8 +16,8 @@ always:
   - never-active-twice: web
 steps:
   - step: one switch is broken, so the service may still run on the node
-    when: [{fence-device-breaks: rack7-b}, {stops-answering: node1}]
+    when: [{fence-device-fails: rack7-b}, {stops-answering: node1}]
     then: [{node: node1, is: unclean}, {never: start web}]
   - step: both switches work, so the service starts elsewhere
-    when: [{fence-device-mended: rack7-b}]
+    when: [{fence-device-repaired: rack7-b}]
     then: [{in-order: [fence node1, start web on node2]}]

@@ -32,6 +32,6 @@ steps:
     then:
       - in-order: [stop r1 on small, start r4 on small]
       - {stopped: r5}
-  - step: when it may run again, it takes nobody's place
+  - step: when it may run again, it displaces no other service
     when: [{resource-options: {resource: r1, values: {target-role: Started}}}]
     then: [{happens: nothing}]

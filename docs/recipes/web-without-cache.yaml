@@ -12,12 +12,12 @@ cluster:
 steps:
   - step: the service starts after its cache
     then: [{in-order: [start cache, start web]}]
-  - step: the cache cannot run any more, and the service goes on without it
+  - step: the cache cannot run any more, and the service continues without it
     when: [{resource-options: {resource: cache, values: {target-role: Stopped}}}]
     then: [{stopped: cache}, {never: stop web}]
   - step: the service can also start without the cache
     when: [{standby: node2}]
     then: [{runs: web, on: node1}]
-  - step: the cache is there again, and the service restarts after it
+  - step: the cache is available again, and the service restarts after it
     when: [{resource-options: {resource: cache, values: {target-role: }}}]
     then: [{in-order: [start cache, start web]}]

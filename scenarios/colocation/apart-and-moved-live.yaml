@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/schema/scenario.schema.json
 scenario: apart-and-moved-live
 about: >
-  Three virtual machines that must never share a node exchange their nodes in a circle. None can move to its new node
+  Three virtual machines that must never share a node exchange their nodes in a cycle. None can move to its new node
   before another one has left it. So one is stopped and started, and the others are migrated live.
 cluster:
   options: {fencing-enabled: false}
@@ -24,7 +24,7 @@ steps:
       - {runs: vm1, on: a}
       - {runs: vm2, on: b}
       - {runs: vm3, on: c}
-  - step: each shall be where another is
+  - step: each must move to another one's node
     when:
       - add-constraint: {locate: vm1, on: b, score: 100}
       - add-constraint: {locate: vm2, on: c, score: 100}

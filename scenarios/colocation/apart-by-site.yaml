@@ -36,7 +36,7 @@ steps:
       - in-order: [stop second on b1, start first on b2]
       - {runs: first, on: b2}
       - stopped: backup
-  - step: both sites are there again
+  - step: both sites are available again
     when:
       - unstandby: [a1, a2]
     then:

@@ -18,7 +18,7 @@ steps:
       - {resource: web, is: blocked}
       - never: [stop web, start web]
   - when:
-      - mended: web
+      - repaired: web
       - cleaned-up: web
     then:
       - {resource: web, is: managed}

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/schema/scenario.schema.json
 scenario: start-hangs
 about: >
-  A start that does not end counts as failed when its timeout is over.
+  A start that does not complete counts as failed when its timeout expires.
 cluster:
   options: {fencing-enabled: false}
   nodes: [a, b]

@@ -16,7 +16,7 @@ steps:
   - then:
       - {runs: web, on: node1}
   - when:
-      - fence-device-breaks: power
+      - fence-device-fails: power
       - fails: {resource: web, operation: monitor, on: node1}
       - time-passes: 3min
     then:

@@ -20,7 +20,7 @@ steps:
   - then:
       - {runs: web, on: node1}
   - when:
-      - fence-device-breaks: power
+      - fence-device-fails: power
       - fails: {resource: web, operation: stop, on: node1, times: always}
       - fails: {resource: web, operation: monitor, on: node1}
     then:
@@ -31,7 +31,7 @@ steps:
       - {node: node1, is: unclean}
       - never: start web
   - when:
-      - fence-device-mended: power
+      - fence-device-repaired: power
     then:
       - {node: node1, is: offline}
       - {runs: web, on: node2}

@@ -17,7 +17,7 @@ steps:
   - then:
       - {runs: web, on: a}
   - when:
-      - fence-device-breaks: fencer
+      - fence-device-fails: fencer
       - loses-power: a
     then:
       - {because: fence a, says: gave up fencing a after 2 attempts}
@@ -28,6 +28,6 @@ steps:
     then:
       - stopped: web
   - when:
-      - fence-device-mended: fencer
+      - fence-device-repaired: fencer
     then:
       - in-order: [fence a, start web on b]

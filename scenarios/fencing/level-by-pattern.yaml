@@ -23,13 +23,13 @@ steps:
   - then:
       - {runs: web, on: db1}
   - when:
-      - fence-device-breaks: of-databases
+      - fence-device-fails: of-databases
       - loses-power: db1
     then:
       - {node: db1, is: unclean}
       - stopped: web
   - when:
-      - fence-device-mended: of-databases
+      - fence-device-repaired: of-databases
     then:
       - {node: db1, is: offline}
       - {runs: web, on: db2}

@@ -22,14 +22,14 @@ steps:
   - then:
       - {runs: web, on: a}
   - when:
-      - fence-device-breaks: of-rack-7
+      - fence-device-fails: of-rack-7
       - loses-power: a
     then:
       - {node: a, is: unclean}
       - stopped: web
       - never: [start web on b, start web on c]
   - when:
-      - fence-device-mended: of-rack-7
+      - fence-device-repaired: of-rack-7
     then:
       - {node: a, is: offline}
       - {runs: web, on: b}

@@ -2,7 +2,7 @@
 scenario: priority-delay-with-power-check
 about: >
   The node with the higher priority loses power. With priority-fencing-power-check, the other node asks the fencing
-  device, learns that there is nobody to race, and fences it without waiting for priority-fencing-delay.
+  device, learns that there is no fencing race, and fences it without waiting for priority-fencing-delay.
 cluster:
   options: {priority-fencing-delay: 15s, priority-fencing-power-check: true}
   nodes: [a, b]

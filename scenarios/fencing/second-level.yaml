@@ -19,7 +19,7 @@ steps:
   - then:
       - {runs: web, on: a}
   - when:
-      - fence-device-breaks: first
+      - fence-device-fails: first
       - loses-power: a
     then:
       - {node: a, is: offline}

@@ -30,7 +30,7 @@ steps:
       - {runs: after, on: b}
       - never: [stop after, start second]
   - when:
-      - mended: first
+      - repaired: first
       - cleaned-up: first
     then:
       - in-order: [start second on b, start after on b]

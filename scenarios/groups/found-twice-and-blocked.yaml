@@ -14,8 +14,8 @@ cluster:
         - {primitive: m2, agent: "ocf:pacemaker:Dummy"}
 steps:
   - when:
-      - started-by-hand: {resource: m1, on: a}
-      - started-by-hand: {resource: m1, on: b}
+      - started-manually: {resource: m1, on: a}
+      - started-manually: {resource: m1, on: b}
     then:
       - {runs: m1, on: [a, b]}
       - {resource: m2, is: blocked}

@@ -14,8 +14,8 @@ cluster:
         - {primitive: m3, agent: "ocf:pacemaker:Dummy"}
 steps:
   - when:
-      - started-by-hand: {resource: m1, on: a}
-      - started-by-hand: {resource: m3, on: a}
+      - started-manually: {resource: m1, on: a}
+      - started-manually: {resource: m3, on: a}
     then:
       - in-order: [stop m3 on a, stop m1 on a]
       - stopped: site

@@ -18,7 +18,7 @@ steps:
     then:
       - {runs: till, on: b}
   - when:
-      - started-by-hand: {resource: till, on: a}
+      - started-manually: {resource: till, on: a}
       - answers-again: a
       - shuts-down: a
     then:

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../docs/schema/scenario.schema.json
-scenario: started-by-hand-elsewhere
+scenario: started-manually-elsewhere
 about: >
   An operator starts a service on another node while the cluster does not manage it. When the cluster manages it again,
   it is probed on all nodes, and runs on one only.
@@ -19,7 +19,7 @@ steps:
   - step: a node is in maintenance
     when:
       - enters-maintenance: a
-      - started-by-hand: {resource: db, on: b}
+      - started-manually: {resource: db, on: b}
     then:
       - {runs: db, on: [a, b]}
   - when:
@@ -31,7 +31,7 @@ steps:
   - step: a resource is in maintenance
     when:
       - enters-maintenance: web
-      - started-by-hand: {resource: web, on: c}
+      - started-manually: {resource: web, on: c}
     then:
       - {runs: web, on: [b, c]}
   - when:
@@ -42,7 +42,7 @@ steps:
   - step: the whole cluster is in maintenance
     when:
       - enters-maintenance: cluster
-      - started-by-hand: {resource: db, on: c}
+      - started-manually: {resource: db, on: c}
     then:
       - {runs: db, on: [a, c]}
   - when:
@@ -56,7 +56,7 @@ steps:
     then:
       - {runs: web, on: b}
   - when:
-      - started-by-hand: {resource: web, on: a}
+      - started-manually: {resource: web, on: a}
       - resource-options: {resource: web, values: {is-managed: true}}
     then:
       - {runs: web, on: b}

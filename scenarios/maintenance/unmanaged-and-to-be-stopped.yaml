@@ -15,7 +15,7 @@ always:
   - never-active-twice: web
 steps:
   - when:
-      - started-by-hand: {resource: web, on: a}
+      - started-manually: {resource: web, on: a}
     then:
       - happens: monitor web on a
       - never: [stop web, start web]

@@ -49,5 +49,5 @@ resources:
 
 constraints:
   - {colocate: address, with: db-clone, with-role: Promoted, score: INFINITY}
-  # The reverse also holds: the address stops before a demotion, so that no client writes during a switchover.
+  # The reverse also applies: the address stops before a demotion, so that no client writes during a switchover.
   - {order: [promote db-clone, start address]}

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/schema/scenario.schema.json
 scenario: by-date
 about: >
-  A location rule with a date condition applies only while the condition holds, alone or combined with a node attribute.
+  A location rule with a date condition applies only while the condition is true, alone or combined with a node attribute.
   The same is true for options with a date condition.
 cluster:
   options: {fencing-enabled: false}

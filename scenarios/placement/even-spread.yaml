@@ -15,7 +15,7 @@ steps:
   - then:
       - {runs: [r1, r3], on: a}
       - {runs: [r2, r4], on: b}
-  - step: nothing moves for the sake of evenness
+  - step: nothing moves to rebalance
     when:
       - resource-options: {resource: r3, values: {target-role: Stopped}}
     then:

@@ -46,5 +46,5 @@ resources:
 constraints:
   - {colocate: address, with: db-clone, with-role: Promoted, score: INFINITY}
   - {order: [promote db-clone, start address], symmetrical: false}
-  # The address stays until the demotion has ended, so that the standbys receive the last WAL records.
+  # The address stays until the demotion has completed, so that the standbys receive the last WAL records.
   - {order: [demote db-clone, stop address], symmetrical: false}

@@ -2,7 +2,7 @@
 scenario: postgresql-switchover
 about: >
   An operator moves the primary while an unrelated attribute changes. The standbys publish their WAL positions before the
-  promotion. The address stays until the demotion has ended, and starts again only after the promotion.
+  promotion. The address stays until the demotion has completed, and starts again only after the promotion.
 cluster: cluster.yaml
 always:
   - never-active-twice: address

@@ -10,8 +10,8 @@ cluster:
     - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, options: {multiple-active: block}}
 steps:
   - when:
-      - started-by-hand: {resource: web, on: a}
-      - started-by-hand: {resource: web, on: b}
+      - started-manually: {resource: web, on: a}
+      - started-manually: {resource: web, on: b}
     then:
       - {resource: web, is: blocked}
       - {runs: web, on: [a, b]}

@@ -11,8 +11,8 @@ cluster:
     - {locate: web, on: b, score: 20}
 steps:
   - when:
-      - started-by-hand: {resource: web, on: a}
-      - started-by-hand: {resource: web, on: b}
+      - started-manually: {resource: web, on: a}
+      - started-manually: {resource: web, on: b}
     then:
       - happens: stop web on a
       - {runs: web, on: b}

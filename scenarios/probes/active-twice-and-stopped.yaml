@@ -9,7 +9,7 @@ cluster:
     - {primitive: web, agent: "ocf:pacemaker:Dummy", options: {multiple-active: stop_only}}
 steps:
   - when:
-      - started-by-hand: {resource: web, on: a}
-      - started-by-hand: {resource: web, on: b}
+      - started-manually: {resource: web, on: a}
+      - started-manually: {resource: web, on: b}
     then:
       - happens: [stop web on a, stop web on b]

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/schema/scenario.schema.json
 scenario: active-twice-with-fencing
 about: >
-  A service that must not run twice was started by hand on two nodes. It is stopped on both before it starts.
+  A service that must not run twice was started manually on two nodes. It is stopped on both before it starts.
 cluster:
   nodes: [a, b]
   resources:
@@ -9,8 +9,8 @@ cluster:
     - {primitive: fencer, agent: "stonith:fence_dummy"}
 steps:
   - when:
-      - started-by-hand: {resource: web, on: a}
-      - started-by-hand: {resource: web, on: b}
+      - started-manually: {resource: web, on: a}
+      - started-manually: {resource: web, on: b}
     then:
       - happens: [stop web on a, stop web on b, start web]
       - {node: a, is: online}

@@ -9,8 +9,8 @@ cluster:
     - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
 steps:
   - when:
-      - started-by-hand: {resource: web, on: a}
-      - started-by-hand: {resource: web, on: b}
+      - started-manually: {resource: web, on: a}
+      - started-manually: {resource: web, on: b}
     then:
       - in-order: [stop web on a, start web]
       - in-order: [stop web on b, start web]

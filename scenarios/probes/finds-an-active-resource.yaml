@@ -11,7 +11,7 @@ always:
   - never-active-twice: web
 steps:
   - when:
-      - started-by-hand: {resource: web, on: b}
+      - started-manually: {resource: web, on: b}
     then:
       - happens: [probe web on a]
       - {runs: web, on: b}

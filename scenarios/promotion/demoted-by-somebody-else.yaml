@@ -21,7 +21,7 @@ steps:
   - then:
       - {runs: db, on: a, role: Promoted}
   - when:
-      - started-by-hand: {resource: replica, on: a}
+      - started-manually: {resource: replica, on: a}
       - time-passes: 1min
     then:
       - in-order: [stop db on a, promote db on a]

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/schema/scenario.schema.json
 scenario: started-elsewhere
 about: >
-  With shutdown-lock, a resource is reserved for a node that was shut down. An operator starts it by hand on another
+  With shutdown-lock, a resource is reserved for a node that was shut down. An operator starts it manually on another
   node. Once a monitor finds it there, it is no longer reserved.
 cluster:
   options: {fencing-enabled: false, shutdown-lock: true}
@@ -22,7 +22,7 @@ steps:
     then:
       - stopped: web
   - when:
-      - started-by-hand: {resource: web, on: b}
+      - started-manually: {resource: web, on: b}
       - time-passes: 1min
     then:
       - {runs: web, on: [b]}

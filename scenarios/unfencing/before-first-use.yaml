@@ -23,7 +23,7 @@ steps:
       - in-order: [fence b, start disk on b]
       - in-order: [fence a, start fabric on a]
       - {because: fence b, says: required by fabric monitor}
-  - step: the device is another one now
+  - step: the device has changed
     when:
       - reports: {node: b, name: "#digests-all", value: "fabric:fence_scsi:00000000000000000000000000000000,"}
       - reports: {node: b, name: "#digests-secure", value: "fabric:fence_scsi:00000000000000000000000000000000,"}

@@ -13,7 +13,7 @@ steps:
       - {runs: Peer, on: pcmk1}
       - {runs: Ctz, on: pcmk2}
   - when:
-      - fence-device-breaks: fence-pcmk1
+      - fence-device-fails: fence-pcmk1
       - loses-power: pcmk1
     then:
       - {node: pcmk1, is: unclean}
@@ -22,7 +22,7 @@ steps:
       - {because: pcmk1, says: no longer part of the cluster}
       - {because: start VIP1 on pcmk2, says: pcmk1}
   - when:
-      - fence-device-mended: fence-pcmk1
+      - fence-device-repaired: fence-pcmk1
     then:
       - {node: pcmk1, is: offline}
       - in-order: [fence pcmk1, start VIP1 on pcmk2, start peerservice on pcmk2]

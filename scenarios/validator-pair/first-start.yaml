@@ -21,6 +21,6 @@ steps:
       - in-order: [probe VIP1 on pcmk2, start VIP1 on pcmk1, start peerservice on pcmk1, monitor peerservice on pcmk1]
       - in-order: [probe VIP2 on pcmk1, start VIP2 on pcmk2, start ctzservice on pcmk2]
       - never: [fence pcmk1, fence pcmk2, stop VIP1, stop VIP2]
-  - step: the cluster looks again
+  - step: the cluster rechecks
     then:
       - happens: nothing

@@ -23,7 +23,7 @@ steps:
       - stopped: Ctz
       - never: [fence pcmk1, stop VIP1, stop peerservice, start VIP1 on pcmk2, start VIP2 on pcmk1]
       - {because: fence pcmk2, says: no longer part of the cluster}
-  - step: the network is mended and the machine boots
+  - step: the network is repaired and the machine boots
     when:
       - network: heals
       - comes-up: pcmk2

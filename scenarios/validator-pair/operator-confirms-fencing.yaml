@@ -13,7 +13,7 @@ steps:
       - {runs: Peer, on: pcmk1}
       - {runs: Ctz, on: pcmk2}
   - when:
-      - fence-device-breaks: fence-pcmk1
+      - fence-device-fails: fence-pcmk1
       - loses-power: pcmk1
     then:
       - {node: pcmk1, is: unclean}

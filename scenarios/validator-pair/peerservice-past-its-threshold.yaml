@@ -39,7 +39,7 @@ steps:
       - in-order: [stop VIP1 on pcmk1, start VIP2 on pcmk1, start ctzservice on pcmk1]
       - never: [fence pcmk1, fence pcmk2, start peerservice on pcmk1]
       - {because: stop VIP1 on pcmk1, says: peerservice}
-  - step: the operator has mended it and cleans up
+  - step: the operator has fixed it and cleans up
     when:
       - cleaned-up: {resource: peerservice, on: pcmk1}
     then:

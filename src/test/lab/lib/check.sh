@@ -14,7 +14,7 @@ reason_to_skip() {
   }
   for command in /usr/bin/python3 env ip mount nsenter seq setpriv unshare; do
     command -v "$command" >/dev/null || {
-      echo "no \`$command\` here. Maybe $LAB/install"
+      echo "\`$command\` is missing; hint: run $LAB/install"
       return
     }
   done
@@ -58,9 +58,9 @@ missing_for_workload() {
   local agent
   for agent in heartbeat/Dummy heartbeat/nginx pacemaker/Stateful; do
     [ -e "/usr/lib/ocf/resource.d/$agent" ] || {
-      echo "no \`ocf:${agent/\//:}\` here. Maybe $LAB/install"
+      echo "\`ocf:${agent/\//:}\` is missing; hint: run $LAB/install"
       return
     }
   done
-  command -v nginx >/dev/null || echo "no \`nginx\` here. Maybe $LAB/install"
+  command -v nginx >/dev/null || echo "\`nginx\` is missing; hint: run $LAB/install"
 }

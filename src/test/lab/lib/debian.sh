@@ -3,7 +3,7 @@
 
 # Prints what is missing to create a Debian, or nothing.
 missing_for_debian() {
-  command -v debootstrap >/dev/null || echo "no \`debootstrap\` here. Maybe \`apt-get install debootstrap\`"
+  command -v debootstrap >/dev/null || echo "\`debootstrap\` is missing; hint: run \`apt-get install debootstrap\`"
 }
 
 # fresh_debian PACKAGE: creates a Debian with a systemd, an SSH server and all archives that `apt-get install` needs for this

@@ -14,14 +14,14 @@ take_options() {
     *) reject "\`witness=$STACK_WITNESS\`; expected \`yes\` or \`no\`" ;;
   esac
   [ -z "$LAB_WITNESS" ] || [ "$1" = drover ] ||
-    reject "\`witness=yes\` needs the stack \`drover\`. Maybe \`--nodes 3\`"
+    reject "\`witness=yes\` needs the stack \`drover\`; hint: use \`--nodes 3\`"
   [ -z "${STACK_FROM-}" ] || [ "$1" = drover ] || reject "\`from=$STACK_FROM\` needs the stack \`drover\`"
   [ -z "${STACK_FROM-}" ] || { [[ $STACK_FROM = /* ]] && [ -x "$STACK_FROM/drover" ]; } ||
     reject "\`from=$STACK_FROM\`; expected the whole path of a checkout, with the program \`drover\`"
   [ "$fencing" = devices ] || [ "$1" = drover ] ||
     reject "\`fencing=watchdog\` needs the stack \`drover\`"
   [ "$fencing" = devices ] || [ -n "$LAB_WATCHDOG" ] ||
-    reject "\`fencing=watchdog\`, and no node has a watchdog. Maybe add \`--option watchdog=5\`"
+    reject "\`fencing=watchdog\`, and no node has a watchdog; hint: add \`--option watchdog=5\`"
 }
 
 # reason_against SCENARIO: prints why it cannot run with these options and this number of nodes, or nothing. A scenario
@@ -33,12 +33,12 @@ reason_against() {
   if needs workload=full "$1" && [ "$LAB_WORKLOAD" != full ]; then
     echo "needs \`--option workload=full\`"
   elif needs from=older "$1" && [ -z "${STACK_FROM-}" ]; then
-    echo "tests an upgrade. Maybe \`--option from=FOLDER\` with a built checkout, stack \`drover\`"
+    echo "tests an upgrade; hint: use \`--option from=DIR\` with a built checkout, stack \`drover\`"
   elif needs stack=drover-package "$1" && [ "$stack" != drover-package ]; then
-    echo "upgrades the Debian package. Maybe \`--stack drover-package\`"
+    echo "upgrades the Debian package; hint: use \`--stack drover-package\`"
   elif needs stack=drover "$1" && [ "$stack" != drover ]; then
     echo "needs \`--stack drover\`"
   elif needs votes=3 "$1" && [ "$voters" -lt 3 ]; then
-    echo "needs a majority without one voter. Maybe \`--nodes 3\` or \`--option witness=yes\`"
+    echo "needs a majority without one voter; hint: use \`--nodes 3\` or \`--option witness=yes\`"
   fi
 }

@@ -22,7 +22,7 @@ if command -v nginx >/dev/null; then
   page start || fail "nginx does not start"
   rest=""
 else
-  echo "skipped: a page needs \`nginx\`. Maybe $LAB/install"
+  echo "skipped: a page needs \`nginx\`; hint: run $LAB/install"
 fi
 [ "$(check_workload 0 node2)" = "$rest" ] || fail "unexpected problems: $(check_workload 0 node2)"
 in_node node2 touch "$DUMMY_STATE"

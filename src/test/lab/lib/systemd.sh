@@ -6,7 +6,7 @@ missing_for_systemd() {
   local file
   for file in /lib/systemd/systemd /usr/bin/dbus-daemon /usr/bin/systemctl /usr/bin/systemd-notify; do
     [ -x "$file" ] || {
-      echo "no \`$file\` here, and the nodes of this stack start systemd. Maybe \`apt-get install systemd dbus\`"
+      echo "\`$file\` is missing, and the nodes of this stack start systemd; hint: run \`apt-get install systemd dbus\`"
       return
     }
   done

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 final class ActiveTransition {
   /** The result of an action whose resource the decision does not know. */
   static final OperationResult UNKNOWN_RESOURCE_RESULT =
-      new OperationResult(OperationResult.ERROR, 1, "the resource does not exist any more");
+      new OperationResult(OperationResult.ERROR, 1, "the resource no longer exists");
 
   final LeaderToken token;
   final ActionRecorder recorder;
@@ -167,7 +167,7 @@ final class ActiveTransition {
         || awaitedResources.contains(instance.resource());
   }
 
-  /** Whether an action has ended that may make another transition necessary. */
+  /** Whether an action has completed that may make another transition necessary. */
   boolean hasChangedAnything() {
     return hasChangedAnything;
   }

@@ -119,7 +119,7 @@ public final class ClusterController {
     return token;
   }
 
-  /** Whether any operation or fencing has not ended yet. */
+  /** Whether any operation or fencing has not completed yet. */
   public boolean isBusy() {
     return !operationTracker.isEmpty();
   }
@@ -420,7 +420,7 @@ public final class ClusterController {
             EventLine.fencingFinished(fencing, succeeded, reason), !succeeded, fencing.token()));
     if (succeeded && !fencing.action().equals("on")) {
       recordFencingForNotifications(fencing.target(), now);
-      // Actions may be held for the operations that fencing has ended.
+      // Actions may be held for the operations that fencing has completed.
       needsPlan |= operationTracker.hasOperationsOn(fencing.target());
     }
     if (latestTransition != null) {

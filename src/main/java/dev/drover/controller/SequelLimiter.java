@@ -25,7 +25,7 @@ final class SequelLimiter {
     hasStoppedTwice = false;
   }
 
-  /** Notes an operation that has ended as expected. */
+  /** Notes an operation that has completed as expected. */
   void operationEnded(PlannedOperation operation) {
     if (operation.entry().task() == Task.STOP && !stopped.add(operation.instance())) {
       hasStoppedTwice = true;

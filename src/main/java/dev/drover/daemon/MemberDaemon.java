@@ -136,7 +136,7 @@ public final class MemberDaemon implements Daemon {
         .forEach(
             problem ->
                 daemonLogger.warn(
-                    "one link is missing, and is tried again: " + problem.getMessage()));
+                    "one link is unavailable and will be retried: " + problem.getMessage()));
     new MissingAddressRetry(
             listener,
             parts.register(runtime.context.machine().newTimer("listening")),

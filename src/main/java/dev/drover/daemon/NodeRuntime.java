@@ -58,7 +58,7 @@ final class NodeRuntime implements AutoCloseable {
             machine,
             logger);
     this.fencingService = parts.register(new FencingService(environment.fenceAgent(), context));
-    // They would change services beside the probes and stops of this daemon.
+    // They would change services concurrently with the probes and stops of this daemon.
     environment.endAgentsOfEarlierDaemon();
     this.startRecords = StartRecords.of(context);
     this.resourceAgent = fencingService.withDevices(environment.resourceAgent(), startRecords);

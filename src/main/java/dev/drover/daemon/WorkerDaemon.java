@@ -83,7 +83,7 @@ public final class WorkerDaemon implements Daemon {
   private void sendToolRequest(Map<String, String> arguments, Consumer<CommandResponse> respond) {
     String leader = nodeWorker.leader();
     if (leader == null) {
-      respond.accept(CommandResponse.unavailable("the cluster has no leader at present"));
+      respond.accept(CommandResponse.unavailable("the cluster has no leader"));
     } else {
       pendingRequests.send(
           leader,

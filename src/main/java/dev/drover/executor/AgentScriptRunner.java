@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs agents that are single executable files and receive the task as an argument. */
 final class AgentScriptRunner {
-  /** Excludes names that lead out of the folder. */
+  /** Excludes names that lead out of the directory. */
   private static final Pattern SAFE_NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.@+-]*");
 
   private final ProgramRunner programRunner;
@@ -48,7 +48,7 @@ final class AgentScriptRunner {
         ::cancel;
   }
 
-  /** Returns a path below a folder, or null if a part of it is not a valid agent name. */
+  /** Returns a path below a directory, or null if a part of it is not a valid agent name. */
   static @Nullable Path resolveSafely(Path folder, String... pathParts) {
     Path path = folder;
     for (String name : pathParts) {

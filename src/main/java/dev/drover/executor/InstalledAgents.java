@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Finds out which agents are installed on this machine, without running them. */
 public final class InstalledAgents {
-  /** The folders in which systemd looks for units, including generated ones. */
+  /** The directories in which systemd looks for units, including generated ones. */
   public static final List<Path> SYSTEMD_UNIT_FOLDERS =
       Stream.of(
               "/etc/systemd/system",
@@ -39,13 +39,13 @@ public final class InstalledAgents {
   private final List<Path> engineFolders;
 
   /**
-   * Creates a view of the agents in some folders.
+   * Creates a view of the agents in some directories.
    *
-   * @param ocfRoot the folder that contains {@code resource.d}
-   * @param initScriptFolder the folder of init scripts
-   * @param fenceAgentFolders the folders of fence agents
-   * @param unitFolders the folders of systemd units
-   * @param engineFolders the folders of container engines
+   * @param ocfRoot the directory that contains {@code resource.d}
+   * @param initScriptFolder the directory of init scripts
+   * @param fenceAgentFolders the directories of fence agents
+   * @param unitFolders the directories of systemd units
+   * @param engineFolders the directories of container engines
    */
   public InstalledAgents(
       Path ocfRoot,
@@ -134,7 +134,7 @@ public final class InstalledAgents {
               .filter(name -> !name.startsWith("."))
               .forEach(names::add);
         } catch (IOException | UncheckedIOException e) {
-          // Agents in an unreadable folder are not suggested.
+          // Agents in an unreadable directory are not suggested.
         }
       }
     }

@@ -27,7 +27,7 @@ public final class LsbAgent implements ResourceAgent {
   private final AgentScriptRunner scriptRunner;
 
   /**
-   * Creates an agent for the scripts in a folder.
+   * Creates an agent for the scripts in a directory.
    *
    * @param folder an absolute path; {@code /etc/init.d} on most machines
    */

@@ -59,7 +59,7 @@ public final class OcfAgent implements ResourceAgent {
   private final @Nullable ReloadSupportCache reloadSupportCache;
 
   /**
-   * Creates an agent for the files below a folder.
+   * Creates an agent for the files below a directory.
    *
    * @param ocfRoot an absolute path; {@code /usr/lib/ocf} on most machines
    * @param toolCheck rejects agents that need missing Pacemaker tools; null if there is no cluster
@@ -206,7 +206,7 @@ public final class OcfAgent implements ResourceAgent {
    * the resource's processes. There is no {@code HA_LOGFACILITY}, so that agents write their log to
    * standard error.
    *
-   * @param toolFolder the first folder of the search path for programs; null if there is none
+   * @param toolFolder the first directory of the search path for programs; null if there is none
    */
   static Map<String, String> environmentFor(
       Path ocfRoot, @Nullable Path toolFolder, AgentCall call) {

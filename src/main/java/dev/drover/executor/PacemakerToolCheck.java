@@ -30,13 +30,13 @@ public final class PacemakerToolCheck {
   /**
    * Creates a check.
    *
-   * @param toolFolder the folder with Drover's replacements for Pacemaker tools
+   * @param toolFolder the directory with Drover's replacements for Pacemaker tools
    */
   public PacemakerToolCheck(Path toolFolder) {
     this.toolFolder = toolFolder;
   }
 
-  /** Returns the folder with Drover's replacements for Pacemaker tools. */
+  /** Returns the directory with Drover's replacements for Pacemaker tools. */
   Path toolFolder() {
     return toolFolder;
   }
@@ -60,7 +60,7 @@ public final class PacemakerToolCheck {
     return calls.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "`%s` calls Pacemaker's %s in a way that Drover does not support. Maybe run the service by its systemd unit instead"
+            "`%s` calls Pacemaker's %s in a way that Drover does not support; hint: run the service as a systemd unit instead"
                 .formatted(
                     call.agent(), calls.stream().collect(Collectors.joining("`, `", "`", "`"))));
   }

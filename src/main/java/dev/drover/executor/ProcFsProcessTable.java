@@ -16,12 +16,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the processes of resources in {@code /proc}, see proc(5). Without this folder, it finds
+ * Finds the processes of resources in {@code /proc}, see proc(5). Without this directory, it finds
  * none. Some processes overwrite their environment to change the name in {@code ps}. They are found
  * by their systemd unit only.
  */
 public final class ProcFsProcessTable implements ProcessTable {
-  /** The folder in which Linux describes processes. */
+  /** The directory in which Linux describes processes. */
   public static final Path PROC_FOLDER = Path.of("/proc");
 
   private static final int MAX_PROCESSES = 100_000;
@@ -39,7 +39,7 @@ public final class ProcFsProcessTable implements ProcessTable {
   private final long ownPid;
 
   /**
-   * Creates a table of the processes that a folder describes.
+   * Creates a table of the processes that a directory describes.
    *
    * @param procFolder {@link #PROC_FOLDER} except in tests
    * @param ownPid the ID of this process
@@ -129,7 +129,8 @@ public final class ProcFsProcessTable implements ProcessTable {
   }
 
   /**
-   * Returns the beginning of a file, or nothing if it cannot be read because the process has ended.
+   * Returns the beginning of a file, or nothing if it cannot be read because the process has
+   * exited.
    */
   private String read(String pid, String name, int maxBytes) {
     try (InputStream directory =

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Repeats monitors on this node, and reports the first result and every change.
  *
- * <p>The interval begins when a run has ended, so a monitor never overlaps itself. All work is done
- * in order on the timer thread. After its shutdown, no run starts and results are dropped.
+ * <p>The interval begins when a run has completed, so a monitor never overlaps itself. All work is
+ * done in order on the timer thread. After its shutdown, no run starts and results are dropped.
  */
 public final class RecurringMonitors {
   private final ScheduledExecutorService timerThread;
@@ -168,7 +168,7 @@ public final class RecurringMonitors {
               nextRun.cancel(false);
             }
             if (runningCall != null) {
-              // Has no effect on a run that has ended.
+              // Has no effect on a run that has completed.
               runningCall.cancel();
             }
           });

@@ -144,7 +144,7 @@ public final class ReloadSupportCache {
               logger.accept(warning(String.valueOf(e.getMessage()), agent, file));
             }
             if (hasNotAnswered(programResult)) {
-              throw new CancellationException("no metadata of " + agent);
+              throw new CancellationException("no metadata for " + agent);
             }
             return Optional.empty();
           }
@@ -171,7 +171,7 @@ public final class ReloadSupportCache {
   }
 
   private static String warning(String problem, AgentId agent, Path file) {
-    return "%s: resources of `%s` are not reloaded but restarted when parameters change. Maybe run `%s meta-data`"
+    return "%s: resources of `%s` are not reloaded but restarted when parameters change; hint: check the output of `%s meta-data`"
         .formatted(problem, agent, file);
   }
 }

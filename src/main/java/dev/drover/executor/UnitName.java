@@ -34,7 +34,7 @@ public final class UnitName {
           .formatted(unit, unit.substring(0, 1));
     }
     if (unit.charAt(dot - 1) == '@') {
-      return "`%s` is a template, expected an instance of it. Maybe `%sNAME` is meant"
+      return "`%s` is a template, expected an instance of it; hint: did you mean `%sNAME`?"
           .formatted(unit, unit.substring(0, dot));
     }
     return null;

@@ -116,7 +116,7 @@ public final class FencingExecutor {
                 Certainty.FAILED,
                 List.of(),
                 Duration.ZERO,
-                MAX_REQUESTS + " requests are running already"));
+                MAX_REQUESTS + " requests are already running"));
       }
       DeviceAttemptRunner attempts = new DeviceAttemptRunner(request, runner, timer, random);
       runningRequest =

@@ -130,7 +130,7 @@ public final class KernelWatchdog {
       throws WatchdogUnavailableException {
     if (!Files.exists(file)) {
       throw new WatchdogUnavailableException(
-          "the watchdog `%s` does not exist. Maybe its driver is not loaded; `softdog` works everywhere"
+          "the watchdog `%s` does not exist\nhint: load its driver, or `softdog`, which works everywhere"
               .formatted(file));
     }
     Duration timeout = properties.timeout().orElse(Duration.ofDays(1));
@@ -149,7 +149,7 @@ public final class KernelWatchdog {
       return watchdog;
     } catch (IOException e) {
       throw new WatchdogUnavailableException(
-          "the watchdog `%s` cannot be opened: %s. Maybe another program has it"
+          "the watchdog `%s` cannot be opened: %s%nhint: check whether another program has it open"
               .formatted(file, e.getMessage()));
     }
   }

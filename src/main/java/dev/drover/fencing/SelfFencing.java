@@ -69,7 +69,7 @@ public final class SelfFencing {
     }
     try (FileChannel kernel = FileChannel.open(sysrqFile, StandardOpenOption.WRITE)) {
       kernel.write(ByteBuffer.wrap(new byte[] {key}));
-      return CompletableFuture.completedFuture(new Result(true, "the kernel was asked"));
+      return CompletableFuture.completedFuture(new Result(true, "requested from the kernel"));
     } catch (IOException e) {
       return runCommand(action, "`" + sysrqFile + "` cannot be written: " + e.getMessage());
     }

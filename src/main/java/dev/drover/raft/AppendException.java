@@ -22,7 +22,7 @@ public abstract sealed class AppendException extends Exception {
     public NotLeaderAppendException(@Nullable String leader) {
       super(
           leader == null
-              ? "no leader is known; maybe an election is running, or a majority is unreachable"
+              ? "no leader is known: an election is in progress, or a majority is unreachable"
               : "the leader is `" + leader + "`");
       this.leader = leader;
     }
@@ -41,7 +41,7 @@ public abstract sealed class AppendException extends Exception {
     private static final long serialVersionUID = 1;
 
     public TooManyAppendsException(int limit) {
-      super("`" + limit + "` appends are pending, which is the limit; maybe a member is slow");
+      super("`" + limit + "` appends are pending, which is the limit; a member may be slow");
     }
   }
 

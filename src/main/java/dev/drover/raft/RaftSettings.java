@@ -6,7 +6,7 @@ import java.time.Duration;
 /**
  * The timeouts and limits of replication.
  *
- * @param folder folder that only this member's log uses; created if it is missing
+ * @param folder directory that only this member's log uses; created if it is missing
  * @param minElectionTimeout minimum time without a leader before an election; 50 ms or more
  * @param maxElectionTimeout maximum of that time; longer than the minimum
  * @param electionPauseAfterStepDown time in which a leader that has lost its majority starts no

@@ -1,5 +1,7 @@
 package dev.drover.simulator;
 
+import static java.util.Map.entry;
+
 import dev.drover.format.report.transition.ExplanationReport;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Action;
@@ -27,6 +29,26 @@ import java.util.stream.Stream;
 
 /** Collects the reasons that decisions gave for an action, a resource or a node. */
 final class DecisionReasons {
+  /** The words of release 0.2.0, which users' expectations quote, by a pattern of today's. */
+  private static final Map<String, String> FORMER_WORDING =
+      Map.ofEntries(
+          entry(
+              "it cannot share a node with (.+?), which runs on", "$1, which must be apart, is on"),
+          entry("bans it from", "keeps it away from"),
+          entry("by a command", "by hand"),
+          entry("(is|are) unhealthy", "$1 in bad health"),
+          entry("most recently because", "last because"),
+          entry(
+              "insufficient capacity \\(service limit\\)",
+              "too little room under its limit of services"),
+          entry("has not completed yet", "has not ended yet"),
+          entry("its dependencies form a cycle", "it waits for itself"),
+          entry(
+              "an action that must come first cannot run",
+              "something that must happen first is not possible"),
+          entry("must come first, but cannot run", "must come first, and is not possible"),
+          entry("(\\d) similar reasons", "$1 more reasons like these"));
+
   private final Configuration configuration;
   private final List<Decision> decisions;
   private final List<Decision> finalDecisions;
@@ -159,12 +181,20 @@ final class DecisionReasons {
   boolean containReason(String subject, String words) {
     List<String> reasons = reasonsFor(subject);
     FormerNameFormatter former = new FormerNameFormatter();
-    return anyHolds(reasons.stream(), words)
-        || anyHolds(reasons.stream().map(former::withFormerNames), words)
-        || anyHolds(sentencesFor(subject), words);
+    return anyContains(reasons.stream(), words)
+        || anyContains(reasons.stream().map(former::withFormerNames), words)
+        || anyContains(sentencesFor(subject).flatMap(DecisionReasons::inBothWordings), words);
   }
 
-  private static boolean anyHolds(Stream<String> reasons, String words) {
+  private static Stream<String> inBothWordings(String sentence) {
+    String former = sentence;
+    for (Map.Entry<String, String> words : FORMER_WORDING.entrySet()) {
+      former = former.replaceAll(words.getKey(), words.getValue());
+    }
+    return Stream.of(sentence, former);
+  }
+
+  private static boolean anyContains(Stream<String> reasons, String words) {
     String wanted = words.toLowerCase(Locale.ROOT);
     return reasons.anyMatch(reason -> reason.toLowerCase(Locale.ROOT).contains(wanted));
   }

@@ -46,7 +46,7 @@ final class ExpectationChecker {
     return new ExpectationResult(expectation, findMismatch(expectation).orElse(null));
   }
 
-  /** Describes what is true instead; empty if the expectation holds. */
+  /** Describes what is true instead; empty if the expectation passes. */
   private Optional<String> findMismatch(Expectation expectation) {
     if (expectation instanceof Expectation.Runs runs) {
       return checkRuns(runs);
@@ -233,8 +233,7 @@ final class ExpectationChecker {
               .filter(done -> after == null || !done.startTime().isBefore(after.endTime()))
               .findFirst();
       if (next.isEmpty()) {
-        return Optional.of(
-            "no " + actionPattern.description() + " follows; " + actionLog.describe());
+        return Optional.of(actionPattern.description() + " is missing; " + actionLog.describe());
       }
       last = next.get();
     }

@@ -102,11 +102,11 @@ final class PerformedActionLog {
   /** Describes all actions in their order. */
   String describe() {
     if (actions.isEmpty()) {
-      return "the cluster did nothing";
+      return "no action was performed";
     }
     return actions.stream()
         .map(PerformedActionLog::describe)
-        .collect(Collectors.joining(", ", "the cluster did ", ""));
+        .collect(Collectors.joining(", ", "actions performed: ", ""));
   }
 
   static String describe(PerformedAction performed) {

@@ -64,7 +64,7 @@ public record StepReport(
     }
   }
 
-  /** Returns whether all expectations hold, without any violation or error. */
+  /** Returns whether all expectations pass, without any violation or error. */
   public boolean holds() {
     return violations.isEmpty()
         && errors.isEmpty()
@@ -96,7 +96,7 @@ public record StepReport(
       List<PerformedAction> performedActions) {}
 
   /**
-   * States whether an expectation holds.
+   * States whether an expectation passes.
    *
    * @param actual what is true instead, as a sentence without a full stop; null if the expectation
    *     holds

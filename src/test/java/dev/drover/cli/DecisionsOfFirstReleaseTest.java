@@ -56,6 +56,15 @@ class DecisionsOfFirstReleaseTest {
     return out.toString();
   }
 
+  /** Returns a recorded report, with the labels of expectations that are used today. */
+  private static String inCurrentWording(Path decisions) throws IOException {
+    return Files.readString(decisions)
+        .replace("  holds: ", "  passed: ")
+        .replace(" expectations hold in ", " expectations passed in ")
+        .replaceAll("the reason given for (.*) speaks of ", "the reason for $1 contains ")
+        .replaceAll("the network splits into (.*) against ", "the network separates $1 from ");
+  }
+
   /** Sections that later releases added follow behind the report. */
   private static void assertBeginsWith(String report, String output) {
     assertEquals(report, output.substring(0, Math.min(report.length(), output.length())));
@@ -64,13 +73,13 @@ class DecisionsOfFirstReleaseTest {
   @ParameterizedTest
   @MethodSource("decisions")
   void rulesOfTodayDecideTheSame(Path decisions) throws IOException {
-    assertBeginsWith(Files.readString(decisions), simulate(decisions));
+    assertBeginsWith(inCurrentWording(decisions), simulate(decisions));
   }
 
   @ParameterizedTest
   @MethodSource("decisions")
   void itsOwnRuleFilesDecideTheSame(Path decisions) throws IOException {
-    assertBeginsWith(Files.readString(decisions), simulate(decisions, "--rules", RULES.toString()));
+    assertBeginsWith(inCurrentWording(decisions), simulate(decisions, "--rules", RULES.toString()));
     assertTrue(err.toString().contains("the old name still works"), err::toString);
   }
 

@@ -136,7 +136,7 @@ class NodeShutdownTest {
     ControllerFixture fixture = clusterAfterShutdownInMaintenance();
     fixture.controller.changeStatus(
         status -> FencingEffects.markDown(status.node("pcmk1")),
-        "confirmed by hand",
+        "confirmed by an operator",
         ControllerFixture.NOW);
     fixture.finishOperations();
     assertTrue(hasStartedOnOtherNode(fixture), fixture.events::toString);

@@ -44,7 +44,8 @@ class AgentChangeTest {
         ClusterMessage.CommandResponse refused =
             cluster.sendCommand(verb, configurationArguments(UNKNOWN_AGENT));
         assertEquals(65, refused.exitCode(), refused::text);
-        assertTrue(refused.text().contains("Maybe `ocf:test:service` is meant"), refused::text);
+        assertTrue(
+            refused.text().contains("hint: did you mean `ocf:test:service`?"), refused::text);
       }
       ClusterMessage.CommandResponse changed =
           cluster.sendCommand("config-apply", configurationArguments(OTHER_AGENT));

@@ -141,7 +141,7 @@ class AgentToolAnswersTest {
           List.of("[105]"), run("node1", "crm_master -l reboot -D && crm_master -l reboot -Gq"));
       assertEquals(
           List.of("[124]"),
-          run("node1", "DROVER_PATIENCE=1 crm_attribute -t crm_config -n primary -v node1"));
+          run("node1", "DROVER_TOOL_TIMEOUT=1 crm_attribute -t crm_config -n primary -v node1"));
       cluster.start("node2");
       cluster.waitUntil(
           "the leader has the score",

@@ -252,9 +252,9 @@ class AgentToolsTest {
           crm_attribute -N a -l reboot -n x -v 1 ! 1 ! `agent1` is a worker node: expected a change of its own attributes
           crm_attribute -N a -l forever -n x -D ! 1 ! `agent1` is a worker node: expected a change of its own attributes
           crm_attribute -t crm_config -n maintenance-mode -v true ! 1 ! `agent1` is a worker node: expected a change of its own attributes
-          crm_attribute -N c -l reboot -n x -G ! 105 ! `c` is no node: expected one of a, agent1
+          crm_attribute -N c -l reboot -n x -G ! 105 ! `c` is not a node: expected one of a, agent1
           crm_attribute -l forever -n rack -D ! 65 ! `rack` is set in the configuration file: expected a value that a command has set
-          crm_attribute -N ../a -n x -G ! 105 ! `../a` is no node: expected one of a, agent1
+          crm_attribute -N ../a -n x -G ! 105 ! `../a` is not a node: expected one of a, agent1
           """)
   void invalidRequestIsRejectedWithoutEffect(String line, int exit, String reason)
       throws Exception {

@@ -146,7 +146,7 @@ class CertificateMisuseTest {
     sendAndAwaitLog("ann", PeerRole.OPERATOR, "w", notAdmitted("operator/ann"), statusCommand(1));
     IOException unasked =
         assertThrows(IOException.class, () -> cluster.sendCommandTo("w", "status", Map.of()));
-    assertTrue(unasked.getMessage().startsWith("no member answers"), unasked::getMessage);
+    assertTrue(unasked.getMessage().startsWith("no member responds"), unasked::getMessage);
   }
 
   @Test

@@ -85,7 +85,7 @@ class ClusterCreationTest {
       cluster.waitUntil(
           "the log has three voters", () -> cluster.status().contains("(2 of 3 votes)"));
       assertTrue(
-          cluster.status().contains("c has a vote, but is missing in the site file"),
+          cluster.status().contains("c has a vote, but is missing from the site file"),
           cluster::status);
       assertEquals(0, cluster.sendCommand("fence-confirm", Map.of("node", "c")).exitCode());
       cluster.waitUntil(

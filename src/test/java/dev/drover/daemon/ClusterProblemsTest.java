@@ -60,7 +60,8 @@ class ClusterProblemsTest {
           why::text);
       assertTrue(why.text().contains("$ drover resource cleanup db"), why::text);
       assertEquals(
-          "found `dbb`, expected the name of a resource or node%nMaybe `db` is meant".formatted(),
+          "found `dbb`, expected the name of a resource or node%nhint: did you mean `db`?"
+              .formatted(),
           cluster.sendCommand("why", Map.of("subject", "dbb")).text());
       assertEquals(List.of(), cluster.unexpectedErrors());
     }

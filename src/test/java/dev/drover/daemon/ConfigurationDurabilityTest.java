@@ -138,7 +138,7 @@ class ConfigurationDurabilityTest {
   private static boolean areAllMembersReachable(CommandSession observer) {
     try {
       String status = observer.sendRaw("status", Map.of("as", "json")).text();
-      return !status.contains("not reached") && status.contains("coordinates");
+      return !status.contains(": unreachable") && status.contains(": leader");
     } catch (IOException noMember) {
       return false;
     }

@@ -45,7 +45,7 @@ class ListenAddressTest {
       Address free = cluster.member("a").addresses().get(0);
       assertThrows(IOException.class, () -> start(cluster, List.of(taken)));
       try (MemberDaemon unused = start(cluster, List.of(taken, free))) {
-        assertTrue(log.toString().contains("one link is missing"), log::toString);
+        assertTrue(log.toString().contains("one link is unavailable"), log::toString);
         other.close();
         cluster.waitUntil(
             "the address is used as soon as it is free",

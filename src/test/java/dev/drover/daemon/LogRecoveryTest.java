@@ -136,7 +136,7 @@ class LogRecoveryTest {
       cluster.network().dropReplicationTo(follower);
       cluster.waitUntil(
           "the follower works for the leader",
-          () -> cluster.isLogged("` leads and is reachable, but its log does not arrive"));
+          () -> cluster.isLogged("` is the leader and is reachable, but its log does not arrive"));
       long monitored = cluster.agentCalls().stream().filter("monitor web a"::equals).count();
       cluster.waitUntil(
           "web is still monitored",
@@ -150,7 +150,7 @@ class LogRecoveryTest {
                   .sendCommandTo(follower, "status", Map.of("check", "yes"))
                   .text()
                   .replaceAll("\\s+", " ")
-                  .contains(follower + " is reachable, but gets no copy of the cluster's state"));
+                  .contains(follower + " is reachable, but does not receive the cluster state"));
       assertFalse(cluster.isLogged("the majority is unreachable"), cluster::log);
       assertTrue(cluster.isRunning("web", "a"), cluster::log);
       assertEquals(List.of(), cluster.fencedNodes());

@@ -82,7 +82,8 @@ class MonitoringTest {
         cluster.start("alice");
         assertEquals("alice", cluster.awaitLeader());
       }
-      assertTrue(cluster.log().contains("no metrics, because `" + address + "`"), cluster.log());
+      assertTrue(
+          cluster.log().contains("metrics are disabled, because `" + address + "`"), cluster.log());
     }
   }
 }

@@ -115,7 +115,7 @@ class ParsedOperatorCommandsTest {
     Map<String, String> rules = ShippedRules.files();
     ClusterMessage.CommandResponse same = cluster.sendCommand("policy-plan", rules);
     assertEquals(0, same.exitCode(), same::text);
-    assertTrue(same.text().startsWith("These rules decide the same"), same::text);
+    assertTrue(same.text().startsWith("These rules make the same decisions"), same::text);
     rules = AddedRules.withShippedRules();
     ClusterMessage.CommandResponse harmful = cluster.sendCommand("policy-plan", rules);
     assertEquals(1, harmful.exitCode(), () -> harmful.text() + "\n" + cluster.log());

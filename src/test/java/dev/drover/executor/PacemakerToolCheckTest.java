@@ -57,7 +57,7 @@ class PacemakerToolCheckTest {
     AgentResult rejected = run("start", command);
     assertEquals(5, rejected.operationResult().exitCode());
     assertEquals(
-        "`ocf:test:thing` calls Pacemaker's `%s` in a way that Drover does not support. Maybe run the service by its systemd unit instead"
+        "`ocf:test:thing` calls Pacemaker's `%s` in a way that Drover does not support; hint: run the service as a systemd unit instead"
             .formatted(tool),
         rejected.operationResult().reason());
     assertTrue(!hasRun());

@@ -228,8 +228,8 @@ class ReloadSupportCacheTest {
   private String warningLine(String problem) {
     return "metadata of ocf:test:thing: "
         + problem
-        + ": resources of `ocf:test:thing` are not reloaded but restarted when parameters change."
-        + " Maybe run `"
+        + ": resources of `ocf:test:thing` are not reloaded but restarted when parameters change;"
+        + " hint: check the output of `"
         + file
         + " meta-data`";
   }

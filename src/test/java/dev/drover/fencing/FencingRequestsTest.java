@@ -147,7 +147,7 @@ class FencingRequestsTest {
       assertFalse(firstResult.isDone());
     }
     assertEquals(
-        "200 requests are running already",
+        "200 requests are already running",
         fencingExecutor.fence(requestFor("more")).join().reason());
     assertEquals(FencingExecutor.MAX_REQUESTS, setup.fenceAgents.calls().size());
   }

@@ -90,7 +90,7 @@ class KernelWatchdogTest {
     assertEquals(
         "the watchdog `"
             + missing
-            + "` does not exist. Maybe its driver is not loaded; `softdog` works everywhere",
+            + "` does not exist\nhint: load its driver, or `softdog`, which works everywhere",
         findArmProblem(missing, PROPERTIES));
     assertFalse(Files.exists(missing));
   }
@@ -110,7 +110,8 @@ class KernelWatchdogTest {
   void reportsWatchdogThatCannotBeOpened() {
     String problem = findArmProblem(folder, PROPERTIES);
     assertTrue(
-        problem.matches("the watchdog `.*` cannot be opened: .*\\. Maybe another program has it"),
+        problem.matches(
+            "the watchdog `.*` cannot be opened: .*\\nhint: check whether another program has it open"),
         problem);
   }
 

@@ -47,9 +47,9 @@ final class GeneratedEvents {
       case 5 -> fencing ? "{stops-answering: %s}".formatted(member) : "{loses-power: c}";
       case 6 -> fencing ? "{network: {splits: [[a, b], [c]]}}" : "{loses-power: c}";
       case 7 -> "{network: heals}, {unstandby: [a, b, c]}";
-      case 8 -> "{fence-device-breaks: fencer}, {loses-power: c}, {time-passes: 1min}";
+      case 8 -> "{fence-device-fails: fencer}, {loses-power: c}, {time-passes: 1min}";
       case 9 ->
-          "{fence-device-mended: fencer}, {loses-power: c}, {confirmed-down: c}, {comes-up: c}";
+          "{fence-device-repaired: fencer}, {loses-power: c}, {confirmed-down: c}, {comes-up: c}";
       case 10 -> anotherDevice(member);
       default ->
           "{reports: {node: %s, name: \"#health-disk\", value: %s}}"
@@ -136,13 +136,13 @@ final class GeneratedEvents {
     String one = dice.pick(primitives);
     return switch (dice.nextBelow(10)) {
       case 0, 1 ->
-          "{started-by-hand: {resource: %s, on: %s}}, {cleaned-up: everything}"
+          "{started-manually: {resource: %s, on: %s}}, {cleaned-up: everything}"
               .formatted(one, member);
       case 2 -> "{dies: %s}, {time-passes: 1min}".formatted(one);
       case 3 ->
           "{hangs: {resource: %s, operation: %s, times: 2}}, {time-passes: 1min}"
               .formatted(one, operation());
-      case 4 -> "{mended: %s}, {cleaned-up: %s}".formatted(one, one);
+      case 4 -> "{repaired: %s}, {cleaned-up: %s}".formatted(one, one);
       case 5 -> probeFailure(one, member);
       default ->
           "{fails: {resource: %s, operation: %s, code: %d, times: 2}}, {time-passes: 1min}"

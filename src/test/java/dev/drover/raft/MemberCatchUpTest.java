@@ -112,7 +112,7 @@ class MemberCatchUpTest {
       Files.write(segment, bytes);
       DamagedLogException damaged = assertThrows(DamagedLogException.class, stopped::open);
       assertTrue(
-          damaged.getMessage().contains("an entry does not fit its checksum"),
+          damaged.getMessage().contains("an entry does not match its checksum"),
           damaged.getMessage());
 
       new LogFolder(stopped.folder).delete();

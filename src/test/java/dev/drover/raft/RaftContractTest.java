@@ -460,7 +460,7 @@ class RaftContractTest {
 
     assertEquals(
         Optional.of(
-            "no contact with `%s` since this machine was booted; maybe it has continued alone before"
+            "no contact with `%s` since this machine booted, so it may have continued alone before"
                 .formatted(other.name())),
         one.replica().continueAloneProblem());
     assertThrows(

@@ -230,7 +230,7 @@ final class ScenarioInterrupter {
     found.addAll(findRepeatedPreNotifications(report));
     // A CIB may describe a cluster that is unsafe, or never settles, without any event.
     if (undisturbed.get(step).holds()
-        && report.errors().stream().anyMatch(error -> error.endsWith(" waits for itself"))) {
+        && report.errors().stream().anyMatch(error -> error.endsWith(" is deadlocked"))) {
       found.addAll(report.violations());
       deadlocks.add("the orders form a cycle after " + event);
     } else if (undisturbed.get(step).holds()) {

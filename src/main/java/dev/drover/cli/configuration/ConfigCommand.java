@@ -66,7 +66,7 @@ public final class ConfigCommand implements Runnable {
       throws IOException, InputException {
     CommandSender sender = site.createSender();
     if (!isMarked) {
-      return sender.sendAndPrint(new ShowConfiguration());
+      return sender.sendAndPrint(new ShowConfiguration(true));
     }
     try (CommandSession session = sender.openSession()) {
       ShownConfiguration present = ShownConfiguration.read(session);

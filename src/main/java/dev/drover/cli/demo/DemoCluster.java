@@ -63,7 +63,7 @@ public final class DemoCluster implements AutoCloseable {
 
   private static final Pattern ALL_NODES_JOINED =
       Pattern.compile(
-          "(?s)pcmk1: (coordinates|follows).*pcmk2: (coordinates|follows).*witness: (coordinates|votes)");
+          "(?s)pcmk1: (leader|follower).*pcmk2: (leader|follower).*witness: (leader|witness)");
 
   private static final Pattern CONFIGURATION_APPLIED = Pattern.compile("applied, ");
 

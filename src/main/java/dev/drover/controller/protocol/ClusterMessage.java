@@ -45,8 +45,8 @@ public sealed interface ClusterMessage {
    * From a member to the leader: reports the result of fencing.
    *
    * @param reason the device that fenced the node, or why fencing failed
-   * @param targetStartId the id of the daemon start that fencing has ended, by which a later leader
-   *     recognizes a result that it has already recorded; null if unknown
+   * @param targetStartId the id of the daemon start that fencing has completed, by which a later
+   *     leader recognizes a result that it has already recorded; null if unknown
    */
   record FencingResultMessage(
       @StoredName("job") FencingAssignment assignment,

@@ -51,7 +51,7 @@ public record CommandArguments(Map<String, String> values) {
   /**
    * Returns the log index that the operator expects what is changed to have; -1 for any.
    *
-   * @throws IllegalArgumentException if it is no number
+   * @throws IllegalArgumentException if it is not a number
    */
   public long expectedIndex() {
     String expected = values.getOrDefault("expected", "-1");

@@ -63,12 +63,9 @@ public final class NameCheck {
    */
   public static void check(String kind, String name, List<String> known) {
     if (!known.contains(name)) {
-      String suggestion =
-          SpellingSuggestion.closest(name, Set.copyOf(known))
-              .map(close -> "%nMaybe `%s` is meant".formatted(close))
-              .orElse("");
+      String suggestion = SpellingSuggestion.hintLine(name, Set.copyOf(known));
       throw new IllegalArgumentException(
-          "`%s` is no %s: expected one of %s%s"
+          "`%s` is not a %s: expected one of %s%s"
               .formatted(name, kind, String.join(", ", known), suggestion));
     }
   }

@@ -31,7 +31,7 @@ public record NodeReport(
   /** The flag of a node that holds the latest {@link #machineStartId}. */
   public static final String MACHINE_START_ID = "machine-start";
 
-  /** The flag of a node that holds the id of the daemon start that fencing has ended. */
+  /** The flag of a node that holds the id of the daemon start that fencing has completed. */
   public static final String FENCED_START_ID = "fenced-boot";
 
   /**

@@ -85,13 +85,25 @@ public sealed interface OperatorRequest {
     }
   }
 
-  /** Shows the configuration file that was applied last. */
-  record ShowConfiguration() implements OperatorRequest {
+  /**
+   * Shows the configuration file that was applied last.
+   *
+   * @param isForDisplay whether the text is only printed; clients of 0.2.0 parse it otherwise
+   */
+  record ShowConfiguration(boolean isForDisplay) implements OperatorRequest {
     public static final String VERB = "config-show";
+
+    public ShowConfiguration() {
+      this(false);
+    }
 
     @Override
     public Encoded encode() {
-      return new Encoded(VERB, NONE);
+      return new Encoded(VERB, NONE.withFlag("display", isForDisplay));
+    }
+
+    public static ShowConfiguration read(CommandArguments arguments) {
+      return new ShowConfiguration(arguments.has("display"));
     }
   }
 
@@ -418,7 +430,7 @@ public sealed interface OperatorRequest {
     /**
      * Reads a dampening time.
      *
-     * @throws IllegalArgumentException if it is no number of milliseconds
+     * @throws IllegalArgumentException if it is not a number of milliseconds
      */
     public static Duration readDampening(@Nullable String dampening) {
       String millis = dampening == null ? "0" : dampening;
@@ -496,7 +508,7 @@ public sealed interface OperatorRequest {
   /**
    * Replaces the cluster's rules.
    *
-   * @param files text by path; empty for the rules that Drover comes with
+   * @param files text by path; empty for the built-in rules
    * @param skipsMissingMembers whether unreachable members need not compile the rules first
    */
   record ApplyRules(Map<String, String> files, long expectedIndex, boolean skipsMissingMembers)
@@ -523,7 +535,7 @@ public sealed interface OperatorRequest {
   /**
    * Shows the decisions that other rules would change.
    *
-   * @param files text by path; empty for the rules that Drover comes with
+   * @param files text by path; empty for the built-in rules
    * @param isForced whether the operator accepts that services stop
    */
   record PreviewRules(Map<String, String> files, boolean isForced) implements OperatorRequest {

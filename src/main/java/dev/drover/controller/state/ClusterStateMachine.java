@@ -149,7 +149,7 @@ public final class ClusterStateMachine {
   }
 
   private static String outdatedIndexMessage(String subject, long current, long expected) {
-    return "the %s has index `%d`, expected `%d`%nMaybe another operator has changed it: read it again"
+    return "the %s has index `%d`, expected `%d`%nhint: another operator may have changed it; read it again and retry"
         .formatted(subject, current, expected);
   }
 

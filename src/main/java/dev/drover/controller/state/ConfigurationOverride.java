@@ -92,8 +92,8 @@ public record ConfigurationOverride(
   }
 
   /**
-   * Returns the removal of this override if its time has ended. It removes no override that
-   * replaces this one meanwhile.
+   * Returns the removal of this override if it has expired. It removes no override that replaces
+   * this one meanwhile.
    */
   public Optional<ConfigurationOverride> removalIfEnded(Instant now) {
     return endsAt == null || now.toEpochMilli() < endsAt
@@ -139,7 +139,7 @@ public record ConfigurationOverride(
     }
     if (value == null) {
       return "%s is no longer moved to or banned from %s%s"
-          .formatted(subject, property, endsAt == null ? "" : ", because that time has ended");
+          .formatted(subject, property, endsAt == null ? "" : ", because that has expired");
     }
     return describeLocation(
             role == null ? subject : subject + " (" + role + ")",

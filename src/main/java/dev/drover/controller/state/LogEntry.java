@@ -41,7 +41,7 @@ public sealed interface LogEntry {
    * Changes the reported status.
    *
    * @param events descriptions of what happened, one line each
-   * @param fencingRecords the fencings that have ended
+   * @param fencingRecords the fencings that have completed
    * @param time in milliseconds since 1970
    * @param problems the positions of events that an operator should look at, from 0; null from a
    *     leader of an older release

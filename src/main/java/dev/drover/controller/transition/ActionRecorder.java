@@ -84,7 +84,7 @@ public final class ActionRecorder {
     String resource = action.resource();
     String node = action.node();
     if (resource == null || node == null) {
-      throw new IllegalArgumentException("no resource agent carries this out: " + action.key());
+      throw new IllegalArgumentException("not an operation of a resource agent: " + action.key());
     }
     boolean remote = names.isRemote(node);
     ResourceAssessment assessment = names.assessment(resource);

@@ -50,7 +50,7 @@ public final class OwedNotifications {
 
   /**
    * Creates the post-notifications that are due, with their calls: those of the oldest round of
-   * each clone, once its operations have ended. Their numbers follow those of the decision.
+   * each clone, once its operations have completed. Their numbers follow those of the decision.
    *
    * @param begunRounds oldest first
    * @param unfinished instances with these operations are notified after them

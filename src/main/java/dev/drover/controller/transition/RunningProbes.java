@@ -29,11 +29,11 @@ import org.jspecify.annotations.Nullable;
  * Holds actions while the state of a resource is about to become known: while a probe of an earlier
  * transition is running, or an operation whose history a cleanup has erased.
  *
- * <p>A decision takes a resource for stopped until its probe has ended. After the first of several
- * probes, it could stop a service because it does not know yet that another one runs. So all
- * resources wait that are related to a probed one, by a group, a clone, an order or a colocation.
- * Their stops, demotions and promotions also wait for the probes with which the new transition
- * begins; the rules order only starts after them.
+ * <p>A decision takes a resource for stopped until its probe has completed. After the first of
+ * several probes, it could stop a service because it does not know yet that another one runs. So
+ * all resources wait that are related to a probed one, by a group, a clone, an order or a
+ * colocation. Their stops, demotions and promotions also wait for the probes with which the new
+ * transition begins; the rules order only starts after them.
  */
 public final class RunningProbes {
   private final RecordedResourceNames names;

@@ -160,7 +160,7 @@ public final class Transition {
    */
   public void finish(Action action, boolean asExpected) {
     if (running.remove(action.id()) == null) {
-      throw new IllegalStateException("not under way: " + action.key());
+      throw new IllegalStateException("not in progress: " + action.key());
     }
     if (asExpected) {
       finishedCount++;

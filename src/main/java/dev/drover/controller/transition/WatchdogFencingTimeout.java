@@ -20,7 +20,7 @@ public record WatchdogFencingTimeout(Duration duration, String rejectionReason) 
   public static String quorumProblem(int votes) {
     return votes >= MIN_VOTES
         ? ""
-        : "`fencing-watchdog-timeout` has no effect with %d votes, expected %d or more: two members would wait for each other to be reset. Maybe a witness helps"
+        : "`fencing-watchdog-timeout` has no effect with %d votes, expected %d or more: two members would wait for each other to be reset; hint: add a witness"
             .formatted(votes, MIN_VOTES);
   }
 
@@ -34,7 +34,7 @@ public record WatchdogFencingTimeout(Duration duration, String rejectionReason) 
   public static WatchdogFencingTimeout of(String node, long maxResetTimeMs, Duration configured) {
     if (maxResetTimeMs == 0) {
       return rejected(
-          "no fencing device can fence `%s`, and it has no known watchdog. Maybe `watchdog` is missing in its site file"
+          "no fencing device can fence `%s`, and it has no known watchdog; hint: set `watchdog` in its site file"
               .formatted(node));
     }
     Duration minimum = MAX_STALE_LEADERSHIP.plusMillis(maxResetTimeMs);
@@ -43,7 +43,7 @@ public record WatchdogFencingTimeout(Duration duration, String rejectionReason) 
     }
     if (configured.compareTo(minimum) < 0) {
       return rejected(
-          "`fencing-watchdog-timeout` is `%d` ms, expected %d or more: `%s` is reset within %d ms after its lease expires, and a leader may grant leases for %d ms too long. Maybe `-1` is meant, which waits as long as necessary"
+          "`fencing-watchdog-timeout` is `%d` ms, expected %d or more: `%s` is reset within %d ms after its lease expires, and a leader may grant leases for %d ms too long; hint: use `-1` to wait as long as necessary"
               .formatted(
                   configured.toMillis(),
                   minimum.toMillis(),

@@ -39,7 +39,7 @@ record AlertEvent(EventKind kind, Map<String, String> variables, @Nullable Strin
             isMember ? "member" : "lost"));
   }
 
-  /** Creates the event of a fencing that has ended. */
+  /** Creates the event of a fencing that has completed. */
   static AlertEvent fencing(FencingRecord record) {
     return of(
         EventKind.FENCING,
@@ -63,7 +63,7 @@ record AlertEvent(EventKind kind, Map<String, String> variables, @Nullable Strin
   }
 
   /**
-   * Creates the event of an operation that has ended.
+   * Creates the event of an operation that has completed.
    *
    * @param duration how long it took
    */

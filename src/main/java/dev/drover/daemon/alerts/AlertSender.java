@@ -133,7 +133,7 @@ public final class AlertSender implements AutoCloseable {
         .orElse(node);
   }
 
-  /** Handles that an operation has ended on this node, or that a monitor has a new result. */
+  /** Handles that an operation has completed on this node, or that a monitor has a new result. */
   public void operationEnded(
       PlannedOperation operation, OperationResult result, Duration duration) {
     boolean isProbe =

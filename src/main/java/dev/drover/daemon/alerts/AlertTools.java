@@ -17,11 +17,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Provides {@code crm_attribute} and the other tools to alert agents.
  *
- * <p>Alert agents get their own copy with its own request folder, because the copy of resource
+ * <p>Alert agents get their own copy with its own request directory, because the copy of resource
  * agents can change the cluster. It is installed for the first alert.
  */
 final class AlertTools implements AutoCloseable {
-  /** The place for an unprivileged user's tools. Only the superuser can enter the data folder. */
+  /**
+   * The place for an unprivileged user's tools. Only the superuser can enter the data directory.
+   */
   private static final Path CACHE_FOLDER = Path.of("/var/cache/drover");
 
   private static final int PUBLIC_FOLDER_MODE = 0755;
@@ -47,7 +49,7 @@ final class AlertTools implements AutoCloseable {
     this.logger = logger;
   }
 
-  /** Returns a folder that the user can reach, and that no other daemon of this machine uses. */
+  /** Returns a directory that the user can reach, and that no other daemon of this machine uses. */
   static Path chooseFolder(Path dataFolder, UnprivilegedUser user) {
     return user.name().isEmpty()
         ? dataFolder.resolve("alerts")

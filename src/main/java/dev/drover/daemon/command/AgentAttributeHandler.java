@@ -333,7 +333,7 @@ final class AgentAttributeHandler {
     if (attribute.scope() != AttributeScope.TRANSIENT
         && totalOverrideLength() + value.length() > MAX_TOTAL_LENGTH) {
       throw new IllegalArgumentException(
-          "all permanent values would have more than `" + MAX_TOTAL_LENGTH + "` characters");
+          "the permanent attributes would exceed `" + MAX_TOTAL_LENGTH + "` characters");
     }
     long count =
         Math.max(
@@ -346,7 +346,7 @@ final class AgentAttributeHandler {
     boolean isNew = command.value() != null && findValue(state, attribute) == null;
     if (isNew && count >= MAX_ATTRIBUTES) {
       throw new IllegalArgumentException(
-          MAX_ATTRIBUTES + " attributes are set already, which is the maximum");
+          MAX_ATTRIBUTES + " attributes are already set, which is the limit");
     }
   }
 

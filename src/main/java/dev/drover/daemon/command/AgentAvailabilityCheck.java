@@ -148,10 +148,10 @@ final class AgentAvailabilityCheck {
                         .map(node -> answers.getOrDefault(node, Map.of()).getOrDefault(agent, ""))
                         .filter(name -> !name.isEmpty())
                         .findFirst()
-                        .map(name -> "`" + name + "` is meant, or ")
+                        .map(name -> "\nhint: did you mean `" + name + "`?")
                         .orElse("");
                 errors.add(
-                    "%s is installed on no node: expected an agent that a node has%nMaybe %s`--force`, where it is to be installed later"
+                    "%s is not installed on any node%s%nhint: use `--force` if you will install it later"
                         .formatted(description, closest));
               });
       return new MissingAgents(String.join("\n", errors), warnings);

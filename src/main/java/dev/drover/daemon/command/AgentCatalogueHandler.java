@@ -68,7 +68,7 @@ final class AgentCatalogueHandler {
                         .orElseGet(
                             () ->
                                 CommandResponse.rejected(
-                                    "no node has metadata of `%s`".formatted(command.agent())))));
+                                    "no node has metadata for `%s`".formatted(command.agent())))));
   }
 
   private List<Question> questions(String command, Map<String, String> arguments) {

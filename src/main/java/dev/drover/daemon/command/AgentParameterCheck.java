@@ -132,6 +132,6 @@ final class AgentParameterCheck {
             file.name(),
             ConfigurationTextReader.isCibName(file.name()) ? "" : file.text(),
             problems)
-        + "\nWith `--force`, the cluster accepts parameters that no agent knows";
+        + "\nhint: use `--force` to accept unknown parameters";
   }
 }

@@ -201,7 +201,7 @@ final class AgentQueryHandler {
     }
     return found.length() > MAX_LENGTH
         ? CommandResponse.invalid(
-            "the answer has more than %d characters: expected a query for less"
+            "the answer has more than %d characters%nhint: use a narrower query"
                 .formatted(MAX_LENGTH))
         : CommandResponse.ok(found);
   }

@@ -103,7 +103,7 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
   private final class PendingToolRequest {
     private final Map<String, String> arguments;
     private final Consumer<AgentToolResponse> respond;
-    private String lastProblem = "the cluster has no leader at present";
+    private String lastProblem = "the cluster has no leader";
     private boolean isFinished;
 
     /** Whether the tool has its response, and the change must still reach a leader. */

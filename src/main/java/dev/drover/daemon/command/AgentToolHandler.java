@@ -120,7 +120,7 @@ public final class AgentToolHandler {
     }
     if (replicatedState.current().snapshot().index() == 0) {
       // An agent must not take an empty state for a cluster in which it is the first.
-      respond.accept(CommandResponse.unavailable("the cluster has no leader at present"));
+      respond.accept(CommandResponse.unavailable("the cluster has no leader"));
       return;
     }
     ClusterState known = replicatedState.current().state();

@@ -84,7 +84,7 @@ final class AttributeCommandHandler {
     } else {
       request
           .respond()
-          .accept(CommandResponse.unavailable("another member leads now: nothing was changed"));
+          .accept(CommandResponse.unavailable("the leader has changed, and nothing was modified"));
     }
   }
 

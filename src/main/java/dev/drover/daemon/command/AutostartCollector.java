@@ -147,7 +147,7 @@ final class AutostartCollector {
   }
 
   private static String describe(String service, String resource, List<String> nodes) {
-    return "`%s` is needed on %s: otherwise %s starts there at boot, even while it runs on another node"
+    return "`%s` is required on %s: otherwise %s starts there at boot, even while it runs on another node"
         .formatted(AutostartFinder.disableCommand(service), String.join(", ", nodes), resource);
   }
 }

@@ -50,7 +50,7 @@ final class CommandPermissions {
 
   /** Returns the text for an operator whose role does not suffice. */
   static String rejection(String operator, OperatorRole role, OperatorRole requiredRole) {
-    return "this needs the role `%s`, but the certificate of `%s` has the role `%s`%nMaybe an administrator can do it, or `drover cluster operator add` creates another certificate"
+    return "this command requires the role `%s`, but the certificate of `%s` has the role `%s`%nhint: ask an administrator, or create another certificate with `drover cluster operator add`"
         .formatted(requiredRole, operator, role);
   }
 

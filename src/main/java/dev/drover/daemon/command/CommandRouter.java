@@ -50,7 +50,7 @@ public final class CommandRouter {
                   isCommitted
                       ? CommandResponse.ok(text)
                       : CommandResponse.unavailable(
-                          "the change may not be committed, because the leader has changed: see `drover status`, then try again")));
+                          "the leader has changed, so the change may not have been committed\nhint: check `drover status`, then retry")));
     }
 
     ClusterState state() {
@@ -247,7 +247,7 @@ public final class CommandRouter {
     } else {
       respond.accept(
           CommandResponse.unavailable(
-              "the cluster has no leader at present%nMaybe too few members are up: see `drover status`"
+              "the cluster has no leader%nhint: run `drover status` to check whether a majority of the members is up"
                   .formatted()));
     }
   }
@@ -274,7 +274,8 @@ public final class CommandRouter {
               () -> respondOnceLeading(requestedBy, respond, finishedLeaderPolls + 1));
     } else {
       respond.accept(
-          CommandResponse.unavailable("this member does not lead yet: see `drover status`"));
+          CommandResponse.unavailable(
+              "this member is not the leader yet\nhint: check `drover status`"));
     }
   }
 

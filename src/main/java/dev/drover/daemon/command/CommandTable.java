@@ -81,15 +81,11 @@ final class CommandTable {
     onLeader(ShowStatus.VERB, READ, ShowStatus::read, all -> all.status::show);
     onLeader(ExplainSubject.VERB, READ, ExplainSubject::read, all -> all.explanations::explain);
     onLeader(ShowEvents.VERB, READ, ShowEvents::read, all -> all::showEvents);
-    onLeader(
-        ShowConfiguration.VERB,
-        READ,
-        arguments -> new ShowConfiguration(),
-        all -> all.configuration::show);
+    onLeader(ShowConfiguration.VERB, READ, ShowConfiguration::read, all -> all.configuration::show);
     onLeader(
         CommandPermissions.SHOW_MASKED_CONFIGURATION,
         READ,
-        arguments -> new ShowConfiguration(),
+        ShowConfiguration::read,
         all -> all.configuration::showMasked);
     onLeader(
         ShowConfigurationIndex.VERB,

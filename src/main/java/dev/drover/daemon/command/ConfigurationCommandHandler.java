@@ -43,7 +43,10 @@ import java.util.stream.Stream;
 
 /** Shows and changes the cluster's configuration. On the event loop only. */
 final class ConfigurationCommandHandler {
-  private static final String HEADING = "Beside this file, by commands:";
+  private static final String HEADING = "Overrides set by commands:";
+
+  /** Clients of 0.2.0 find the comment by this heading. */
+  private static final String PARSED_HEADING = "Beside this file, by commands:";
 
   private final NodeContext context;
   private final ReplicatedState replicatedState;
@@ -81,10 +84,10 @@ final class ConfigurationCommandHandler {
 
   void show(ShowConfiguration command, LeaderCommandContext request) {
     ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
-    String text = format(snapshot);
+    String text = format(snapshot, command);
     List<ConfigurationOverride> overrides =
         snapshot.overrides().stream().map(ConfigurationOverride::removal).toList();
-    int commentLength = overrides.isEmpty() ? 0 : comment(snapshot).length();
+    int commentLength = overrides.isEmpty() ? 0 : comment(snapshot, command).length();
     request
         .respond()
         .accept(
@@ -151,7 +154,7 @@ final class ConfigurationCommandHandler {
       return rules.plannerForReports().plan(state, context.clock().instant()).decision();
     } catch (InvalidRulesException failure) {
       throw new IllegalArgumentException(
-          "the cluster's rules fail with this configuration: %s%nMaybe `drover policy apply` gives it others first"
+          "the cluster's rules fail with this configuration: %s%nhint: replace the rules with `drover policy apply` first"
               .formatted(failure.getMessage()),
           failure);
     }
@@ -266,7 +269,7 @@ final class ConfigurationCommandHandler {
   }
 
   /** Returns the file with the comments. The result can be applied again. */
-  static String format(ClusterStateSnapshot snapshot) {
+  static String format(ClusterStateSnapshot snapshot, ShowConfiguration command) {
     if (snapshot.overrides().isEmpty()) {
       return snapshot.configurationText();
     }
@@ -274,27 +277,28 @@ final class ConfigurationCommandHandler {
         snapshot.configurationText().isEmpty() || snapshot.configurationText().endsWith("\n")
             ? ""
             : "\n";
-    return snapshot.configurationText() + separator + comment(snapshot);
+    return snapshot.configurationText() + separator + comment(snapshot, command);
   }
 
-  private static String comment(ClusterStateSnapshot snapshot) {
+  private static String comment(ClusterStateSnapshot snapshot, ShowConfiguration command) {
+    String heading = command.isForDisplay() ? HEADING : PARSED_HEADING;
     List<String> lines =
         snapshot.overrides().stream().map(ConfigurationOverride::describeWithSecrets).toList();
     return ConfigurationTextReader.isCibName(snapshot.configurationName())
-        ? xmlComment(lines)
-        : yamlComment(lines);
+        ? xmlComment(heading, lines)
+        : yamlComment(heading, lines);
   }
 
-  private static String yamlComment(List<String> lines) {
+  private static String yamlComment(String heading, List<String> lines) {
     return "# "
-        + HEADING
+        + heading
         + lines.stream().map(line -> "\n# - " + line).collect(Collectors.joining());
   }
 
-  private static String xmlComment(List<String> lines) {
+  private static String xmlComment(String heading, List<String> lines) {
     String all = lines.stream().map(line -> "\n  " + line).collect(Collectors.joining());
     // XML comments must not contain two hyphens in a row.
-    return "<!-- " + HEADING + all.replaceAll("-(?=-|$)", "- ") + "\n-->";
+    return "<!-- " + heading + all.replaceAll("-(?=-|$)", "- ") + "\n-->";
   }
 
   /**
@@ -324,13 +328,13 @@ final class ConfigurationCommandHandler {
                                   .formatted(guest.node(), resource.id())));
               if (resource.kind() == ResourceKind.BUNDLE && !resource.members().isEmpty()) {
                 remoteNodes.add(
-                    "the resource in the bundle `%s` runs on a node of its own"
+                    "the resource in the bundle `%s` runs on a guest node"
                         .formatted(resource.id()));
               }
             });
     if (!remoteNodes.isEmpty()) {
       throw new IllegalArgumentException(
-          "%s: expected nodes that run Drover themselves, as a running cluster reaches no other; `drover simulate` takes them%nMaybe run `drover agent` on that machine"
+          "%s: only `drover simulate` supports remote and guest nodes%nhint: run `drover agent` on that machine to make it a worker node"
               .formatted(String.join(", ", remoteNodes)));
     }
   }

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Removes overrides whose time has ended, while this member leads. The end is in the replicated
- * state, so that the next leader also knows it. On the event loop only.
+ * Removes overrides that have expired, while this member leads. The end is in the replicated state,
+ * so that the next leader also knows it. On the event loop only.
  */
 final class EndedOverrideRemover {
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);

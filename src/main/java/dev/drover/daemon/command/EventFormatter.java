@@ -37,7 +37,7 @@ final class EventFormatter {
         new ClusterEvent(
             oldest.index(),
             oldest.time(),
-            "lines before this were missed: the last %d are kept"
+            "earlier events were missed: only the last %d are kept"
                 .formatted(ClusterStateMachine.MAX_EVENTS),
             true));
   }

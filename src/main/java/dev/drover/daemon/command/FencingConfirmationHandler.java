@@ -66,7 +66,7 @@ final class FencingConfirmationHandler {
         .leader()
         .recordFencing(
             new FencingRecord(
-                node, "off", true, by, "confirmed by hand", context.currentTimeMillis()));
+                node, "off", true, by, "confirmed by an operator", context.currentTimeMillis()));
     request
         .leader()
         .clusterController()
@@ -90,7 +90,7 @@ final class FencingConfirmationHandler {
 
   private static CommandResponse response(String node, @Nullable Throwable problem) {
     return problem == null
-        ? CommandResponse.ok(node + " has no vote any more")
+        ? CommandResponse.ok(node + " no longer has a vote")
         : CommandResponse.unavailable(node + " keeps its vote: " + problem.getMessage());
   }
 }

@@ -89,7 +89,7 @@ final class LocationCommandHandler {
     for (SiteConfiguration.Member member : context.site().members()) {
       if (!protocolVersions.isUnderstoodBy(member.name(), version)) {
         throw new IllegalArgumentException(
-            "`%s` runs an older release, which does not know `%s`, or has not reported its release yet%nhint: start or update that member first"
+            "`%s` runs an older release, which does not support `%s`, or has not reported its release yet%nhint: start or upgrade that member first"
                 .formatted(member.name(), option));
       }
     }
@@ -175,7 +175,7 @@ final class LocationCommandHandler {
                 append(
                     removals,
                     request,
-                    "the constraint `%s` of the configuration file still decides where `%s` runs%nRemove it from the file, and run `drover config apply %s`"
+                    "the constraint `%s` of the configuration file still decides where `%s` runs%nhint: remove it from the file, and run `drover config apply %s`"
                         .formatted(constraints.get(0), resource, ShellCommand.quote(file))));
   }
 

@@ -47,9 +47,9 @@ final class LogEntryAppender {
       @Nullable AppendResult result, @Nullable Throwable problem) {
     if (result == null) {
       return CommandResponse.unavailable(
-          "the change may not be committed: "
+          "the change may not have been committed: "
               + (problem == null ? "no reply" : problem.getMessage())
-              + "\nMaybe the cluster changes its leader: see `drover status`, then try again");
+              + "\nhint: check `drover status` for a change of leader, then retry");
     }
     try {
       EntryResult entryResult = MessageCodec.decodeEntryResult(result.reply());

@@ -54,7 +54,7 @@ final class NodeStopHandler {
           .respond()
           .accept(
               CommandResponse.rejected(
-                  "%s would have no quorum without %s, and might stop all resources%nMaybe `--all` is meant, or `--force`"
+                  "%s would have no quorum without %s, and might stop all resources%nhint: use `--all` to stop the whole cluster, or `--force` to proceed anyway"
                       .formatted(
                           remaining.stream().sorted().collect(Collectors.joining(", ")),
                           String.join(", ", nodes))));
@@ -127,7 +127,7 @@ final class NodeStopHandler {
         .isUnderstoodBy(node, REQUIRED_PROTOCOL_VERSION)) {
       problems.put(
           node,
-          "it is unreachable or runs an older release; `systemctl stop drover` there stops it");
+          "it is unreachable or runs an older release\nhint: run `systemctl stop drover` on that node");
       stopNext(others, problems, request);
       return;
     }

@@ -24,7 +24,7 @@ final class NodeSurvey {
   /** Nodes answer questions about agents since this version of the protocol. */
   private static final int REQUIRED_PROTOCOL_VERSION = 1;
 
-  /** Longer than a node needs to look for files in a few folders, or to run an agent. */
+  /** Longer than a node needs to look for files in a few directories, or to run an agent. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /** A question to one node. */

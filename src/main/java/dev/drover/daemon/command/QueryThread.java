@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Answers one question after another beside the event loop, because a decision or search may take
+ * Answers one question after another outside the event loop, because a decision or search may take
  * seconds in a large cluster.
  */
 final class QueryThread {
@@ -31,7 +31,7 @@ final class QueryThread {
    */
   void answer(Supplier<CommandResponse> query, Consumer<CommandResponse> respond) {
     if (!capacity.tryAcquire()) {
-      respond.accept(CommandResponse.unavailable(MAX_WAITING + " queries are waiting already"));
+      respond.accept(CommandResponse.unavailable(MAX_WAITING + " queries are already pending"));
       return;
     }
     thread.execute(
@@ -51,7 +51,7 @@ final class QueryThread {
     } catch (IllegalArgumentException invalid) {
       return CommandResponse.invalid(String.valueOf(invalid.getMessage()));
     } catch (RuntimeException | StackOverflowError failed) {
-      return CommandResponse.unavailable("no answer was found: " + failed);
+      return CommandResponse.unavailable("the query failed: " + failed);
     }
   }
 }

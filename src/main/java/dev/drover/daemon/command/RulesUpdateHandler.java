@@ -94,7 +94,7 @@ final class RulesUpdateHandler {
           .respond()
           .accept(
               CommandResponse.unavailable(
-                  "`%s` is unreachable: expected every member to compile the rules first%nMaybe `--skip-missing` is meant: a member that cannot compile them later keeps its own"
+                  "`%s` is unreachable, but every member must compile the rules first%nhint: use `--skip-missing` to apply them anyway; a member that cannot compile them later keeps its current rules"
                       .formatted(String.join("`, `", missingMembers))));
       return;
     }
@@ -172,7 +172,7 @@ final class RulesUpdateHandler {
                 next = () -> onProblem.accept(String.valueOf(invalid.getMessage()));
               } catch (Throwable error) {
                 // For example, rules may be nested too deeply for the compiler's stack.
-                next = () -> onProblem.accept("the compiler ended with " + error);
+                next = () -> onProblem.accept("the compiler exited with " + error);
               }
               context.loop().execute(next);
             });

@@ -102,7 +102,7 @@ final class StatusReporter {
         dependencies.rules().planner().plan(state, context.clock().instant()).decision();
     Function<Decision, ClusterObservation> observe = observer.observe(state, leader, activeLeader);
     ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
-    List<DaemonState> daemons = daemons(command.isFull() || command.isJson());
+    List<DaemonState> daemons = daemons(command);
     List<String> warnings = warnings();
     return () -> {
       ClusterObservation observation = observe.apply(decision);
@@ -135,41 +135,65 @@ final class StatusReporter {
     return problem == null
         ? List.of()
         : List.of(
-            "The cluster's rules are not used: "
+            "The cluster's rules are not in use: "
                 + problem.replaceAll("\\s*\n\\s*", "; ")
-                + "; `drover policy apply` gives it others");
+                + "; replace them with `drover policy apply`");
   }
 
   /**
-   * Returns the daemons of members and worker nodes.
-   *
-   * @param isComplete whether to include worker nodes with working links; there may be a thousand
+   * Returns the daemons of members and worker nodes. The short status omits worker nodes with
+   * working links, because there may be a thousand.
    */
-  private List<DaemonState> daemons(boolean isComplete) {
+  private List<DaemonState> daemons(ShowStatus command) {
+    boolean isComplete = command.isFull() || command.isJson();
     Stream<DaemonState> members =
-        context.site().members().stream().map(member -> daemon(member.name(), activity(member)));
+        context.site().members().stream()
+            .map(member -> daemon(member.name(), activity(member), command));
     Stream<DaemonState> workerNodes =
         context.site().workerNodes().stream()
-            .map(name -> daemon(name, "runs resources"))
+            .map(name -> daemon(name, Activity.WORKER_NODE, command))
             .filter(daemon -> isComplete || !daemon.links().stream().allMatch(LinkState::isUp));
     return Stream.concat(members, workerNodes).toList();
   }
 
-  private String activity(SiteConfiguration.Member member) {
+  private Activity activity(SiteConfiguration.Member member) {
     if (member.name().equals(dependencies.leadershipManager().leader())) {
-      return "coordinates";
+      return Activity.LEADER;
     }
-    return member.isWitness() ? "votes" : "follows";
+    return member.isWitness() ? Activity.WITNESS : Activity.FOLLOWER;
   }
 
-  private DaemonState daemon(String name, String activity) {
+  private DaemonState daemon(String name, Activity activity, ShowStatus command) {
     if (name.equals(context.node())) {
-      return new DaemonState(name, activity, null, List.of());
+      return new DaemonState(name, activity.wordFor(command), null, List.of());
     }
     List<LinkState> links = observer.linksTo(name);
     long up = links.stream().filter(LinkState::isUp).count();
     String state =
-        up == 0 ? "not reached" : "%s, %d of %d links".formatted(activity, up, links.size());
+        up == 0
+            ? Activity.UNREACHABLE.wordFor(command)
+            : "%s, %d of %d links".formatted(activity.wordFor(command), up, links.size());
     return new DaemonState(name, state, null, links);
+  }
+
+  /** The state of a daemon. Programs read the words in JSON, so those never change. */
+  private enum Activity {
+    LEADER("leader", "coordinates"),
+    FOLLOWER("follower", "follows"),
+    WITNESS("witness", "votes"),
+    WORKER_NODE("worker node", "runs resources"),
+    UNREACHABLE("unreachable", "not reached");
+
+    private final String text;
+    private final String json;
+
+    Activity(String text, String json) {
+      this.text = text;
+      this.json = json;
+    }
+
+    String wordFor(ShowStatus command) {
+      return command.isJson() ? json : text;
+    }
   }
 }

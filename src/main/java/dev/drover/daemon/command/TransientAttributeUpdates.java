@@ -104,7 +104,7 @@ final class TransientAttributeUpdates {
     }
     if (pendingValues.size() >= MAX_PENDING) {
       throw new IllegalArgumentException(
-          MAX_PENDING + " attribute changes are waiting already, which is the maximum");
+          MAX_PENDING + " attribute changes are already pending, which is the limit");
     }
     useLeader(leader);
     Name name = new Name(node, attribute);
@@ -224,7 +224,7 @@ final class TransientAttributeUpdates {
             .sum();
     if (size > MAX_NODE_BYTES) {
       throw new IllegalArgumentException(
-          "the attributes of `%s` would have more than `%d` bytes together"
+          "the attributes of `%s` would have more than `%d` bytes in total"
               .formatted(added.node, MAX_NODE_BYTES));
     }
   }

@@ -42,11 +42,11 @@ public final class CertificateReloader {
       if (credentials.reloadIfChanged(clock.instant())) {
         lastProblem = "";
         daemonLogger.log(
-            "the renewed certificate is used, valid until "
+            "loaded the renewed certificate, valid until "
                 + credentials.certificate().getNotAfter().toInstant());
       }
     } catch (IOException e) {
-      logOnce("the changed certificate files are not used: " + e.getMessage());
+      logOnce("ignoring the changed certificate files: " + e.getMessage());
     }
   }
 

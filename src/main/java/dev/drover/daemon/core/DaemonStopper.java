@@ -62,7 +62,7 @@ public final class DaemonStopper {
         stopped::complete);
     ProgramResult result = stopped.join();
     if (result.exitCode() != 0) {
-      logger.warn("systemd does not stop " + unit + ": " + result.errorOutput().strip());
+      logger.warn("systemd failed to stop " + unit + ": " + result.errorOutput().strip());
     }
   }
 }

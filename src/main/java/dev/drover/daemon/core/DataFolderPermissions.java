@@ -8,8 +8,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
- * Creates the daemon's data folder, and restricts access to its owner. The folder contains the
- * configuration with the passwords of fencing devices.
+ * Creates the daemon's data directory, and restricts access to its owner. The directory contains
+ * the configuration with the passwords of fencing devices.
  */
 public final class DataFolderPermissions {
   private static final Set<PosixFilePermission> PRIVATE =
@@ -18,7 +18,7 @@ public final class DataFolderPermissions {
   private DataFolderPermissions() {}
 
   /**
-   * Creates the folder if it is missing, and removes the permissions of other users.
+   * Creates the directory if it is missing, and removes the permissions of other users.
    *
    * @throws IOException if that is impossible
    */

@@ -117,7 +117,7 @@ public final class NodeEventLoop implements Executor, AutoCloseable {
   private void close(Duration timeout) {
     try {
       if (!executor.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-        daemonLogger.warn("the event loop did not end within " + timeout.toSeconds() + " s");
+        daemonLogger.warn("the event loop did not stop within " + timeout.toSeconds() + " s");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -85,7 +85,7 @@ public final class SystemdNotifier {
     if (healthy) {
       notify("WATCHDOG=1");
     } else if (wasHealthy) {
-      daemonLogger.warn("the event loop does not respond: systemd gets no watchdog signal");
+      daemonLogger.warn("the event loop does not respond: systemd receives no watchdog signal");
     }
     timer.schedule(interval, () -> sendWatchdogSignal(interval, isHealthy, healthy));
   }

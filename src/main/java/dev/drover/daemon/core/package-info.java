@@ -1,4 +1,6 @@
-/** Holds what all parts of the daemon use: its event loop, its log output and its data folder. */
+/**
+ * Holds what all parts of the daemon use: its event loop, its log output and its data directory.
+ */
 @NullMarked
 package dev.drover.daemon.core;
 

@@ -32,8 +32,7 @@ final class AutostartProblems {
     String command = AutostartFinder.disableCommand(service);
     return ClusterProblem.error(
         node,
-        "%s starts %s at boot by itself, even while it runs on another node."
-            .formatted(node, resource),
+        "%s starts %s at boot, even while it runs on another node.".formatted(node, resource),
         ShellCommand.onNode(node, command));
   }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param leader the name of the leader; null if there is none
  * @param replication how this member takes part in the replication
  * @param decision what the rules conclude from the state
- * @param overrides the changes that commands made beside the configuration file
+ * @param overrides the changes that commands made separately from the configuration file
  * @param fencingHistory the fencing requests, oldest first
  * @param overdueOperations the operations without a result after their timeout
  * @param otherNodes all other members, witnesses and worker nodes

@@ -34,7 +34,7 @@ final class LeadershipProblems {
       addUnopenedLog(unopenedLog);
     } else if (replication.memberWithoutLog() != null) {
       addError(
-          "%1$s has lost its copy of the cluster's state, and cannot vote: %2$s until it is fenced. If that fails, turn it off and confirm that."
+          "%1$s has lost its copy of the cluster state, and cannot vote: %2$s until it is fenced. If fencing fails, power it off and confirm that it is off."
               .formatted(replication.memberWithoutLog(), NOTHING_HAPPENS),
           "drover fence confirm --it-is-off " + ShellCommand.quote(replication.memberWithoutLog()));
     } else if (observation.votes().present() >= observation.votes().majority()) {
@@ -56,7 +56,7 @@ final class LeadershipProblems {
       problems.add(
           ClusterProblem.warning(
               ClusterProblem.CLUSTER,
-              "Only %s are present: if one more is lost, the cluster has no quorum."
+              "Only %s are present: if one more is lost, the cluster loses quorum."
                   .formatted(countedVotes()),
               null));
     }
@@ -67,7 +67,7 @@ final class LeadershipProblems {
     problems.add(
         ClusterProblem.warning(
             member,
-            "%s is reachable, but gets no copy of the cluster's state: its vote is missing, maybe because something blocks %s."
+            "%s is reachable, but does not receive the cluster state, so its vote is missing. Check whether a firewall blocks %s."
                 .formatted(member, address),
             connectCommand(address)));
   }
@@ -80,9 +80,9 @@ final class LeadershipProblems {
       case NEW_CLUSTER ->
           addError(
               members.isEmpty()
-                  ? "%s has no copy of the cluster's state: it waits for a member that has one."
+                  ? "%s has no copy of the cluster state: it waits for a member that has one."
                       .formatted(node)
-                  : "The cluster begins when all members have reached each other: %s did not answer %s yet."
+                  : "The cluster starts when all members have reached each other: %s has not answered %s yet."
                       .formatted(names, node),
               members.isEmpty() ? "drover quorum status" : startCommand(members.get(0)));
       case MAYBE_OUTDATED -> {
@@ -96,19 +96,19 @@ final class LeadershipProblems {
                     node,
                     NOTHING_HAPPENS,
                     isOneOfTwo
-                        ? ". Only if you have checked that %1$s is off, and it never returns, give up what only it knows"
+                        ? ". If %1$s is off and will never return, you can continue without the changes that only it has"
                             .formatted(other)
                         : ""),
             isOneOfTwo ? confirmLossCommand(other) : startCommand(members.get(0)));
       }
       case DIFFERENT_ORIGIN ->
           addError(
-              "%s and %s have different copies of the cluster's state, maybe because one was restored: %s. On the node with the wrong one, stop Drover, move the folder away, and start Drover."
+              "%s and %s have different copies of the cluster state, possibly because one was restored: %s. On the node with the wrong one, stop Drover, move the directory aside, and start Drover."
                   .formatted(node, names, NOTHING_HAPPENS),
               "mv %1$s %1$s.wrong".formatted(unopenedLog.detail()));
       case ADDRESS_UNAVAILABLE ->
           addError(
-              "%s cannot take part in the replication: %s."
+              "%s cannot take part in replication: %s."
                   .formatted(node, unopenedLog.detail().replaceAll("\\s*\n\\s*", "; ")),
               ShellCommand.onNode(node, "ss -ltnp"));
     }
@@ -123,10 +123,10 @@ final class LeadershipProblems {
             .findFirst()
             .orElse(null);
     if (blocked == null) {
-      addError("No member leads the cluster now: " + NOTHING_HAPPENS + ".", null);
+      addError("The cluster has no leader: " + NOTHING_HAPPENS + ".", null);
     } else {
       addError(
-          "No member leads the cluster now: %s. If that lasts, maybe something blocks %s, where members vote."
+          "The cluster has no leader: %s. If this persists, check whether a firewall blocks the replication address %s."
               .formatted(NOTHING_HAPPENS, blocked),
           connectCommand(blocked));
     }
@@ -147,7 +147,7 @@ final class LeadershipProblems {
     String problem = replication.continueAloneProblem();
     if (problem != null) {
       addError(
-          "%s%s is back. %s does not continue alone: %s. Only if you have checked that %s is off, and it never returns, give up what only it knows."
+          "%s%s is back. %s does not continue alone: %s. If %s is off and will never return, you can continue without the changes that only it has."
               .formatted(text, other, replication.node(), problem.replace("`", ""), other),
           confirmLossCommand(other));
     } else if (!replication.silentNetwork().isEmpty()) {

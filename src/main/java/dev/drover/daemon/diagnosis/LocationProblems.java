@@ -63,7 +63,7 @@ final class LocationProblems {
             score.isNegative()
                 ? "%s is banned from %s%s: it cannot %s there if other nodes fail."
                     .formatted(subject, node, detail, isPromotion ? "be promoted" : "run")
-                : "%s is tied to %s%s: it returns there whenever it can."
+                : "%s is pinned to %s%s: it moves back there whenever it can."
                     .formatted(subject, node, detail),
             "drover resource clear " + ShellCommand.quote(resource)));
   }

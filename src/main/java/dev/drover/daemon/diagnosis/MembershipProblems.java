@@ -65,8 +65,8 @@ final class MembershipProblems {
       problems.add(
           ClusterProblem.error(
               ClusterProblem.CLUSTER,
-              "The cluster's rules are not used: " + problem.replaceAll("\\s*\n\\s*", "; "),
-              "drover policy apply FOLDER"));
+              "The cluster's rules are not in use: " + problem.replaceAll("\\s*\n\\s*", "; "),
+              "drover policy apply DIR"));
     }
   }
 
@@ -75,7 +75,7 @@ final class MembershipProblems {
       problems.add(
           ClusterProblem.warning(
               node,
-              "%s has a vote, but is missing in the site file: add it there, or take its vote away if it is off for good."
+              "%s has a vote, but is missing from the site file: add it there, or remove its vote if it is permanently off."
                   .formatted(node),
               "drover fence confirm --it-is-off " + ShellCommand.quote(node)));
     }
@@ -86,7 +86,7 @@ final class MembershipProblems {
       problems.add(
           ClusterProblem.warning(
               node,
-              "%s has no vote now: it gets one when its daemon has joined again.".formatted(node),
+              "%s currently has no vote: it regains it when its daemon rejoins.".formatted(node),
               ShellCommand.onNode(node, "systemctl restart drover")));
     }
   }
@@ -105,7 +105,7 @@ final class MembershipProblems {
       problems.add(
           ClusterProblem.error(
               name,
-              "%s was fenced, and has been away since %s."
+              "%s was fenced, and has been unreachable since %s."
                   .formatted(name, AssessmentReport.date(since)),
               startCommand(name)));
     } else if (isDown) {
@@ -120,7 +120,7 @@ final class MembershipProblems {
       problems.add(
           ClusterProblem.error(
               name,
-              "%s does not answer%s since %s."
+              "%s has been unreachable%s since %s."
                   .formatted(name, addresses, AssessmentReport.date(since)),
               startCommand(name)));
     }
@@ -151,7 +151,7 @@ final class MembershipProblems {
     problems.add(
         ClusterProblem.error(
             ClusterProblem.CLUSTER,
-            "%d worker nodes do not answer: %s."
+            "%d worker nodes are unreachable: %s."
                 .formatted(
                     missing.size(),
                     ClusterObservation.join(missing.stream().map(OtherNode::name).toList())),
@@ -164,7 +164,7 @@ final class MembershipProblems {
         problems.add(
             ClusterProblem.warning(
                 node.name(),
-                "The link with %s at %s is down since %s."
+                "The link with %s at %s has been down since %s."
                     .formatted(node.name(), link.address(), AssessmentReport.date(link.since())),
                 "ping " + link.address().replaceFirst(":\\d+$", "").replaceAll("[\\[\\]]", "")));
       }
@@ -191,18 +191,18 @@ final class MembershipProblems {
     String names = ClusterObservation.join(nodes);
     String command =
         nodes.size() == 1
-            ? "drover cluster renew --node " + ShellCommand.quote(subject) + " FOLDER"
-            : "drover cluster renew FOLDER";
+            ? "drover cluster renew --node " + ShellCommand.quote(subject) + " DIR"
+            : "drover cluster renew DIR";
     problems.add(
         shortest.isNegative()
             ? ClusterProblem.error(
                 subject,
-                "The certificate of %s has ended: no other node accepts its connections."
+                "The certificate of %s has expired: no other node accepts its connections."
                     .formatted(names),
                 command)
             : ClusterProblem.warning(
                 subject,
-                "The certificate of %s ends in %s: from then on, no other node accepts its connections."
+                "The certificate of %s expires in %s: from then on, no other node accepts its connections."
                     .formatted(names, ClusterObservation.describe(shortest)),
                 command));
   }
@@ -210,7 +210,7 @@ final class MembershipProblems {
   private void addDiskProblem(String node, NodeCondition condition) {
     if (condition.freeBytes() < LITTLE_SPACE) {
       String text =
-          "%s has only %d MB left for its data: its daemon ends when the disk is full."
+          "%s has only %d MB left for its data: its daemon exits when the disk is full."
               .formatted(node, condition.freeBytes() / MEGABYTE);
       String command =
           ShellCommand.onNode(node, "df -h " + ShellCommand.quote(condition.dataFolder()));

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param certificateEnd when the node's certificate in use ends
  * @param freeBytes the space that is left for the node's data
- * @param dataFolder the folder of that data
+ * @param dataFolder the directory of that data
  */
 public record NodeCondition(Instant certificateEnd, long freeBytes, String dataFolder) {
   /** The command by which a leader asks for the condition. */

@@ -91,7 +91,7 @@ final class NodeProblems {
       problems.add(
           ClusterProblem.error(
               name,
-              "%s is being fenced, because %s: then its services start elsewhere."
+              "%s is being fenced, because %s: its services start elsewhere afterwards."
                   .formatted(name, reason),
               null));
       return;
@@ -104,7 +104,7 @@ final class NodeProblems {
     problems.add(
         ClusterProblem.error(
             name,
-            "%s %s: its services start nowhere else until it is, or you have checked and confirmed that it is off."
+            "%s %s: its services cannot start elsewhere until it is fenced, or you have checked and confirmed that it is off."
                 .formatted(name, failure),
             "drover fence confirm --it-is-off " + ShellCommand.quote(name)));
   }
@@ -155,8 +155,8 @@ final class NodeProblems {
                     node.name(),
                     services,
                     canConfirm
-                        ? "starts nowhere else until it is back, or you confirm that it is off"
-                        : "starts nowhere else until it is back or fenced"),
+                        ? "cannot start elsewhere until the node is back, or you confirm that it is off"
+                        : "cannot start elsewhere until the node is back or fenced"),
             canConfirm
                 ? "drover fence confirm --it-is-off " + ShellCommand.quote(node.name())
                 : ShellCommand.onNode(node.name(), "systemctl start drover")));
@@ -182,7 +182,7 @@ final class NodeProblems {
     problems.add(
         ClusterProblem.error(
             node.name(),
-            "%s is in standby, because a service with `on-fail: standby` failed there: nothing runs there until you clean that service up."
+            "%s is in standby, because a service with `on-fail: standby` failed there: nothing runs there until you clean up that service."
                 .formatted(node.name()),
             "drover resource cleanup RESOURCE"));
   }

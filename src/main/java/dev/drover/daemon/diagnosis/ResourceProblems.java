@@ -118,7 +118,7 @@ final class ResourceProblems {
       problems.add(
           ClusterProblem.error(
               name,
-              "%s was removed from the configuration, but may still run: it %s on %s%s: %s. Stop it there yourself, and then let the cluster forget it."
+              "%s was removed from the configuration, but may still run: it %s on %s%s: %s. Stop it there yourself, and then clean it up."
                   .formatted(name, whatFailed(failed), nodes, time, reason(failed.result())),
               command));
       return;
@@ -142,7 +142,7 @@ final class ResourceProblems {
     return switch (failed.operation().known()) {
       case START -> "did not start";
       case STOP -> "could not be stopped";
-      case MONITOR -> failed.intervalMs() == 0 ? "could not be examined" : "failed";
+      case MONITOR -> failed.intervalMs() == 0 ? "could not be probed" : "failed";
       default -> "failed to " + failed.operation().text().replace('_', ' ');
     };
   }
@@ -159,7 +159,7 @@ final class ResourceProblems {
       problems.add(
           ClusterProblem.error(
               primitive.baseName(),
-              "%s is blocked: the cluster does not touch it until you clean it up."
+              "%s is blocked: the cluster does not manage it until you clean it up."
                   .formatted(primitive.id()),
               "drover resource cleanup " + ShellCommand.quote(primitive.baseName())));
     }

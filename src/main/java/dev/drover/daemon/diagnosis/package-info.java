@@ -1,4 +1,4 @@
-/** Finds out what is wrong with the cluster, and which command mends it. */
+/** Finds out what is wrong with the cluster, and which command fixes it. */
 @NullMarked
 package dev.drover.daemon.diagnosis;
 

@@ -97,7 +97,7 @@ public final class AgentQuestionHandler {
         if (node.equals(request.arguments().get(NODE))) {
           findAutostartedServices(services, respond);
         } else {
-          respond.accept(CommandResponse.rejected("this is another node"));
+          respond.accept(CommandResponse.rejected("the request is for another node"));
         }
       }
       default -> {
@@ -124,7 +124,8 @@ public final class AgentQuestionHandler {
           CommandResponse response =
               found
                   .map(names -> CommandResponse.ok(String.join("\n", names)))
-                  .orElseGet(() -> CommandResponse.unavailable("systemd or docker fails"));
+                  .orElseGet(
+                      () -> CommandResponse.unavailable("the query of systemd or docker failed"));
           loop.execute(() -> respond.accept(response));
         });
   }

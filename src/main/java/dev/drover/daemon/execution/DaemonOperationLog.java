@@ -33,7 +33,7 @@ final class DaemonOperationLog implements OperationLog {
     for (String line : lastLines(result.errorOutput())) {
       write(assignment, ": " + line, isFailure, isDetail);
     }
-    write(assignment, " ended here (" + describe(result) + ")", isFailure, isDetail);
+    write(assignment, " completed here (" + describe(result) + ")", isFailure, isDetail);
   }
 
   private void write(

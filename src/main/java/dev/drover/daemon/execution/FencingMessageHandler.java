@@ -76,7 +76,7 @@ public final class FencingMessageHandler {
     assignmentHandler.running.forEach(
         (assignment, by) -> {
           if (isOutdated.test(assignment, by) && cancelled.add(assignment)) {
-            fencingService.cancelFencing(assignment.target(), "the term of its leader has ended");
+            fencingService.cancelFencing(assignment.target(), "its leader's term is over");
           }
         });
   }
@@ -126,7 +126,7 @@ public final class FencingMessageHandler {
 
   private void cancel(FencingAssignment assignment) {
     if (nodeWorker.latestLeaderToken().isSameTerm(assignment.token())) {
-      fencingService.cancelFencing(assignment.target(), "the leader does not request it any more");
+      fencingService.cancelFencing(assignment.target(), "the leader no longer requests it");
     }
   }
 

@@ -21,7 +21,7 @@ public final class InstalledAgentInventory {
 
   private InstalledAgentInventory() {}
 
-  /** Returns the agents that are installed in the folders of a site file. */
+  /** Returns the agents that are installed in the directories of a site file. */
   public static InstalledAgents installedAgents(SiteConfiguration site) {
     SiteConfiguration.ResourceAgents agents = site.resourceAgents();
     return new InstalledAgents(

@@ -23,7 +23,7 @@ public final class LatestLeaderFile {
   private final DaemonLogger daemonLogger;
   private LeaderToken latestToken;
 
-  /** Reads the file in a node's data folder. */
+  /** Reads the file in a node's data directory. */
   public LatestLeaderFile(Path data, DaemonLogger daemonLogger) {
     this.file = data.resolve(FILE_NAME);
     this.daemonLogger = daemonLogger;

@@ -44,7 +44,7 @@ public final class MachineExecutor implements AutoCloseable {
       new LocalProgramRunner(ProcessLimits.defaults(1));
   private final LocalProgramRunner autostartQueries = new LocalProgramRunner(AUTOSTART_LIMITS);
 
-  /** Creates an executor with the folders and limits of a site file. */
+  /** Creates an executor with the directories and limits of a site file. */
   public MachineExecutor(SiteConfiguration site, Machine machine, DaemonLogger daemonLogger) {
     this.daemonLogger = daemonLogger;
     SiteConfiguration.ResourceAgents agents = site.resourceAgents();

@@ -16,8 +16,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Keeps a file for each started service in a private folder below the data folder. The first line
- * contains the boot id of the machine, the rest is the record.
+ * Keeps a file for each started service in a private directory below the data directory. The first
+ * line contains the boot id of the machine, the rest is the record.
  *
  * <p>The files are not synced to disk: if the machine crashes, the services have ended, too.
  */
@@ -33,7 +33,7 @@ final class StartRecordFiles implements StartRecordStore {
   private final DaemonLogger daemonLogger;
 
   /**
-   * Creates a store in a node's data folder.
+   * Creates a store in a node's data directory.
    *
    * @param machineBootId a new id for each boot of the machine
    */

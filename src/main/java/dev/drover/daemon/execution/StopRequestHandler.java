@@ -44,7 +44,7 @@ public final class StopRequestHandler {
     if (stopRequested.isDone()) {
       respond.accept(
           CommandResponse.rejected(
-              "%s was told to stop before%nMaybe run `systemctl stop drover` there, if it does not"
+              "%s was already told to stop%nhint: if it does not stop, run `systemctl stop drover` on that node"
                   .formatted(node)));
       return true;
     }

@@ -307,7 +307,8 @@ public final class ActiveLeader
     fencingDispatcher
         .removeAssignmentsOf(node)
         .forEach(
-            assignment -> fencingEnded(assignment, false, node + " was to fence it and is lost"));
+            assignment ->
+                fencingEnded(assignment, false, node + " was assigned to fence it and is lost"));
     clusterController.nodeLost(node, dependencies.clock().instant());
   }
 
@@ -353,7 +354,7 @@ public final class ActiveLeader
         });
   }
 
-  /** Logs the repetition, which is no event of the cluster. */
+  /** Logs the repetition, which is not an event of the cluster. */
   @Override
   public void reassignOperation(OperationAssignment assignment) {
     if (unsentOperations.contains(assignment.number())) {
@@ -405,7 +406,7 @@ public final class ActiveLeader
       return;
     }
     if (!fencingDispatcher.assign(assignment)) {
-      fencingEnded(assignment, false, "the member that was to fence it is unreachable");
+      fencingEnded(assignment, false, "the member assigned to fence it is unreachable");
       return;
     }
     Duration timeout =

@@ -161,7 +161,7 @@ public final class LeadershipTransfer {
 
   /**
    * Returns the members that can lead instead of one that shuts down: reachable voters that are
-   * online and stay. A node that was shut down is reachable until its daemon ends.
+   * online and stay. A node that was shut down is reachable until its daemon exits.
    */
   static Set<String> successors(
       List<RaftMember> members,

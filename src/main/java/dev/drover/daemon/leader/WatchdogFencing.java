@@ -100,7 +100,7 @@ final class WatchdogFencing implements WatchdogLeaseGranter.Leader {
     for (FencingAssignment assignment : List.copyOf(awaitedResets.keySet())) {
       if (Long.valueOf(0).equals(changes.get(assignment.target()))
           && awaitedResets.remove(assignment) != null) {
-        listener.fencingEnded(assignment, false, "it does not need a lease any more");
+        listener.fencingEnded(assignment, false, "it no longer needs a lease");
       }
     }
     if (!changes.isEmpty()) {
@@ -124,7 +124,7 @@ final class WatchdogFencing implements WatchdogLeaseGranter.Leader {
 
   private static String describe(Map.Entry<String, Long> change) {
     return change.getValue() == 0
-        ? "fencing does not rely on the watchdog of " + change.getKey() + " any more"
+        ? "fencing no longer relies on the watchdog of " + change.getKey()
         : "%s resets itself within %d ms when its lease expires"
             .formatted(change.getKey(), change.getValue());
   }
@@ -197,7 +197,7 @@ final class WatchdogFencing implements WatchdogLeaseGranter.Leader {
    */
   void cancel(FencingAssignment assignment, Consumer<FencingAssignment> deviceFencing) {
     if (awaitedLookups.remove(assignment) | awaitedResets.remove(assignment) != null) {
-      listener.fencingEnded(assignment, false, "the rules do not request it any more");
+      listener.fencingEnded(assignment, false, "the rules no longer request it");
     } else {
       deviceFencing.accept(assignment);
     }

@@ -51,7 +51,7 @@ public final class FailureDetector {
   private final Map<PeerIdentity, Integer> absences = new HashMap<>();
 
   /**
-   * The nodes whose daemon has ended. If a port accepts connections there now, a new daemon is
+   * The nodes whose daemon has exited. If a port accepts connections there now, a new daemon is
    * starting.
    */
   private final Set<PeerIdentity> endedDaemons = new HashSet<>();
@@ -221,7 +221,7 @@ public final class FailureDetector {
     /** The machine has no power, or there is no route to it. */
     UNREACHABLE("is unreachable"),
     /** No program listens on the port. */
-    ENDED("has ended"),
+    ENDED("has exited"),
     /** A new daemon listens, but sends no heartbeats yet. */
     STARTING("is starting"),
     /** The daemon listens, but sends no heartbeats. */
@@ -236,9 +236,9 @@ public final class FailureDetector {
     /**
      * Interprets the result of a probe.
      *
-     * @param hasEnded whether the last reachable daemon is known to have ended
+     * @param hasEnded whether the last reachable daemon is known to have exited
      * @param isListener whether a daemon of that node listens at all; otherwise only the end of its
-     *     connections tells that it has ended
+     *     connections shows that it has exited
      */
     static UnreachableDaemonState of(Result result, boolean hasEnded, boolean isListener) {
       if (result == Result.NO_ANSWER) {

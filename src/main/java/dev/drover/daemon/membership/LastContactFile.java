@@ -38,7 +38,7 @@ public final class LastContactFile {
   private final AtomicReference<@Nullable Duration> unwrittenContact = new AtomicReference<>();
 
   /**
-   * Creates a view of the file in a node's data folder.
+   * Creates a view of the file in a node's data directory.
    *
    * @param machineBootId another id for each boot of the machine
    * @param uptime returns the time since that boot

@@ -193,7 +193,7 @@ public final class StartupLogSelection implements OpenLog {
     if (conflict) {
       unopenedLog = UnopenedLog.differingFrom(highestStatus.get().node(), store.folder().folder());
       daemonLogger.warn(
-          "`%s` has a different log of the same epoch `%d`: no log is opened%nMaybe one of them was restored from a backup: empty its folder `%s`"
+          "`%s` has a different log of the same epoch `%d`: no log is opened%nhint: if one of them was restored from a backup, empty its directory `%s`"
               .formatted(highestStatus.get().node(), ownLog.epoch(), store.folder().folder()));
     } else if (site.members().size() == 1
         || !otherMembers.isEmpty()
@@ -252,7 +252,7 @@ public final class StartupLogSelection implements OpenLog {
     replica = openedReplica;
     if (!openedReplica.missingListenAddresses().isEmpty()) {
       daemonLogger.warn(
-          "replication cannot listen at %s: it is unreachable over that link until the daemon restarts%nMaybe this machine does not have the address yet, or another process uses the port"
+          "replication cannot listen at %s: it is unreachable over that link until the daemon restarts%nhint: check that this machine has the address, and that no other process uses the port"
               .formatted(openedReplica.missingListenAddresses()));
     }
   }

@@ -7,7 +7,7 @@ import java.util.List;
  * Says why a member has not opened its log, and so neither votes nor leads.
  *
  * @param members the members that it waits for, or whose log differs
- * @param detail the folder of the log, or the problem with an address; else empty
+ * @param detail the directory of the log, or the problem with an address; else empty
  */
 public record UnopenedLog(Reason reason, List<String> members, String detail) {
   /** The reasons for which a log stays closed. */

@@ -32,7 +32,7 @@ public final class ArpRetryInterval {
   /**
    * Creates an instance that has changed nothing yet.
    *
-   * @param settings the folder of the network settings: {@code /proc/sys/net}
+   * @param settings the directory of the network settings: {@code /proc/sys/net}
    */
   public ArpRetryInterval(Path settings, DaemonLogger daemonLogger) {
     this.settings = settings;
@@ -80,7 +80,7 @@ public final class ArpRetryInterval {
     } catch (IOException | NumberFormatException e) {
       daemonLogger.warn(
           ("`%s` cannot be set to %d: %s. A short loss of the link may look like a machine that is"
-                  + " down. Maybe set it with `sysctl`")
+                  + " down; hint: set it with `sysctl`")
               .formatted(name, maxMillis, e.getMessage()));
     }
   }

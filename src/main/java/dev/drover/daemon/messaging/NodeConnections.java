@@ -34,7 +34,8 @@ public final class NodeConnections implements ConnectionListener {
     /**
      * Handles the end of one connection. Messages that were sent over it may be lost.
      *
-     * @param isClosedByPeer whether the other side closed it, as its system does if the daemon ends
+     * @param isClosedByPeer whether the other side closed it, as its system does if the daemon
+     *     exits
      */
     void disconnected(PeerIdentity peer, boolean isClosedByPeer);
 

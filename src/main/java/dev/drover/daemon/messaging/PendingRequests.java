@@ -45,7 +45,7 @@ public final class PendingRequests {
     if (pending.size() >= MAX_PENDING) {
       response.accept(
           CommandResponse.unavailable(
-              MAX_PENDING + " commands are waiting already, which is the maximum"));
+              MAX_PENDING + " commands are already pending, which is the limit"));
       return;
     }
     long number = ++lastNumber;

@@ -278,11 +278,11 @@ final class ClusterMetrics {
     }
     set(
         "ha_cluster_pacemaker_fail_count",
-        "How often a resource has failed on a node; +Inf if it must not run there any more",
+        "The number of failures of a resource on a node; +Inf if it may no longer run there",
         failCountValues);
     set(
         "ha_cluster_pacemaker_migration_threshold",
-        "After how many failures a resource leaves a node",
+        "The number of failures after which a resource leaves a node",
         thresholdValues);
   }
 
@@ -321,7 +321,7 @@ final class ClusterMetrics {
     }
     set(
         "ha_cluster_pacemaker_location_constraints",
-        "The score of a resource for a node, as constraints that name both give it",
+        "The score of a resource for a node, from the constraints that name both",
         locations);
     Map<String, String> options =
         SettingResolver.resolve(configuration.options(), ConditionContext.atTime(clock.instant()));
@@ -336,7 +336,7 @@ final class ClusterMetrics {
     if (lastChange != null) {
       set(
           "ha_cluster_pacemaker_config_last_change",
-          "When the configuration or the rules were changed last, in seconds since 1970",
+          "When the configuration or the rules were last changed, in seconds since 1970",
           lastChange.time() / 1000.0);
     }
   }

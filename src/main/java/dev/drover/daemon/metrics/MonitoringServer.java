@@ -81,7 +81,7 @@ public final class MonitoringServer {
       context
           .logger()
           .warn(
-              "no metrics, because `%s` cannot be used: %s; `metrics` in the site file names another address, or `off`"
+              "metrics are disabled, because `%s` cannot be used: %s; hint: set `metrics` in the site file to another address, or to `off`"
                   .formatted(address, e.getMessage()));
       return () -> {};
     }

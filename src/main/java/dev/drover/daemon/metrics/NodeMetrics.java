@@ -66,11 +66,11 @@ final class NodeMetrics {
         () -> health.filter(known -> known.leader() != null).isPresent() ? 1 : 0);
     gauge(
         "drover_certificate_end_timestamp_seconds",
-        "When the certificate of this node ends",
+        "When the certificate of this node expires",
         () -> seconds(condition.get().certificateEnd()));
     gauge(
         "drover_data_free_bytes",
-        "The space that is left for the data of this node",
+        "The free space for the data of this node",
         () -> condition.get().freeBytes());
   }
 
@@ -118,7 +118,7 @@ final class NodeMetrics {
                         "drover_heartbeats_lost",
                         statistics,
                         counted -> counted.heartbeatLossCount(node))
-                    .description("How often the heartbeats of a node have stopped to arrive here")
+                    .description("How often the heartbeats of a node have stopped arriving here")
                     .tag("node", node)
                     .register(registry));
   }

@@ -144,7 +144,7 @@ public final class LeaderLossHandler {
         context
             .logger()
             .warn(
-                "`%s` leads and is reachable, but its log does not arrive: this node works for it without a vote%nMaybe something blocks port %d"
+                "`%s` is the leader and is reachable, but its log does not arrive: this node acts as a worker node%nhint: check whether a firewall blocks port %d"
                     .formatted(announcedLeader, replicationPort()));
       }
       state = new FollowerState.LedWithoutLog(announcedLeader);

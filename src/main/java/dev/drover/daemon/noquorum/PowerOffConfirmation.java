@@ -71,7 +71,7 @@ public final class PowerOffConfirmation {
       return CommandResponse.unavailable(
           rejectionMessage(
               node,
-              "`%s` was not reachable since this machine booted; maybe it continued alone before"
+              "`%s` has been unreachable since this machine booted, and may have continued alone before"
                   .formatted(node)));
     }
     if (isLossAccepted && replica.isOnlyVoter()) {
@@ -86,7 +86,7 @@ public final class PowerOffConfirmation {
     }
     fencingService.confirmNodeOff(node, by);
     leadership.stopDeciding();
-    String loss = problem.isPresent() ? ", and accepts the loss of changes that only it knows" : "";
+    String loss = problem.isPresent() ? ", and accepts the loss of changes that only it has" : "";
     failover.continueAlone(
         node, by + " confirms that " + node + " is down" + loss, problem.isPresent());
     return CommandResponse.ok("");
@@ -100,7 +100,7 @@ public final class PowerOffConfirmation {
   public static void requireUnreachable(String node, ReachableNodes reachableNodes) {
     if (reachableNodes.contains(node)) {
       throw new IllegalArgumentException(
-          "`%s` is reachable, so it is not down%nMaybe another node is meant, or this one is to be stopped first"
+          "`%s` is reachable, so it is not down%nhint: check the name, or stop that node first"
               .formatted(node));
     }
   }
@@ -115,7 +115,7 @@ public final class PowerOffConfirmation {
   }
 
   private String rejectionMessage(String node, String problem) {
-    return "`%1$s` does not continue alone, even if `%2$s` is down: %3$s%nMaybe start `%2$s`; if it never comes back, run `drover fence confirm --it-is-off --lose-what-only-it-knows %2$s`"
+    return "`%1$s` does not continue alone, even if `%2$s` is down: %3$s%nhint: start `%2$s`; if it will never return, run `drover fence confirm --it-is-off --lose-what-only-it-knows %2$s`"
         .formatted(context.node(), node, problem);
   }
 }

@@ -87,7 +87,7 @@ final class TwoMemberFencing {
       context
           .logger()
           .warn(
-              "`%s` is lost and the rules do not have it fenced: nothing is started here%nMaybe no fencing device is configured for it"
+              "`%s` is lost and the rules do not fence it: nothing is started here%nhint: check that a fencing device is configured for it"
                   .formatted(peer));
       context.loop().schedule(MAX_RETRY_INTERVAL, this::start);
       return;
@@ -143,7 +143,7 @@ final class TwoMemberFencing {
       context
           .logger()
           .warn(
-              "this member does not continue alone: `%s` still has power, because %s does not cut it%nMaybe switch it off, and run `drover fence confirm --it-is-off %s`"
+              "this member does not continue alone: `%s` still has power, because %s does not cut it%nhint: power it off, and run `drover fence confirm --it-is-off %s`"
                   .formatted(peer, reason, peer));
     } else if (!hasFailed) {
       isEnded = true;

@@ -27,7 +27,7 @@ public final class ClusterRules {
   private Map<String, String> preparedFiles = Map.of();
 
   /**
-   * Creates a provider that starts with the rules that Drover comes with.
+   * Creates a provider that starts with the built-in rules.
    *
    * @param onFailure receives a line for people if the cluster's rules cannot be used
    */
@@ -133,7 +133,7 @@ public final class ClusterRules {
       this.daemonLogger = daemonLogger;
     }
 
-    /** Creates a marker in a node's data folder. */
+    /** Creates a marker in a node's data directory. */
     public static RulesTrialMarker in(Path data, DaemonLogger daemonLogger) {
       return new RulesTrialMarker(data.resolve(FILE_NAME), daemonLogger);
     }

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 /**
  * Limits the time of a decision. A rule that joins unrelated facts may run for ever, and Java
  * cannot stop it. The thread of such a decision is abandoned, and keeps a processor busy until the
- * process ends.
+ * process exits.
  */
 public final class DecisionTimeLimit {
   /** Many times what the shipped rules need for a thousand resources on a slow machine. */
@@ -64,15 +64,15 @@ public final class DecisionTimeLimit {
         throw (RuntimeException) e.getCause();
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        throw new IllegalStateException("this process ends", e);
+        throw new IllegalStateException("the process is exiting", e);
       }
     }
   }
 
   private static RuleProblem describeTimeout(Thread thread, Duration limit) {
     String found = "no decision within " + limit.toSeconds() + " s";
-    String expected = "rules that come to an end";
-    String suggestion = "a rule joins facts that have no field in common";
+    String expected = "rules that terminate";
+    String suggestion = "check for a rule that joins facts with no field in common";
     RuleProblem running;
     try {
       running = RuleSession.findRunningRule(thread, found, expected, suggestion);

@@ -18,9 +18,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Loads the rules that Drover comes with, and rules that a cluster was given as text. */
+/** Loads the built-in rules, and rules that a cluster was given as text. */
 public final class PlannerLoader {
-  /** Port: loads rules from a folder. */
+  /** Port: loads rules from a directory. */
   @FunctionalInterface
   public interface RuleLoader {
     /**
@@ -55,7 +55,7 @@ public final class PlannerLoader {
   /**
    * Creates a loader.
    *
-   * @param shippedRules the folder of the rules that Drover comes with
+   * @param shippedRules the directory of the built-in rules
    */
   public PlannerLoader(Path shippedRules, RuleLoader ruleLoader, DaemonLogger daemonLogger) {
     this.shippedRules = shippedRules;
@@ -66,7 +66,7 @@ public final class PlannerLoader {
   /**
    * Loads rules that the cluster has accepted before, and logs what is wrong with them.
    *
-   * @param files text by path; empty for the rules that Drover comes with
+   * @param files text by path; empty for the built-in rules
    * @throws IllegalArgumentException if the rules are invalid
    */
   public TransitionPlanner loadAccepted(Map<String, String> files) {
@@ -114,7 +114,7 @@ public final class PlannerLoader {
    * Compares the decisions by new rules with those by the present ones.
    *
    * @param snapshot the cluster as it is, with its present rules
-   * @param newRules text by path; empty for the rules that Drover comes with
+   * @param newRules text by path; empty for the built-in rules
    * @param state the state that the snapshot describes
    * @param losses the nodes whose loss is tried as well
    * @throws IllegalArgumentException if the new rules are invalid or fail to decide
@@ -143,14 +143,14 @@ public final class PlannerLoader {
     return present.failure == null
         ? changes
         : new RulesChanges(
-            "The present rules fail, so these are compared with those that Drover comes with: %s%n%s"
+            "The current rules fail, so these are compared with the built-in rules: %s%n%s"
                 .formatted(present.failure, changes.text()),
             changes.isHarmful());
   }
 
   /**
-   * Decides by the rules in use. Those that Drover comes with take the place of rules that fail, so
-   * that an operator can replace them.
+   * Decides by the rules in use. The built-in ones take the place of rules that fail, so that an
+   * operator can replace them.
    */
   private final class PresentRules implements TransitionPlanner {
     private TransitionPlanner planner;
@@ -178,8 +178,8 @@ public final class PlannerLoader {
   }
 
   /**
-   * Loads rules that are given as text, by writing them to a temporary folder. Their decisions have
-   * a time limit, so that the member responds whatever its rules do.
+   * Loads rules that are given as text, by writing them to a temporary directory. Their decisions
+   * have a time limit, so that the member responds whatever its rules do.
    */
   static final class InMemoryRuleLoader {
     private InMemoryRuleLoader() {}
@@ -188,7 +188,7 @@ public final class PlannerLoader {
      * Loads rules.
      *
      * @param files text by path
-     * @param load loads the rules of a folder
+     * @param load loads the rules of a directory
      * @throws IllegalArgumentException if the rules are invalid
      */
     static TransitionPlanner load(
@@ -224,8 +224,8 @@ public final class PlannerLoader {
     }
 
     /**
-     * Removes the temporary folder from a message, because people know the rules by their relative
-     * paths.
+     * Removes the temporary directory from a message, because people know the rules by their
+     * relative paths.
      */
     private static IllegalArgumentException withRelativePaths(Path folder, RuntimeException error) {
       String message = error.getMessage() == null ? error.toString() : error.getMessage();
@@ -237,7 +237,7 @@ public final class PlannerLoader {
         Path path = folder.resolve(file.getKey()).normalize();
         if (!path.startsWith(folder)) {
           throw new IllegalArgumentException(
-              "`" + file.getKey() + "`: expected a path below the folder of the rules");
+              "`" + file.getKey() + "`: expected a path below the rules directory");
         }
         Files.createDirectories(path.getParent());
         Files.writeString(path, file.getValue());

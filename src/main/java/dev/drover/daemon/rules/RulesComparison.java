@@ -76,12 +76,12 @@ public final class RulesComparison {
   private RulesChanges changes(int omittedNodes) {
     String text =
         lines.isEmpty()
-            ? "These rules decide the same as the present ones, now and if a node fails"
+            ? "These rules make the same decisions as the current ones, now and if a node fails"
             : "These rules change what the cluster does:\n" + String.join("\n", lines);
     String omission =
         omittedNodes == 0
             ? ""
-            : "\nNot tried, because it takes too long: the loss of further worker nodes (%d)"
+            : "\nNot simulated, because it takes too long: the loss of further worker nodes (%d)"
                 .formatted(omittedNodes);
     return new RulesChanges(text + omission, isHarmful);
   }
@@ -131,9 +131,9 @@ public final class RulesComparison {
         isHarmful = true;
         String suggestion =
             SpellingSuggestion.closest(device, fencingDevices)
-                .map(" (maybe `%s` is meant)"::formatted)
+                .map(" (did you mean `%s`?)"::formatted)
                 .orElse("");
-        add(situation, choice + ", which is no fencing device" + suggestion);
+        add(situation, choice + ", which is not a fencing device" + suggestion);
       }
     }
   }

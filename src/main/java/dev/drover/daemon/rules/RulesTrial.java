@@ -123,12 +123,12 @@ public final class RulesTrial {
       return timeoutMessage();
     }
     return result.output().isEmpty()
-        ? "the rules were tried in a process that ended with " + result.exitCode()
+        ? "the rules were tried in a process that exited with " + result.exitCode()
         : result.output();
   }
 
   private static String timeoutMessage() {
-    return "the rules did not decide within %d s%nMaybe a rule joins facts that have no field in common, or this machine is busy"
+    return "the rules did not decide within %d s%nhint: check for a rule that joins facts with no field in common, or retry when this machine is less busy"
         .formatted(TIMEOUT.toSeconds());
   }
 

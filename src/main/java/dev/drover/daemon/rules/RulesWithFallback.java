@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides by the cluster's rules. If they fail, the previous rules take their place until others
- * are applied, or the rules that Drover comes with.
+ * are applied, or the built-in rules.
  */
 final class RulesWithFallback implements TransitionPlanner {
   private final TransitionPlanner shippedRules;
@@ -20,7 +20,7 @@ final class RulesWithFallback implements TransitionPlanner {
   private final RulesTrialMarker trialMarker;
   private final Consumer<String> onFailure;
 
-  /** The cluster's rules: text by path; empty for those that Drover comes with. */
+  /** The cluster's rules: text by path; empty for the built-in ones. */
   private Map<String, String> ruleFiles = Map.of();
 
   private TransitionPlanner clusterRules;
@@ -32,7 +32,7 @@ final class RulesWithFallback implements TransitionPlanner {
   private boolean hasDecided;
 
   /**
-   * Creates a planner that uses the rules that Drover comes with.
+   * Creates a planner that uses the built-in rules.
    *
    * @param compiler loads other rules
    * @param onFailure receives a line for people if the cluster's rules fail
@@ -123,9 +123,9 @@ final class RulesWithFallback implements TransitionPlanner {
   private void stopUsingClusterRules(String reason) {
     problem = reason;
     String replacement =
-        fallbackRules == shippedRules ? "the rules that Drover comes with" : "the previous rules";
+        fallbackRules == shippedRules ? "the built-in rules" : "the previous rules";
     onFailure.accept(
-        "the cluster's rules are not used: %s%nThe cluster decides by %s until `drover policy apply` gives it others"
+        "the cluster's rules are not in use: %s%nThe cluster uses %s until you replace them with `drover policy apply`"
             .formatted(reason, replacement));
   }
 }

@@ -68,7 +68,7 @@ public final class WatchdogLease {
       this.machineBootId = machineBootId;
     }
 
-    /** Returns the file in a node's data folder. */
+    /** Returns the file in a node's data directory. */
     public static LeaseRequirement in(Path data, String machineBootId) {
       return new LeaseRequirement(data.resolve(FILE_NAME), machineBootId);
     }

@@ -26,7 +26,7 @@ import java.util.function.Predicate;
  * process on this machine. So a node is not fenced for lacking a program.
  */
 public final class ComposeAgent implements ResourceAgent {
-  /** The folders in which most machines have container engines. */
+  /** The directories in which most machines have container engines. */
   public static final List<Path> DEFAULT_FOLDERS =
       List.of(
           Path.of("/usr/local/sbin"),
@@ -43,7 +43,7 @@ public final class ComposeAgent implements ResourceAgent {
   /**
    * Creates an agent for the engines on this machine.
    *
-   * @param folders the absolute paths in which engines are searched
+   * @param directories the absolute paths in which engines are searched
    */
   public ComposeAgent(List<Path> folders, ProgramRunner programRunner) {
     this(folders, programRunner, AgentTools.STATE_FOLDER, ContainerEngine::hasContainerProcess);
@@ -52,7 +52,7 @@ public final class ComposeAgent implements ResourceAgent {
   /**
    * Creates an agent.
    *
-   * @param stateFolder the folder for {@link ServiceClaim claims}
+   * @param stateFolder the directory for {@link ServiceClaim claims}
    * @param hasContainerProcess checks whether any container of an engine has a process
    */
   ComposeAgent(
@@ -82,7 +82,7 @@ public final class ComposeAgent implements ResourceAgent {
       }
       return ResourceAgent.completeWithoutRunning(
           AgentResult.notInstalled(
-              "the program `%s` is missing in %s"
+              "the program `%s` is not in %s"
                   .formatted(project.runtime(), engine.searchedFolders())),
           whenEnded);
     }

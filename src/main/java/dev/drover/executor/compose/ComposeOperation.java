@@ -83,7 +83,7 @@ final class ComposeOperation implements RunningCall {
   @Override
   public void cancel() {
     cancelled = true;
-    // Has no effect on commands that have ended.
+    // Has no effect on commands that have completed.
     programs.forEach(ProgramRunner.RunningProgram::cancel);
   }
 

@@ -70,7 +70,7 @@ record ComposeProgram(List<String> program, Kind kind) {
         whenMissing);
   }
 
-  /** Returns a command for a project. It names the project's file and folder if they exist. */
+  /** Returns a command for a project. It names the project's file and directory if they exist. */
   List<String> command(ComposeProject project, String... arguments) {
     Path folder = project.isInstalled() ? project.folder() : null;
     Path file = project.isInstalled() ? project.file() : null;

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param runtime the program of the engine, such as {@code docker}
  * @param name the project's name, which is a label of its containers
- * @param folder the folder of the file and of relative paths; null if only a file is configured
- * @param file null if the engine must find the file in the folder
+ * @param folder the directory of the file and of relative paths; null if only a file is configured
+ * @param file null if the engine must find the file in the directory
  * @param services the services to run and check; empty for all
  */
 record ComposeProject(
@@ -53,7 +53,7 @@ record ComposeProject(
     require(
         PROJECT_NAME.matcher(name).matches(),
         name,
-        "a project name of lower-case letters, digits, `-` and `_`. Maybe set the parameter `project`");
+        "a project name of lower-case letters, digits, `-` and `_`; hint: set the parameter `project`");
     Path folder = parsePath(parameters, "project_directory");
     Path file = parsePath(parameters, "file");
     require(
@@ -77,16 +77,16 @@ record ComposeProject(
         RUNTIMES.contains(agent.type()) ? resource.replace(':', '-') : agent.type());
   }
 
-  /** Checks whether this machine has the project's file or folder. */
+  /** Checks whether this machine has the project's file or directory. */
   boolean isInstalled() {
     return Files.exists(requiredPath());
   }
 
-  /** Returns the file or folder that a start needs on this machine. */
+  /** Returns the file or directory that a start needs on this machine. */
   Path requiredPath() {
     Path path = file != null ? file : folder;
     if (path == null) {
-      throw new IllegalStateException("a project has a file or a folder");
+      throw new IllegalStateException("a project has a file or a directory");
     }
     return path;
   }

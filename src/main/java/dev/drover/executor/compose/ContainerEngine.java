@@ -26,9 +26,9 @@ final class ContainerEngine {
   private final ProgramRunner programRunner;
 
   /**
-   * Creates an instance that searches some folders.
+   * Creates an instance that searches some directories.
    *
-   * @param folders absolute paths, in the order of the search
+   * @param directories absolute paths, in the order of the search
    */
   ContainerEngine(List<Path> folders, ProgramRunner programRunner) {
     this.folders = List.copyOf(folders);
@@ -65,7 +65,7 @@ final class ContainerEngine {
     return programRunner.start(new Program(command, environment, "", timeout), whenEnded);
   }
 
-  /** Lists the searched folders for an error message. */
+  /** Lists the searched directories for an error message. */
   String searchedFolders() {
     return folders.stream().map(Path::toString).collect(Collectors.joining("`, `", "`", "`"));
   }

@@ -19,9 +19,9 @@ import java.util.function.Consumer;
 /**
  * Finds the Compose projects with containers that docker starts when its machine boots.
  *
- * <p>These are containers that somebody created without Drover, which removes their restart policy.
- * Docker starts those with the policy {@code always} if they have ever run, and those with {@code
- * unless-stopped} if they ran until the machine went down.
+ * <p>These are containers that an operator created without Drover, which removes their restart
+ * policy. Docker starts those with the policy {@code always} if they have ever run, and those with
+ * {@code unless-stopped} if they ran until the machine went down.
  */
 public final class RestartedProjectFinder {
   private static final int MAX_CONTAINERS = 500;
@@ -34,7 +34,7 @@ public final class RestartedProjectFinder {
   /**
    * Creates a finder.
    *
-   * @param folders the absolute paths in which docker is searched
+   * @param directories the absolute paths in which docker is searched
    */
   public RestartedProjectFinder(List<Path> folders, ProgramRunner programRunner) {
     engine = new ContainerEngine(folders, programRunner);

@@ -26,7 +26,7 @@ final class ServiceClaim {
   /**
    * Creates the claim of a resource, without recording it.
    *
-   * @param stateFolder a folder that a reboot empties
+   * @param stateFolder a directory that a reboot empties
    */
   ServiceClaim(Path stateFolder, ComposeProject project, String resource) {
     services = project.services();

@@ -20,7 +20,7 @@ public final class AutostartFinder {
   private final EnabledUnitFinder units;
   private final RestartedProjectFinder projects;
 
-  /** Creates a finder that looks for docker in the usual folders. */
+  /** Creates a finder that looks for docker in the usual directories. */
   public AutostartFinder(ProgramRunner programRunner) {
     units = new EnabledUnitFinder(programRunner);
     projects = new RestartedProjectFinder(ComposeAgent.DEFAULT_FOLDERS, programRunner);

@@ -36,10 +36,10 @@ import org.jspecify.annotations.Nullable;
  * time.
  */
 public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
-  /** The folder for OCF agents on Debian and Red Hat, unless {@code OCF_ROOT} is set. */
+  /** The directory for OCF agents on Debian and Red Hat, unless {@code OCF_ROOT} is set. */
   public static final Path OCF_ROOT = Path.of("/usr/lib/ocf");
 
-  /** The folder for LSB init scripts. */
+  /** The directory for LSB init scripts. */
   public static final Path INIT_SCRIPTS = Path.of("/etc/init.d");
 
   /** How many agents are asked for metadata at a time. */
@@ -78,12 +78,12 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
   }
 
   /**
-   * Creates the agents, which are looked up in the given folders.
+   * Creates the agents, which are looked up in the given directories.
    *
-   * @param ocfRoot the folder that contains {@code resource.d}
-   * @param toolFolder the folder of the tools by which OCF agents ask the cluster; null if there is
-   *     no cluster
-   * @param initScriptFolder the folder of init scripts
+   * @param ocfRoot the directory that contains {@code resource.d}
+   * @param toolFolder the directory of the tools by which OCF agents ask the cluster; null if there
+   *     is no cluster
+   * @param initScriptFolder the directory of init scripts
    * @param metadataReader reads how OCF agents reload; null if they are not to be asked
    * @param logger receives warnings about agents, one line each
    * @param limits apply separately to stops, monitors and all other tasks

@@ -138,7 +138,7 @@ public final class RunningAgentFiles implements ProgramRegistry {
     running.forEach(
         agent ->
             logger.accept(
-                "an agent of the previous daemon is still running, and is ended: %s (process %d)"
+                "an agent of the previous daemon is still running, and is terminated: %s (process %d)"
                     .formatted(tag.value(), agent.pid())));
     return running;
   }

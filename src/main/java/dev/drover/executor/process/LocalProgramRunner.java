@@ -94,7 +94,7 @@ public final class LocalProgramRunner implements ProgramRunner, AutoCloseable {
           EndKind.NOT_STARTED,
           threads.isShutdown()
               ? "programs cannot start after the shutdown"
-              : limits.maxWaiting() + " programs are waiting already");
+              : limits.maxWaiting() + " programs are already queued");
     }
     return () -> cancel(supervisedProgram);
   }

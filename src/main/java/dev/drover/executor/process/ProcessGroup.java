@@ -72,7 +72,7 @@ public final class ProcessGroup {
    */
   static void sendSignal(Process process, String signalName) throws InterruptedException {
     if (!signalGroup(process.pid(), signalName)) {
-      // The program has just started and has no group yet, or all processes have ended.
+      // The program has just started and has no group yet, or all processes have exited.
       if (signalName.equals("KILL")) {
         process.destroyForcibly();
       } else {

@@ -82,7 +82,7 @@ final class ProcessWaiter {
       pause = Math.max(1, Math.min(nextPause, nextDeadline - System.nanoTime()));
     }
     if (endKind != EndKind.EXITED && !isKilled) {
-      // The program has ended after its termination, but its children may not have. They must not
+      // The program has exited after its termination, but its children may not have. They must not
       // act after the result.
       ProcessGroup.sendSignal(process, "KILL");
     }

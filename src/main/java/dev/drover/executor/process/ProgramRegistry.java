@@ -11,7 +11,7 @@ public interface ProgramRegistry {
     /** Adds the process, which leads its own group. */
     default void started(long pid) {}
 
-    /** Removes the entry, because the program has ended. */
+    /** Removes the entry, because the program has exited. */
     default void ended() {}
   }
 

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 public interface ProgramRunner {
   /** A program that runs or waits. */
   interface RunningProgram {
-    /** Kills the whole process group. Has no effect if the program has ended. */
+    /** Kills the whole process group. Has no effect if the program has exited. */
     void cancel();
   }
 

@@ -43,7 +43,7 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
   /** How long D-Bus may be unreachable, such as during a restart, before operations fail. */
   public static final Duration DEFAULT_RECONNECT_TIMEOUT = Duration.ofSeconds(2);
 
-  /** The folder for drop-ins that a reboot removes. */
+  /** The directory for drop-ins that a reboot removes. */
   public static final Path DROP_IN_FOLDER = Path.of("/run/systemd/system");
 
   /** The maximum number of operations at a time. */
@@ -133,7 +133,7 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
       operation.cancel();
     } else if (runningOperations.size() > MAX_OPERATIONS) {
       operation.finish(
-          AgentResult.error(MAX_OPERATIONS + " operations are running already", Duration.ZERO));
+          AgentResult.error(MAX_OPERATIONS + " operations are already running", Duration.ZERO));
     } else {
       operation.start();
     }

@@ -102,7 +102,7 @@ final class SystemdConnection {
     return call("reload");
   }
 
-  /** Cancels a job. Has no effect if the job has ended. */
+  /** Cancels a job. Has no effect if the job has completed. */
   void cancelJob(DBusPath job) {
     String id = job.getPath().substring(job.getPath().lastIndexOf('/') + 1);
     call("cancelJob", new UInt32(id)).exceptionally(ignored -> null);

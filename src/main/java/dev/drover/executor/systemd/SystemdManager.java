@@ -55,7 +55,7 @@ public interface SystemdManager extends DBusInterface {
   @DBusMemberName("ListUnitsByNames")
   List<UnitStatus> listUnitsByNames(List<String> units);
 
-  /** Signals that a job has ended. */
+  /** Signals that a job has completed. */
   @DBusMemberName("JobRemoved")
   class JobRemoved extends DBusSignal {
     private final DBusPath job;

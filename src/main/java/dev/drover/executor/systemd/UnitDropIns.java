@@ -31,7 +31,7 @@ final class UnitDropIns {
   private final @Nullable Path folder;
 
   /**
-   * Creates an instance for a folder.
+   * Creates an instance for a directory.
    *
    * @param folder {@code /run/systemd/system}; null if units must not be changed
    */

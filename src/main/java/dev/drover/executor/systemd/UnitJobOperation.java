@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.freedesktop.dbus.DBusPath;
 import org.jspecify.annotations.Nullable;
 
-/** Starts, stops or reloads a unit, and waits until the job has ended. */
+/** Starts, stops or reloads a unit, and waits until the job has completed. */
 final class UnitJobOperation extends UnitOperation {
   /** How long to wait for the signal of a job after the unit's state shows that it has ended. */
   private static final long SIGNAL_DELAY_MILLIS = 100;
@@ -156,7 +156,7 @@ final class UnitJobOperation extends UnitOperation {
       default ->
           finish(
               AgentResult.error(
-                  "systemd's %s of `%s` ended with the result `%s`. Maybe `journalctl -u %s` says why"
+                  "systemd's %s of `%s` completed with the result `%s`; hint: see `journalctl -u %s`"
                       .formatted(jobType, unit, result, unit),
                   elapsed()));
     }
@@ -178,7 +178,7 @@ final class UnitJobOperation extends UnitOperation {
 
   private String findHint(UnitStatus status) {
     return jobType == UnitJobType.START && status.activeState.equals("inactive")
-        ? ". Maybe its service ends by itself and needs `RemainAfterExit=yes`"
+        ? "; hint: set `RemainAfterExit=yes` if its process exits after the start"
         : "";
   }
 }

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 
 /** Installs replacements for {@code crm_attribute} and other Pacemaker tools that agents call. */
 public final class AgentTools {
-  /** The folder for files of agents that a reboot may delete; agents expect that it exists. */
+  /** The directory for files of agents that a reboot may delete; agents expect that it exists. */
   public static final Path STATE_FOLDER = Path.of("/run/resource-agents");
 
   private static final List<String> SOURCED_FILES = List.of("ask", "attribute");
@@ -37,7 +37,7 @@ public final class AgentTools {
   /**
    * Creates an instance without installing anything.
    *
-   * @param data the folder for data that must survive a restart of this node
+   * @param data the directory for data that must survive a restart of this node
    */
   public AgentTools(Path data) {
     folder = data.toAbsolutePath().resolve("agents");
@@ -52,12 +52,12 @@ public final class AgentTools {
     Files.createDirectories(STATE_FOLDER);
   }
 
-  /** Returns the absolute path of the folder with the tools. */
+  /** Returns the absolute path of the directory with the tools. */
   public Path programFolder() {
     return folder.resolve("bin");
   }
 
-  /** Returns the absolute path of the folder for requests and responses. */
+  /** Returns the absolute path of the directory for requests and responses. */
   public Path requestFolder() {
     return folder.resolve("spool");
   }
@@ -65,8 +65,8 @@ public final class AgentTools {
   /**
    * Writes the tools of this version, readable by the superuser only.
    *
-   * @throws IOException if a folder or file cannot be written, or if its file system does not allow
-   *     executable files
+   * @throws IOException if a directory or file cannot be written, or if its file system does not
+   *     allow executable files
    */
   public void install() throws IOException {
     for (Path each : List.of(folder, programFolder(), requestFolder())) {

@@ -15,18 +15,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maintains the folder that agents know as {@code HA_SBIN_DIR}. It has links to the agents' tools.
- * For the few agents that look there for programs of the system, it also has links to all other
- * programs in {@code /usr/sbin}.
+ * Maintains the directory that agents know as {@code HA_SBIN_DIR}. It has links to the agents'
+ * tools. For the few agents that look there for programs of the system, it also has links to all
+ * other programs in {@code /usr/sbin}.
  */
 public final class SystemProgramLinks {
-  /** The folder of programs for administrators. */
+  /** The directory of programs for administrators. */
   private static final Path SYSTEM_PROGRAMS = Path.of("/usr/sbin");
 
   /** Ten times the size of the largest common agents. */
   private static final int MAX_AGENT_BYTES = 1024 * 1024;
 
-  /** Matches a use of the folder for something else than the cluster's tools. */
+  /** Matches a use of the directory for something else than the cluster's tools. */
   private static final Pattern OTHER_USE =
       Pattern.compile("HA_SBIN_DIR\\b(?!\\}?/(?:crm_|attrd_updater|cibadmin))");
 
@@ -35,9 +35,9 @@ public final class SystemProgramLinks {
   private @Nullable FileTime linkedVersion;
 
   /**
-   * Creates an instance for the folder beside that of the agents' tools.
+   * Creates an instance for the directory next to that of the agents' tools.
    *
-   * @param toolFolder the folder of the agents' tools, which take precedence
+   * @param toolFolder the directory of the agents' tools, which take precedence
    */
   public SystemProgramLinks(Path toolFolder) {
     this(SYSTEM_PROGRAMS, toolFolder);
@@ -48,7 +48,7 @@ public final class SystemProgramLinks {
     this.linkFolder = folderBeside(toolFolder);
   }
 
-  /** Returns the folder with the links, which is beside that of the agents' tools. */
+  /** Returns the directory with the links, which is next to that of the agents' tools. */
   public static Path folderBeside(Path toolFolder) {
     return toolFolder.resolveSibling("sbin");
   }
@@ -95,7 +95,7 @@ public final class SystemProgramLinks {
     }
   }
 
-  /** Links all files of a folder whose names are free. A broken link counts as free. */
+  /** Links all files of a directory whose names are free. A broken link counts as free. */
   private static void linkFiles(Path folder, Path linkFolder) throws IOException {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
       for (Path file : files) {

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Watches the folder in which agents' tools leave requests, and writes the responses.
+ * Watches the directory in which agents' tools leave requests, and writes the responses.
  *
  * <p>A tool writes its request to {@code NAME.ask} and reads the response from {@code NAME.answer}.
  * It keeps a file {@code new.NAME} while it waits.
@@ -86,7 +86,7 @@ public final class ToolRequestFolder implements AutoCloseable {
   /**
    * Deletes old requests and starts to handle new ones.
    *
-   * @throws IOException if the folder cannot be read or watched
+   * @throws IOException if the directory cannot be read or watched
    */
   public ToolRequestFolder(Path folder, RequestHandler requestHandler) throws IOException {
     this.folder = folder;
@@ -109,7 +109,7 @@ public final class ToolRequestFolder implements AutoCloseable {
         readRequests();
         WatchKey key = watchService.poll(CLEANUP_INTERVAL.toSeconds(), TimeUnit.SECONDS);
         if (key != null) {
-          // Events may be lost, so the folder is always read.
+          // Events may be lost, so the directory is always read.
           key.pollEvents();
           key.reset();
         }
@@ -119,7 +119,7 @@ public final class ToolRequestFolder implements AutoCloseable {
         }
       }
     } catch (ClosedWatchServiceException e) {
-      // The folder was closed.
+      // The directory was closed.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -148,7 +148,7 @@ public final class ToolRequestFolder implements AutoCloseable {
       respond(
           name,
           new AgentToolResponse(
-              AgentToolResponse.UNAVAILABLE, MAX_OPEN_REQUESTS + " requests are waiting already"));
+              AgentToolResponse.UNAVAILABLE, MAX_OPEN_REQUESTS + " requests are already pending"));
       return;
     }
     try {
@@ -173,7 +173,7 @@ public final class ToolRequestFolder implements AutoCloseable {
     try {
       writerThread.execute(() -> writeResponse(name, toolResponse));
     } catch (RejectedExecutionException e) {
-      // The folder was closed meanwhile.
+      // The directory was closed meanwhile.
     }
   }
 
@@ -182,7 +182,7 @@ public final class ToolRequestFolder implements AutoCloseable {
     Path draft = folder.resolve(name + ".made");
     try {
       if (Files.exists(folder.resolve("new." + name), LinkOption.NOFOLLOW_LINKS)) {
-        // Unprivileged alert agents can write to their folder, so a link must not be followed.
+        // Unprivileged alert agents can write to their directory, so a link must not be followed.
         Files.writeString(
             draft,
             toolResponse.exitCode() + "\n" + toolResponse.text() + "\n",
@@ -208,7 +208,8 @@ public final class ToolRequestFolder implements AutoCloseable {
   }
 
   /**
-   * Deletes a file. What cannot be deleted, such as a folder with files, was not written by a tool.
+   * Deletes a file. What cannot be deleted, such as a directory with files, was not written by a
+   * tool.
    */
   private static void delete(Path path) {
     try {

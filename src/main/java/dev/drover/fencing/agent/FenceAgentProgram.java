@@ -31,7 +31,7 @@ public final class FenceAgentProgram implements FenceAgent {
   private static final Pattern PARAMETER_NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_.:-]{0,127}");
   private static final Pattern LINE_BREAK = Pattern.compile("[\\r\\n\\x00]");
 
-  /** The folders in which distributions install fence agents. */
+  /** The directories in which distributions install fence agents. */
   public static final List<Path> DEFAULT_FOLDERS = List.of(Path.of("/usr/sbin"));
 
   private static final Pattern AGENT_NAME = Pattern.compile("fence_[A-Za-z0-9_.+-]{1,64}");
@@ -47,9 +47,9 @@ public final class FenceAgentProgram implements FenceAgent {
   private final ProgramRunner programRunner;
 
   /**
-   * Creates an instance that searches some folders.
+   * Creates an instance that searches some directories.
    *
-   * @param folders absolute paths, in the order of the search
+   * @param directories absolute paths, in the order of the search
    * @param programRunner should run fence agents only, so that fencing does not wait for other
    *     programs
    */
@@ -161,7 +161,7 @@ public final class FenceAgentProgram implements FenceAgent {
 
   private static String describeExitCode(FenceAgentCall call, int exitCode) {
     return exitCode > SIGNAL_OFFSET
-        ? "`%s` was ended by signal %d".formatted(call.agent(), exitCode - SIGNAL_OFFSET)
+        ? "`%s` was terminated by signal %d".formatted(call.agent(), exitCode - SIGNAL_OFFSET)
         : "`%s` failed with exit code %d and without an error message"
             .formatted(call.agent(), exitCode);
   }

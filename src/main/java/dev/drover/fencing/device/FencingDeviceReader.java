@@ -95,7 +95,7 @@ public final class FencingDeviceReader {
             text,
             entry ->
                 parameters.addProblem(
-                    "pcmk_delay_base", entry, "a node and a length of time, such as node1:5s"));
+                    "pcmk_delay_base", entry, "a node and a duration, such as node1:5s"));
     return new DeviceDelay(Duration.ZERO, baseByNode, maximum);
   }
 
@@ -201,7 +201,7 @@ public final class FencingDeviceReader {
           .findFirst()
           .orElseGet(
               () -> {
-                addProblem(name, text, "a length of time such as 30s, 5min or PT1H");
+                addProblem(name, text, "a duration such as 30s, 5min or PT1H");
                 return defaultValue;
               });
     }
@@ -211,7 +211,7 @@ public final class FencingDeviceReader {
       try {
         return text.isEmpty() ? defaultValue : Integer.parseInt(text);
       } catch (NumberFormatException e) {
-        addProblem(name, text, "a whole number");
+        addProblem(name, text, "an integer");
         return defaultValue;
       }
     }

@@ -90,7 +90,7 @@ public record ClusterStatusData(
   /**
    * Describes the daemon on one node.
    *
-   * @param state one or two words, such as {@code coordinates} or {@code not reached}
+   * @param state one or two words, such as {@code leader} or {@code unreachable}
    * @param version null if unknown
    * @param links the links to the reporting node; empty for that node itself
    */

@@ -11,6 +11,6 @@ public final class DamagedLogException extends IOException {
   private static final long serialVersionUID = 1;
 
   DamagedLogException(Path file, long position, String problem) {
-    super(file + ": at byte `" + position + "`: " + problem + "; maybe the disk is failing");
+    super(file + ": at byte `" + position + "`: " + problem + "; the disk may be failing");
   }
 }

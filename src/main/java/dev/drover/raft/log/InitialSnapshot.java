@@ -34,7 +34,7 @@ public final class InitialSnapshot {
 
   private InitialSnapshot() {}
 
-  /** Writes the snapshot into an empty folder. */
+  /** Writes the snapshot into an empty directory. */
   public static void write(RatisLogFiles log) throws IOException {
     Files.createDirectories(log.snapshotFolder());
     Files.createDirectories(log.currentFolder());

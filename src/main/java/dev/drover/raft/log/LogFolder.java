@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's log folder. The file {@code lineage} states which log it holds. The folder {@code log}
- * contains one Raft group with the id of that log.
+ * A member's log directory. The file {@code lineage} states which log it holds. The directory
+ * {@code log} contains one Raft group with the id of that log.
  */
 public record LogFolder(Path folder) {
   private static final String WITNESS = "witness";
@@ -46,7 +46,7 @@ public record LogFolder(Path folder) {
     return folder.resolve("dropped");
   }
 
-  /** Returns the folder in which Ratis keeps its groups. */
+  /** Returns the directory in which Ratis keeps its groups. */
   public Path groupsFolder() {
     return folder.resolve("log");
   }
@@ -134,7 +134,7 @@ public record LogFolder(Path folder) {
     }
   }
 
-  /** Writes the origin, and creates the folders. */
+  /** Writes the origin, and creates the directories. */
   public void writeOrigin(LogOrigin origin) throws IOException {
     Files.createDirectories(groupsFolder());
     DurableFiles.write(originFile(), formatOrigin(origin).getBytes(StandardCharsets.UTF_8));
@@ -159,10 +159,10 @@ public record LogFolder(Path folder) {
   }
 
   /**
-   * Moves a damaged log to another folder, where people can examine it. Only the newest {@link
+   * Moves a damaged log to another directory, where people can examine it. Only the newest {@link
    * #MAX_DAMAGED_LOGS} are kept.
    *
-   * @return the new folder
+   * @return the new directory
    */
   public Path archiveDamagedLog() throws IOException {
     DurableFiles.delete(damagedLogFolder(MAX_DAMAGED_LOGS));
@@ -274,7 +274,7 @@ public record LogFolder(Path folder) {
         default -> throw new IllegalArgumentException("`" + line + "`: unknown line");
       }
     }
-    throw new IllegalArgumentException("expected a line `end`; maybe the file is incomplete");
+    throw new IllegalArgumentException("expected a line `end`; the file may be incomplete");
   }
 
   private static RaftMember parseMember(String[] words) {

@@ -78,7 +78,7 @@ public final class LogSegmentReader {
       if (!isComplete(position, end)) {
         // an interrupted write leaves zeros at the end, a damaged entry does not
         if (lastNonZeroPosition() >= end - 1) {
-          throw new DamagedLogException(file, position, "an entry does not fit its checksum");
+          throw new DamagedLogException(file, position, "an entry does not match its checksum");
         }
         return new Result(entries, position, true);
       }

@@ -17,7 +17,7 @@ import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 public record RatisLogFiles(Path groupFolder) {
   private static final String SNAPSHOT_FOLDER_NAME = "sm";
 
-  /** Returns the folder in which Ratis keeps log, vote and members. */
+  /** Returns the directory in which Ratis keeps log, vote and members. */
   public Path currentFolder() {
     return groupFolder.resolve("current");
   }
@@ -94,8 +94,8 @@ public record RatisLogFiles(Path groupFolder) {
   }
 
   /**
-   * Copies the group to another folder. Files that never change again become hard links. The others
-   * may still grow, so they are copied.
+   * Copies the group to another directory. Files that never change again become hard links. The
+   * others may still grow, so they are copied.
    */
   public void copyTo(RatisLogFiles other) throws IOException {
     for (String folderName : List.of("current", SNAPSHOT_FOLDER_NAME)) {

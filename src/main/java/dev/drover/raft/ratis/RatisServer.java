@@ -111,7 +111,7 @@ public final class RatisServer implements Closeable {
   }
 
   private static String listenFailureMessage(List<String> addresses) {
-    return "replication cannot listen at `%s`%nMaybe another process uses this address"
+    return "replication cannot listen at `%s`%nhint: check whether another process uses this address"
         .formatted(String.join("`, `", addresses));
   }
 

@@ -10,7 +10,7 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 
 /**
  * Configures mutual TLS 1.3 for replication. It uses the JDK, because OpenSSL would unpack a
- * library into a temporary folder.
+ * library into a temporary directory.
  */
 final class RatisTls {
   private RatisTls() {}

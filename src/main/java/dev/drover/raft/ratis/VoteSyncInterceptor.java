@@ -15,7 +15,7 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 /**
  * Syncs a vote to disk before the response is sent.
  *
- * <p>Ratis writes the vote to a new file and renames it, but does not sync the folder. After a
+ * <p>Ratis writes the vote to a new file and renames it, but does not sync the directory. After a
  * power failure the member could vote a second time in the same term.
  */
 final class VoteSyncInterceptor implements ServerInterceptor {
@@ -24,13 +24,13 @@ final class VoteSyncInterceptor implements ServerInterceptor {
   private final Path groupsFolder;
   private final FolderSync folderSync;
 
-  /** Syncs a folder. Tests replace it. */
+  /** Syncs a directory. Tests replace it. */
   @FunctionalInterface
   interface FolderSync {
     void sync(Path folder) throws IOException;
   }
 
-  /** Creates the interceptor for the votes of all groups in a folder. */
+  /** Creates the interceptor for the votes of all groups in a directory. */
   VoteSyncInterceptor(Path groupsFolder, FolderSync folderSync) {
     this.groupsFolder = groupsFolder;
     this.folderSync = folderSync;

@@ -41,7 +41,7 @@ final class ContinueAloneCheck {
     }
     if (!hadContact) {
       return Optional.of(
-          "no contact with `%s` since this machine was booted; maybe it has continued alone before"
+          "no contact with `%s` since this machine booted, so it may have continued alone before"
               .formatted(otherMember(group, self).name()));
     }
     return Optional.empty();
@@ -69,6 +69,6 @@ final class ContinueAloneCheck {
         .filter(voter -> !voter.equals(self))
         .findFirst()
         .orElseThrow(
-            () -> new IllegalStateException("`" + self.name() + "` is the only member already"));
+            () -> new IllegalStateException("`" + self.name() + "` is already the only member"));
   }
 }

@@ -23,7 +23,7 @@ public record LogStore(RaftEngine engine, ReplicaDependencies dependencies) {
    * members. All others {@link #join}, and so does a founding member that has lost its log.
    *
    * @param members all founding members, including this one
-   * @throws IOException if the folder already has a log, or cannot be written
+   * @throws IOException if the directory already has a log, or cannot be written
    */
   public RaftReplica createCluster(LogIdentity identity, List<RaftMember> members)
       throws IOException {
@@ -38,7 +38,7 @@ public record LogStore(RaftEngine engine, ReplicaDependencies dependencies) {
    * Opens an empty log. This member has no vote until the leader calls {@link
    * RaftReplica#addMember}.
    *
-   * @throws IOException if the folder already has a log, or cannot be written
+   * @throws IOException if the directory already has a log, or cannot be written
    */
   public RaftReplica join(LogIdentity identity) throws IOException {
     return create(new LogOrigin(identity, List.of(), null));

@@ -307,7 +307,7 @@ public final class RaftReplica implements AutoCloseable {
       return ContinueAloneCheck.problem(
           openGroup, replicaDependencies.self(), hadContact(openGroup));
     } catch (IOException e) {
-      return Optional.of("the log folder cannot be read: " + e.getMessage());
+      return Optional.of("the log directory cannot be read: " + e.getMessage());
     }
   }
 
@@ -375,7 +375,7 @@ public final class RaftReplica implements AutoCloseable {
       return LeadershipStatus.NO_LEADER;
     }
     if (!openGroup.isAlive()) {
-      leadershipNotifier.failed("the log has closed; maybe the disk is full or failing");
+      leadershipNotifier.failed("the log was closed; the disk may be full or failing");
       return LeadershipStatus.NO_LEADER;
     }
     if (!replicaDependencies.self().isWitness()) {

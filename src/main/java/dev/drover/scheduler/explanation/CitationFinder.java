@@ -92,7 +92,7 @@ final class CitationFinder {
 
   /**
    * Returns the rules that concluded a fact, each with the rules and the parts of the cluster state
-   * behind it. Rules that are based on nothing that somebody could change have no causes.
+   * behind it. Rules that are based on nothing that an operator could change have no causes.
    */
   List<Cause> causesOf(Object fact) {
     return causesOf(fact, new HashSet<>(), 0);

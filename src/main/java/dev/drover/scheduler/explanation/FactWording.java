@@ -98,7 +98,7 @@ final class FactWording {
     boolean isClause = findNearestWords(conclusion).isPresent();
     return Reason.names(words, node)
         ? words
-        : "%s%s keeps it away from %s".formatted(words, isClause ? ", which" : "", node);
+        : "%s%s bans it from %s".formatted(words, isClause ? ", which" : "", node);
   }
 
   /** Adds options in parentheses, which may be there already. */
@@ -205,7 +205,7 @@ final class FactWording {
     } else if (fact instanceof LockedToNode lock) {
       words = "it is reserved for " + nodeName.apply(lock.node());
     } else if (fact instanceof NodeHealth health && health.score().isNegative()) {
-      words = nodeName.apply(health.node()) + " is in bad health";
+      words = nodeName.apply(health.node()) + " is unhealthy";
     } else if (fact instanceof TotalFailCount failures) {
       words = describeFailures(failures);
     } else if (fact instanceof FailureResponse response && response.onFail() != OnFail.IGNORE) {
@@ -238,7 +238,7 @@ final class FactWording {
             last ->
                 failures.count() >= Score.LIMIT || failures.count() == 1
                     ? last
-                    : "%s, last because %s".formatted(count, last))
+                    : "%s, most recently because %s".formatted(count, last))
         .orElse(count);
   }
 

@@ -48,7 +48,7 @@ record MoveExplainer(
                 .or(() -> findObstacle(primitives, false))
                 .or(() -> findConflict(first))
                 .or(() -> findObstacle(primitives, true)),
-            "other constraints or scores keep it away")
+            "other constraints or scores prevent it")
         : describe(
             "is not promoted on",
             reason.or(() -> findConflict(first)),
@@ -97,7 +97,7 @@ record MoveExplainer(
           && each.node() != null
           && (isHere ? Score.MINUS_INFINITY : Score.INFINITY).equals(each.score())) {
         String text =
-            (isHere ? "%s bans `%s` from `%s`" : "%s ties `%s` to `%s`")
+            (isHere ? "%s bans `%s` from `%s`" : "%s pins `%s` to `%s`")
                 .formatted(
                     each.id().startsWith(LocationConstraint.COMMAND_ID + "-")
                         ? "another command"

@@ -87,7 +87,7 @@ final class NodeExplainer {
     String failures = context.describeFencingFailures(node.name());
     String progress =
         !isFenced
-            ? ", but that is not possible: " + findObstacle(node)
+            ? ", but cannot be fenced: " + findObstacle(node)
             : failures.isEmpty() ? "" : "; that " + failures;
     return new Reason(
         reason.text() + progress, reason.facts(), reason.references(), reason.reasons());

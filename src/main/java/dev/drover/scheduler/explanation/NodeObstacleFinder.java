@@ -146,7 +146,8 @@ final class NodeObstacleFinder {
       return describeColocation(primitive, node, colocation);
     } else if (cause instanceof SeparatedFromNode separation) {
       return Reason.of(
-          "%s, which must be apart, is on %s".formatted(occupantOf(separation), node.name()),
+          "it cannot share a node with %s, which runs on %s"
+              .formatted(occupantOf(separation), node.name()),
           cause);
     } else if (cause instanceof CapacityShortage shortage) {
       return describeShortage(node, shortage);
@@ -159,8 +160,8 @@ final class NodeObstacleFinder {
             constraint ->
                 Reason.of(
                     LocationConstraint.isMadeByCommand(constraint.id())
-                        ? "it is banned from %s by hand".formatted(node.name())
-                        : "the constraint `%s` keeps it away from %s"
+                        ? "it is banned from %s by a command".formatted(node.name())
+                        : "the constraint `%s` bans it from %s"
                             .formatted(constraint.id(), node.name()),
                     cause))
         .orElseGet(() -> Reason.of(context.wording.describeBan(cause, node.name()), cause));
@@ -179,7 +180,7 @@ final class NodeObstacleFinder {
             .collect(Collectors.joining(" and "));
     String text =
         missingAmounts.keySet().equals(Set.of(NodeCapacity.SERVICES))
-            ? "%s has too little room under its limit of services".formatted(node.name())
+            ? "%s has insufficient capacity (service limit)".formatted(node.name())
             : "%s lacks capacity (%s)".formatted(node.name(), missing);
     return new Reason(text, limits, List.of(), List.of());
   }
@@ -217,7 +218,7 @@ final class NodeObstacleFinder {
             .toList();
     String text =
         colocation.score().isNegative()
-            ? "%s, which must be apart, is on %s".formatted(other, node.name())
+            ? "it cannot share a node with %s, which runs on %s".formatted(other, node.name())
             : otherNodes.isEmpty()
                 ? "%s, which must be on the same node, does not run".formatted(other)
                 : "%s, which must be on the same node, is on %s"

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Explains a decision by making it again when somebody asks. */
+/** Explains a decision by making it again when an operator asks. */
 public final class OnDemandExplanation implements DecisionExplanation {
   private final Decision decision;
   private final ClusterState state;

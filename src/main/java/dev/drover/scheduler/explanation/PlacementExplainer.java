@@ -47,7 +47,7 @@ final class PlacementExplainer {
   /**
    * Returns why a primitive is placed on a node.
    *
-   * @param explained the resources whose reasons are being looked for, to stop in a circle
+   * @param explained the resources whose reasons are being looked for, to detect a cycle
    */
   private Reason explain(ResourceAssessment primitive, String nodeName, Set<String> explained) {
     explained.add(primitive.id());
@@ -136,7 +136,7 @@ final class PlacementExplainer {
               .map(ScoreChange::cause)
               .toList();
       return new Reason(
-          "its score there is the highest, %s against %s on %s"
+          "its score there is the highest, %s compared with %s on %s"
               .formatted(score, nextScore, next.name()),
           facts,
           List.of(),

@@ -134,7 +134,7 @@ record Reason(
     if (distinct.size() > maximum) {
       int more = distinct.size() - maximum;
       distinct = new ArrayList<>(distinct.subList(0, maximum));
-      distinct.add("%d more reasons like these".formatted(more));
+      distinct.add("%d similar reasons".formatted(more));
     }
     int last = distinct.size() - 1;
     return last < 1

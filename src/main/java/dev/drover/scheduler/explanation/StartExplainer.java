@@ -53,7 +53,7 @@ final class StartExplainer {
             .resource(String.valueOf(first.resource()))
             .map(resource -> resource.pendingOperation() != null)
             .orElse(false);
-    return describe(first) + (isPending ? " has not ended yet" : " comes first");
+    return describe(first) + (isPending ? " has not completed yet" : " comes first");
   }
 
   private static String describe(Action action) {
@@ -83,7 +83,7 @@ final class StartExplainer {
         .findFirst()
         .flatMap(new NodeObstacleFinder(context)::findForAll)
         .or(() -> findImpossibleAction(primitive).map(Reason::of))
-        .orElseGet(() -> Reason.of("something that must happen first is not possible"));
+        .orElseGet(() -> Reason.of("an action that must come first cannot run"));
   }
 
   private Optional<String> findImpossibleAction(ResourceAssessment primitive) {
@@ -100,7 +100,7 @@ final class StartExplainer {
         .map(before -> actions.get(before - 1))
         .filter(action -> !action.runnable() && action.resource() != null)
         .findFirst()
-        .map(action -> describe(action) + " must come first, and is not possible");
+        .map(action -> describe(action) + " must come first, but cannot run");
   }
 
   /** Returns whether the transition fences a node. */

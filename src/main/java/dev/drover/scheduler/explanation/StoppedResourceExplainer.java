@@ -184,11 +184,11 @@ final class StoppedResourceExplainer {
   /**
    * Returns why a primitive does not run.
    *
-   * @param explained the resources whose reasons are being looked for, to stop in a circle
+   * @param explained the resources whose reasons are being looked for, to detect a cycle
    */
   private StopReason explain(ResourceAssessment primitive, Set<String> explained) {
     if (!explained.add(primitive.id())) {
-      return StopReason.stopped(Reason.of("it waits for itself"));
+      return StopReason.stopped(Reason.of("its dependencies form a cycle"));
     }
     return findLostNode(primitive)
         .or(() -> findPendingStart(primitive))
@@ -202,7 +202,8 @@ final class StoppedResourceExplainer {
     return primitive.isStarting()
         ? Optional.of(
             StopReason.starting(
-                Reason.of("its start on %s has not ended yet".formatted(primitive.pendingNode()))))
+                Reason.of(
+                    "its start on %s has not completed yet".formatted(primitive.pendingNode()))))
         : Optional.empty();
   }
 

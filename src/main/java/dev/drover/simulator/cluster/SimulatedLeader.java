@@ -148,7 +148,7 @@ public final class SimulatedLeader implements ActionDispatcher, TransitionListen
     String plan = "the plan of " + String.join(" and ", partition.members());
     world
         .log()
-        .addError(plan + (failure == Failure.DEADLOCK ? " waits for itself" : " never ends"));
+        .addError(plan + (failure == Failure.DEADLOCK ? " is deadlocked" : " never completes"));
   }
 
   @Override

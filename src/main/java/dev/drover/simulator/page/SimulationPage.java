@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 
 /**
  * Writes the result of a simulation as one HTML file that needs no network. Its parts are resource
- * files beside this class.
+ * files next to this class.
  */
 public final class SimulationPage {
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{([a-z-]+)}}");

@@ -41,15 +41,15 @@ final class AgentEventReader {
     return switch (eventName) {
       case "fails" -> List.of(readFailure(event.requiredNode(eventName)));
       case "hangs" -> List.of(readHang(event.requiredNode(eventName)));
-      case "mended" -> List.of(readRepair(event.requiredNode(eventName)));
+      case "repaired" -> List.of(readRepair(event.requiredNode(eventName)));
       case "dies" -> List.of(readServiceDeath(event.requiredNode(eventName)));
-      case "started-by-hand" -> List.of(readManualStart(event.requiredNode(eventName)));
+      case "started-manually" -> List.of(readManualStart(event.requiredNode(eventName)));
       case "agent-sets" -> List.of(readAttributeWrite(event.requiredNode(eventName)));
-      case "fence-device-breaks" ->
+      case "fence-device-fails" ->
           readDeviceEvents(event, eventName, AgentEvent.FencingDeviceFails::new);
       case "fence-device-hangs" ->
           readDeviceEvents(event, eventName, AgentEvent.FencingDeviceHangs::new);
-      case "fence-device-mended" ->
+      case "fence-device-repaired" ->
           readDeviceEvents(event, eventName, AgentEvent.FencingDeviceRepaired::new);
       default -> List.of();
     };
@@ -102,13 +102,14 @@ final class AgentEventReader {
   }
 
   private ScenarioEvent readServiceDeath(YamlNode node) {
-    MapReader mapReader = openWithShortForm(node, "a death", List.of("resource", "on"));
+    MapReader mapReader =
+        openWithShortForm(node, "the death of a service", List.of("resource", "on"));
     return new AgentEvent.ServiceDies(readResource(mapReader), readNode(mapReader));
   }
 
   private ScenarioEvent readManualStart(YamlNode node) {
     MapReader mapReader =
-        MapReader.open(node, "a start by hand", List.of("resource", "on"), problemCollector);
+        MapReader.open(node, "a manual start", List.of("resource", "on"), problemCollector);
     String resource = readResource(mapReader);
     mapReader.requiredText("on");
     return new AgentEvent.ServiceStartedManually(

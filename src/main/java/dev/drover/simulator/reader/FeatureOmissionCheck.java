@@ -165,7 +165,7 @@ final class FeatureOmissionCheck {
     return problem(
         line,
         "a step that begins with a keyword such as `When`, or a description that does not resemble a step",
-        keyword == null ? null : "`" + keyword + "` is meant");
+        keyword == null ? null : SpellingSuggestion.didYouMean(keyword));
   }
 
   private InputProblem problem(Line line, String expected, @Nullable String suggestion) {

@@ -149,7 +149,7 @@ public final class FeatureReader {
         "a line of a feature, such as `Scenario: …` or `When …`",
         SpellingSuggestion.closest(firstWord, KEYWORDS)
             .filter(keyword -> !firstWord.equals(keyword))
-            .map(keyword -> "`" + keyword + "` is meant")
+            .map(SpellingSuggestion::didYouMean)
             .orElse(null));
   }
 

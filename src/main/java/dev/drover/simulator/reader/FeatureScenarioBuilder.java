@@ -97,7 +97,7 @@ public final class FeatureScenarioBuilder {
         problems);
   }
 
-  /** Replaces the path of a cluster file by one that is relative to the current folder. */
+  /** Replaces the path of a cluster file by one that is relative to the current directory. */
   private Translation withClusterFile(Translation translation) {
     if (YamlNodes.get(translation.meaning(), "cluster") instanceof YamlNode.Scalar path) {
       YamlNode found =
@@ -108,7 +108,7 @@ public final class FeatureScenarioBuilder {
     return translation;
   }
 
-  /** Finds a file below the folder of the feature, or below one that contains this folder. */
+  /** Finds a file below the directory of the feature, or below one that contains this directory. */
   private Path findUpwards(String name) {
     Path here = Path.of("").toAbsolutePath();
     for (Path folder = file.toAbsolutePath().normalize().getParent();

@@ -57,6 +57,7 @@ public final class FeatureSentences {
    * A sentence that feature files can contain.
    *
    * @param meaning what it stands for in a scenario file, with a place for each parameter
+   * @param example empty for the wording of an earlier release
    */
   public record Sentence(
       SentenceKind kind, Expression expression, YamlNode meaning, String example) {
@@ -70,7 +71,7 @@ public final class FeatureSentences {
                           && text.value().equals(SentenceFiller.ATTACHED_TEXT));
     }
 
-    /** Returns the example with its keyword, as {@code drover test --sentences} shows it. */
+    /** Returns the example with its keyword, as {@code drover test --steps} shows it. */
     public String line() {
       return kind.keyword() + " " + exampleWithText();
     }
@@ -127,7 +128,7 @@ public final class FeatureSentences {
                     kind,
                     expressions.createExpression(text(entry, "sentence")),
                     meaning,
-                    text(entry, "example")));
+                    Objects.requireNonNullElse(YamlNodes.getText(entry, "example"), "")));
           }
         }
       }
@@ -143,9 +144,9 @@ public final class FeatureSentences {
     return Objects.requireNonNull(YamlNodes.getText(entry, key));
   }
 
-  /** Returns all sentences, in the order in which they are tried. */
+  /** Returns the steps in today's wording, in the order in which they are tried. */
   public List<Sentence> all() {
-    return sentences;
+    return sentences.stream().filter(sentence -> !sentence.example().isEmpty()).toList();
   }
 
   /**
@@ -156,7 +157,7 @@ public final class FeatureSentences {
   void addUnknown(
       String text, TextPosition position, Set<SentenceKind> kinds, ProblemCollector problems) {
     Map<String, String> examples =
-        sentences.stream()
+        all().stream()
             .filter(sentence -> kinds.contains(sentence.kind()))
             .collect(
                 Collectors.toMap(
@@ -169,8 +170,8 @@ public final class FeatureSentences {
     problems.add(
         position,
         text,
-        "a sentence that `drover test --sentences` lists",
-        "`" + examples.get(closest) + "` is meant");
+        "a step that `drover test --steps` lists",
+        SpellingSuggestion.didYouMean(examples.get(closest)));
   }
 
   /** Returns whether a text is a known sentence. Its parameters may be invalid. */
@@ -181,7 +182,7 @@ public final class FeatureSentences {
   /** Returns whether a text differs from the example of a sentence only in names and typos. */
   boolean resemblesExample(String text) {
     List<String> examples =
-        sentences.stream().map(sentence -> withoutNames(sentence.example())).toList();
+        all().stream().map(sentence -> withoutNames(sentence.example())).toList();
     return SpellingSuggestion.closest(withoutNames(text), examples).isPresent();
   }
 
@@ -212,7 +213,7 @@ public final class FeatureSentences {
               text + (attachedText == null ? " without a text" : " with a text"),
               attachedText == null
                   ? "a text below it, between lines with `\"\"\"`"
-                  : "this sentence without a text below it");
+                  : "this step without a text below it");
         }
         List<YamlNode> parameters = new ArrayList<>();
         for (Argument<?> argument : arguments) {

@@ -40,13 +40,13 @@ final class ScenarioEventReader {
           "node-attributes",
           "fails",
           "hangs",
-          "mended",
+          "repaired",
           "dies",
-          "started-by-hand",
+          "started-manually",
           "agent-sets",
-          "fence-device-breaks",
+          "fence-device-fails",
           "fence-device-hangs",
-          "fence-device-mended",
+          "fence-device-repaired",
           "quorum",
           "network",
           "ticket",
@@ -67,14 +67,22 @@ final class ScenarioEventReader {
           "node-attributes",
           "fails",
           "hangs",
-          "mended",
+          "repaired",
           "dies",
-          "started-by-hand",
+          "started-manually",
           "agent-sets",
           "cleaned-up",
           "resource-options",
           "remove-constraint",
           "remove-resource");
+
+  /** The current name of each event that release 0.2.0 named differently. */
+  private static final Map<String, String> RENAMED_EVENTS =
+      Map.of(
+          "mended", "repaired",
+          "started-by-hand", "started-manually",
+          "fence-device-breaks", "fence-device-fails",
+          "fence-device-mended", "fence-device-repaired");
 
   private final ProblemCollector problemCollector;
   private final KnownNames names;
@@ -88,7 +96,8 @@ final class ScenarioEventReader {
     this.optionReader = new OptionChangeReader(problemCollector);
   }
 
-  List<ScenarioEvent> read(YamlNode node) {
+  List<ScenarioEvent> read(YamlNode event) {
+    YamlNode node = MapReader.withCurrentKeys(event, RENAMED_EVENTS, problemCollector);
     MapReader mapReader = MapReader.open(node, "an event", EVENT_NAMES, problemCollector);
     if (mapReader.entries().size() != 1) {
       if (node instanceof YamlNode.Mapping) {
@@ -207,7 +216,7 @@ final class ScenarioEventReader {
             each.position(),
             name,
             "a name that only a node or only a resource has",
-            "`node-attributes` or `resource-options` with `maintenance` is meant");
+            "use `node-attributes` or `resource-options` with `maintenance`");
       } else if (names.hasNode(name)) {
         events.add(new ConfigurationChange.NodeAttributes(name, Map.of("maintenance", value)));
       } else {
@@ -318,7 +327,7 @@ final class ScenarioEventReader {
       return new ScenarioEvent.FailuresCleanedUp(everything ? null : text.value(), null);
     }
     MapReader fields =
-        MapReader.open(value, "a clean-up", List.of("resource", "on"), problemCollector);
+        MapReader.open(value, "a cleanup", List.of("resource", "on"), problemCollector);
     String resource = fields.text("resource");
     String node = fields.text("on");
     if (resource != null) {

@@ -72,7 +72,7 @@ public final class ScenarioReader {
    * Reads the text of a scenario.
    *
    * @param source the name of the text in problem reports
-   * @param folder the folder that contains the cluster file
+   * @param folder the directory that contains the cluster file
    * @throws InputException if the scenario or its cluster file is invalid; contains all problems
    */
   public static Scenario read(String text, String source, Path folder) throws InputException {
@@ -83,7 +83,7 @@ public final class ScenarioReader {
    * Reads the text of a scenario.
    *
    * @param source the name of the text in problem reports
-   * @param folder the folder that contains the cluster file
+   * @param folder the directory that contains the cluster file
    * @param onWarning receives the parts of a CIB that have no effect
    * @throws InputException if the scenario or its cluster file is invalid; contains all problems
    */
@@ -194,7 +194,7 @@ public final class ScenarioReader {
       return readClusterFile(path, start);
     } catch (InputException e) {
       List<InputProblem> problems = new ArrayList<>(e.problems());
-      problemCollector.add(node, "the path of a cluster file without mistakes");
+      problemCollector.add(node, "the path of a valid cluster file");
       problems.addAll(problemCollector.problems());
       throw new InputException(problems);
     } catch (IOException e) {

@@ -32,14 +32,22 @@ enum SentenceParameter {
     }
   },
   ACTION(
-      "started|stopped|promoted|demoted|watched|probed",
+      "started|stopped|promoted|demoted|monitored|watched|probed",
       Map.of(
-              "started", "start",
-              "stopped", "stop",
-              "promoted", "promote",
-              "demoted", "demote",
-              "watched", "monitor",
-              "probed", "probe")
+              "started",
+              "start",
+              "stopped",
+              "stop",
+              "promoted",
+              "promote",
+              "demoted",
+              "demote",
+              "monitored",
+              "monitor",
+              "watched",
+              "monitor",
+              "probed",
+              "probe")
           ::get),
   /** Several actions as scenario files write them. */
   ACTIONS(".+", text -> text) {
@@ -60,12 +68,12 @@ enum SentenceParameter {
       "\\d+ (?:second|minute|hour|day)s?",
       text -> text.substring(0, text.indexOf(' ') + 2).replace(" ", "")),
   TIMES(
-      "once|twice|\\d+ times|whenever it is tried",
+      "once|twice|\\d+ times|every time|whenever it is tried",
       text ->
           switch (text) {
             case "once" -> "1";
             case "twice" -> "2";
-            case "whenever it is tried" -> "always";
+            case "every time", "whenever it is tried" -> "always";
             default -> text.substring(0, text.indexOf(' '));
           }),
   /** A map as scenario files write it, in braces. */

@@ -49,7 +49,7 @@ public final class ScenarioReport {
         heldCount
             + " of "
             + expectationCount
-            + " expectations hold in "
+            + " expectations passed in "
             + name
             + (otherProblems == 0 ? "" : ", but there are safety violations or errors"));
     return report.text.toString();
@@ -97,7 +97,7 @@ public final class ScenarioReport {
 
   private void writeRepetitions(int times) {
     if (times > 0) {
-      writeLine("(the same again, " + times + (times == 1 ? " time)" : " times)"));
+      writeLine("(repeated " + times + (times == 1 ? " time)" : " times)"));
       writeLine("");
     }
   }
@@ -114,10 +114,10 @@ public final class ScenarioReport {
   private void writeExpectationResults(StepReport step) {
     for (ExpectationResult expectationResult : step.expectationResults()) {
       writeLine(
-          (expectationResult.holds() ? "  holds: " : "  FAILS: ")
+          (expectationResult.holds() ? "  passed: " : "  FAILED: ")
               + expectationResult.expectation().description());
       if (expectationResult.actual() != null) {
-        writeLine("         " + expectationResult.actual());
+        writeLine("          " + expectationResult.actual());
       }
     }
     step.violations().forEach(violation -> writeLine("  SAFETY VIOLATION: " + violation));

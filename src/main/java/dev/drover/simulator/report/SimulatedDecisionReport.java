@@ -11,7 +11,7 @@ import dev.drover.simulator.preview.SimulatedDecision;
 public final class SimulatedDecisionReport {
   /** Describes a plan that cannot end. */
   public static final String DEADLOCK =
-      "The plan waits for itself: some of its actions can never begin";
+      "The transition is deadlocked: some of its actions can never start";
 
   private SimulatedDecisionReport() {}
 

@@ -31,7 +31,7 @@ public record TestResult(
     return steps.stream().allMatch(StepReport::holds);
   }
 
-  /** Returns the failures in their order; empty if the scenario holds. */
+  /** Returns the failures in their order; empty if the scenario passes. */
   public List<Failure> failures() {
     List<Failure> failures = new ArrayList<>();
     for (StepReport report : steps) {
@@ -52,12 +52,12 @@ public record TestResult(
           .violations()
           .forEach(
               violation ->
-                  failures.add(new Failure(line, happened, "a cluster that is safe", violation)));
+                  failures.add(new Failure(line, happened, "no safety violation", violation)));
       report
           .errors()
           .forEach(
               error ->
-                  failures.add(new Failure(line, happened, "a plan that comes to its end", error)));
+                  failures.add(new Failure(line, happened, "a transition that completes", error)));
     }
     return List.copyOf(failures);
   }

@@ -60,10 +60,7 @@ public sealed interface Expectation {
       implements Expectation {
     @Override
     public String description() {
-      return node
-          + " is "
-          + condition.label()
-          + (seenBy == null ? "" : " in the eyes of " + seenBy);
+      return node + " is " + condition.label() + (seenBy == null ? "" : " as seen by " + seenBy);
     }
   }
 
@@ -188,7 +185,7 @@ public sealed interface Expectation {
   record ReasonGiven(String subject, String reason) implements Expectation {
     @Override
     public String description() {
-      return "the reason given for " + subject + " speaks of \"" + reason + "\"";
+      return "the reason for " + subject + " contains \"" + reason + "\"";
     }
   }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Describes a cluster, the events that affect it and the expected results.
  *
- * @param name unique among the scenarios of a folder
+ * @param name unique among the scenarios of a directory
  * @param description what the scenario shows
  * @param cluster the cluster before the first step
  * @param quorumRule how quorum is determined until a step overrides it

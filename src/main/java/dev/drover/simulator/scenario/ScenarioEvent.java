@@ -67,7 +67,7 @@ public sealed interface ScenarioEvent
   record QuorumChanged(boolean quorate) implements ScenarioEvent {
     @Override
     public String description() {
-      return quorate ? "quorum is back" : "quorum is lost";
+      return quorate ? "quorum is regained" : "quorum is lost";
     }
   }
 
@@ -79,10 +79,10 @@ public sealed interface ScenarioEvent
   record NetworkSplits(List<List<String>> partitions) implements ScenarioEvent {
     @Override
     public String description() {
-      return "the network splits into "
+      return "the network separates "
           + partitions.stream()
               .map(partition -> String.join(" and ", partition))
-              .collect(Collectors.joining(" against "));
+              .collect(Collectors.joining(" from "));
     }
   }
 
@@ -283,7 +283,7 @@ public sealed interface ScenarioEvent
     record ServiceStartedManually(String resource, String node) implements AgentEvent {
       @Override
       public String description() {
-        return resource + " is started by hand" + describeNode(node);
+        return resource + " is started manually" + describeNode(node);
       }
     }
 
@@ -331,7 +331,7 @@ public sealed interface ScenarioEvent
     record FencingDeviceFails(String resource) implements AgentEvent {
       @Override
       public String description() {
-        return "fence device " + resource + " breaks";
+        return "fencing device " + resource + " fails";
       }
     }
 
@@ -341,7 +341,7 @@ public sealed interface ScenarioEvent
     record FencingDeviceHangs(String resource) implements AgentEvent {
       @Override
       public String description() {
-        return "fence device " + resource + " hangs";
+        return "fencing device " + resource + " hangs";
       }
     }
 
@@ -349,7 +349,7 @@ public sealed interface ScenarioEvent
     record FencingDeviceRepaired(String resource) implements AgentEvent {
       @Override
       public String description() {
-        return "fence device " + resource + " is mended";
+        return "fencing device " + resource + " is repaired";
       }
     }
 

@@ -48,14 +48,14 @@ public final class SiteFileWriter {
                     entry("min", DurationFormat.format(site.electionTimeout().min())),
                     entry("max", DurationFormat.format(site.electionTimeout().max())))),
             entry("resource-agents", fields(site.resourceAgents())));
-    // Renamed keys are omitted while they have their defaults, so that release 0.2.0 can read the
-    // file.
+    // Release 0.2.0 must be able to read the file, so renamed keys have their former names.
+    // They are omitted while they have their defaults.
     if (!site.timeouts().equals(SiteConfiguration.Timeouts.DEFAULT)) {
       fields.put(
-          "grace-periods",
+          "patience",
           orderedMap(
               entry("restart", DurationFormat.format(site.timeouts().restart())),
-              entry("hang", DurationFormat.format(site.timeouts().unresponsive())),
+              entry("standstill", DurationFormat.format(site.timeouts().unresponsive())),
               entry("boot", DurationFormat.format(site.timeouts().boot()))));
     }
     putUnlessEmpty(fields, "reach", site.networkCheckAddresses());
@@ -89,7 +89,7 @@ public final class SiteFileWriter {
             entry("init-scripts", agents.initScriptFolder().toString()));
     putUnlessEmpty(fields, "fence", agents.fenceAgentFolders());
     if (agents.maxConcurrent() != SiteConfiguration.ResourceAgents.DEFAULT.maxConcurrent()) {
-      fields.put("max-concurrent", agents.maxConcurrent());
+      fields.put("at-once", agents.maxConcurrent());
     }
     fields.put("watch", DurationFormat.format(agents.processCheckInterval()));
     return fields;

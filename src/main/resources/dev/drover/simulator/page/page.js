@@ -226,7 +226,7 @@ function shellWord(word) {
 /** Names the command that explains the end of a step, or the cluster in a file. */
 function whyCommand(subject, period, isComplete) {
   const step = hasTimes ? ['--at', String(period + 1)] : [];
-  const purpose = isComplete ? 'In a terminal: ' : 'For the whole reason, type in a terminal: ';
+  const purpose = isComplete ? 'In a terminal: ' : 'For the full reason, run: ';
   return element('p', {class: 'muted'}, purpose, element('code', {},
     ['drover', 'why', subject, ...data.whyArguments, ...step].map(shellWord).join(' ')));
 }
@@ -244,10 +244,10 @@ function explainAtEnd(period, name, nodeName) {
       ...(reasonOf(view) === undefined
         ? [element('p', {}, indexOf(view) === undefined
           ? `The cluster does not know ${name} at this time.`
-          : 'This page has no room for the reason, because the cluster is large.')]
+          : 'The reason is omitted, because the cluster is large.')]
         : explain(reasonOf(view), nodeName)),
     ]),
-    views.length === 0 && element('p', {}, 'No member is left that could decide.'),
+    views.length === 0 && element('p', {}, 'No member is left to decide.'),
     (hasTimes || !isComplete) && views.length > 0
       && whyCommand(subjectOf(views[0]), period, isComplete),
   ];
@@ -389,7 +389,7 @@ function addMarks(track, row, occurrences) {
   return taken;
 }
 
-/** Keeps the text of a cell beside the marks at its beginning. */
+/** Keeps the text of a cell next to the marks at its beginning. */
 function leaveRoom(cell, marks) {
   cell.style.paddingLeft = `${4 + MARK * (marks ?? 0)}px`;
 }
@@ -511,7 +511,7 @@ function addHeader() {
   const result = document.getElementById('result');
   if (results.length > 0) {
     result.append(element('p', {class: failed.length > 0 ? 'failed' : ''},
-      `${failed.length > 0 ? '✕' : '✓'} ${results.length - failed.length} of ${results.length} expectations hold`));
+      `${failed.length > 0 ? '✕' : '✓'} ${results.length - failed.length} of ${results.length} expectations passed`));
   }
   const items = [
     ...collect('problems').map((text) => element('span', {class: 'failed'}, text)),
@@ -527,7 +527,7 @@ function addHeader() {
   }
   document.getElementById('hint').append(
     'Click a bar, a gap or a mark to see why, or use the arrow keys and Enter.',
-    hasTimes ? ` Times count from ${data.clock}. Long waits are drawn shorter.` : '');
+    hasTimes ? ` Times are relative to ${data.clock}. Long waits are compressed.` : '');
 }
 
 function addEvents() {

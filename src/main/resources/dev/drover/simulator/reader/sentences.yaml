@@ -1,10 +1,10 @@
-# The sentences of feature files, and what they mean in a scenario file.
+# The Gherkin steps of feature files, and what they mean in a scenario file.
 #
 # `sentence` is a Cucumber expression. `setting` is a part of the scenario, `event` an event, and `expectation` an
-# expectation of a step. `$1` is the first parameter, `$text` the text below the sentence. The first sentence that matches
+# expectation of a step. `$1` is the first parameter, `$text` the text below the step. The first entry that matches
 # counts. `example` is in docs/reference/gherkin-steps.md.
 #
-# `when` and `then` are those of a whole step: as a setting `when` belongs to the first one, and an empty list gives a step
+# `when` and `then` are those of a scenario step: as a setting `when` belongs to the first one, and an empty list gives a step
 # without events or expectations.
 
 - setting: {cluster: $1}
@@ -17,8 +17,8 @@
   sentence: all members are up
   example: all members are up
 - setting: {start: unseen}
-  sentence: nothing is known of the nodes
-  example: nothing is known of the nodes
+  sentence: the state of the nodes is unknown
+  example: the state of the nodes is unknown
 - setting: {quorum: majority}
   sentence: quorum needs a majority
   example: quorum needs a majority
@@ -54,8 +54,8 @@
   sentence: node(s) {names} is/are shut down
   example: node "node1" is shut down
 - event: {confirmed-down: $1}
-  sentence: somebody confirms that node(s) {names} is/are off
-  example: somebody confirms that node "node1" is off
+  sentence: an operator confirms that node(s) {names} is/are off
+  example: an operator confirms that node "node1" is off
 - event: {standby: $1}
   sentence: node(s) {names} go(es) into standby
   example: node "node1" goes into standby
@@ -80,9 +80,9 @@
 - event: {reports: {node: $1, name: $2}}
   sentence: node(s) {names} no longer report(s) {string}
   example: node "node1" no longer reports "pingd"
-- event: {node-attributes: {node: $1, values: {$2: $3}}}
-  sentence: node(s) {names} is/are given {string} as {string}
-  example: node "node1" is given "rack" as "r2"
+- event: {node-attributes: {node: $2, values: {$1: $3}}}
+  sentence: attribute {string} of node(s) {names} is set to {string}
+  example: attribute "rack" of node "node1" is set to "r2"
 
 - event: {fails: {resource: $1, operation: monitor, on: $2, code: 7}}
   sentence: the monitor of {names} fails on {names}
@@ -92,7 +92,7 @@
   example: the start of "web" fails on "node1"
 - event: {fails: {resource: $2, operation: $1, on: $3, times: $4}}
   sentence: the {word} of {names} fails on {names} {times}
-  example: the stop of "web" fails on "node1" whenever it is tried
+  example: the stop of "web" fails on "node1" every time
 - event: {fails: {resource: $2, operation: $1, on: $3, times: $4, code: $5}}
   sentence: the {word} of {names} fails on {names} {times} with code {int}
   example: the start of "web" fails on "node1" 2 times with code 5
@@ -101,7 +101,7 @@
   example: the start of "web" fails on "node1" once with code 5 and says "no disk"
 - event: {fails: {resource: $2, operation: $1, times: $3}}
   sentence: the {word} of {names} fails everywhere {times}
-  example: the start of "web" fails everywhere whenever it is tried
+  example: the start of "web" fails everywhere every time
 - event: {fails: {resource: $2, operation: $1, times: $3, code: $4}}
   sentence: the {word} of {names} fails everywhere {times} with code {int}
   example: the start of "web" fails everywhere 3 times with code 5
@@ -110,28 +110,28 @@
   example: the monitor of "web" hangs on "node1"
 - event: {hangs: {resource: $2, operation: $1, on: $3, times: $4}}
   sentence: the {word} of {names} hangs on {names} {times}
-  example: the stop of "web" hangs on "node1" whenever it is tried
+  example: the stop of "web" hangs on "node1" every time
 - event: {hangs: {resource: $2, operation: $1, times: $3}}
   sentence: the {word} of {names} hangs everywhere {times}
   example: the start of "web" hangs everywhere 2 times
-- event: {mended: {resource: $2, operation: $1}}
+- event: {repaired: {resource: $2, operation: $1}}
   sentence: the {word} of {names} works again
   example: the stop of "web" works again
-- event: {mended: {resource: $2, operation: $1, on: $3}}
+- event: {repaired: {resource: $2, operation: $1, on: $3}}
   sentence: the {word} of {names} works again on {names}
   example: the stop of "web" works again on "node1"
-- event: {mended: $1}
+- event: {repaired: $1}
   sentence: "{names} work(s) again"
   example: '"web" works again'
 - event: {dies: $1}
-  sentence: "{names} die(s) without notice"
-  example: '"web" dies without notice'
+  sentence: "{names} die(s)"
+  example: '"web" dies'
 - event: {dies: {resource: $1, on: $2}}
-  sentence: "{names} die(s) without notice on {names}"
-  example: '"ntp" dies without notice on "node1"'
-- event: {started-by-hand: {resource: $1, on: $2}}
-  sentence: somebody starts {names} by hand on {names}
-  example: somebody starts "web" by hand on "node2"
+  sentence: "{names} die(s) on {names}"
+  example: '"ntp" dies on "node1"'
+- event: {started-manually: {resource: $1, on: $2}}
+  sentence: an operator starts {names} manually on {names}
+  example: an operator starts "web" manually on "node2"
 - event: {agent-sets: {resource: $2, operation: $1, name: $3, value: $4}}
   sentence: the {word} of {names} sets {string} to {string}
   example: the start of "web" sets "master-web" to "5"
@@ -154,25 +154,25 @@
   sentence: failures of {names} on {names} are cleaned up
   example: failures of "web" on "node1" are cleaned up
 
-- event: {fence-device-breaks: $1}
-  sentence: fence device(s) {names} break(s)
-  example: fence device "fence-node1" breaks
+- event: {fence-device-fails: $1}
+  sentence: fencing device(s) {names} fail(s)
+  example: fencing device "fence-node1" fails
 - event: {fence-device-hangs: $1}
-  sentence: fence device(s) {names} hang(s)
-  example: fence device "fence-node1" hangs
-- event: {fence-device-mended: $1}
-  sentence: fence device(s) {names} is/are mended
-  example: fence device "fence-node1" is mended
+  sentence: fencing device(s) {names} hang(s)
+  example: fencing device "fence-node1" hangs
+- event: {fence-device-repaired: $1}
+  sentence: fencing device(s) {names} is/are repaired
+  example: fencing device "fence-node1" is repaired
 
 - event: {network: {splits: [[$1], [$2]]}}
-  sentence: "{string} and {string} no longer hear each other"
-  example: '"node1" and "node2" no longer hear each other'
+  sentence: "{string} and {string} lose contact"
+  example: '"node1" and "node2" lose contact'
 - event: {network: {splits: [$1, $2]}}
-  sentence: the network splits into {names} against {names}
-  example: the network splits into "node1" and "node2" against "node3"
+  sentence: the network separates {names} from {names}
+  example: the network separates "node1" and "node2" from "node3"
 - event: {network: {splits: [$1, $2, $3]}}
-  sentence: the network splits into {names} against {names} against {names}
-  example: the network splits into "node1" against "node2" against "node3"
+  sentence: the network separates {names} from {names} from {names}
+  example: the network separates "node1" from "node2" from "node3"
 - event: {network: heals}
   sentence: the network heals
   example: the network heals
@@ -180,8 +180,8 @@
   sentence: quorum is lost
   example: quorum is lost
 - event: {quorum: regained}
-  sentence: quorum is back
-  example: quorum is back
+  sentence: quorum is regained
+  example: quorum is regained
 - event: {ticket: {name: $1, is: $2}}
   sentence: ticket {string} is {ticket}
   example: ticket "siteA" is granted
@@ -199,11 +199,11 @@
   example: 60 seconds pass
 
 - event: {cluster-options: {$1: $2}}
-  sentence: the cluster is given {string} as {string}
-  example: the cluster is given "no-quorum-policy" as "freeze"
-- event: {resource-options: {resource: $1, values: {$2: $3}}}
-  sentence: resource(s) {names} is/are given {string} as {string}
-  example: resource "web" is given "target-role" as "Stopped"
+  sentence: cluster option {string} is set to {string}
+  example: cluster option "no-quorum-policy" is set to "freeze"
+- event: {resource-options: {resource: $2, values: {$1: $3}}}
+  sentence: option {string} of resource(s) {names} is set to {string}
+  example: option "target-role" of resource "web" is set to "Stopped"
 - event: {add-constraint: $1}
   sentence: the constraint {map} is added
   example: 'the constraint {colocate: web, with: db, score: INFINITY} is added'
@@ -243,8 +243,8 @@
   sentence: node(s) {names} is/are {condition}
   example: node "node1" is in standby
 - expectation: {node: $1, is: $2, seen-by: $3}
-  sentence: node(s) {names} is/are {condition} in the eyes of {string}
-  example: node "node1" is unclean in the eyes of "node2"
+  sentence: node(s) {names} is/are {condition} as seen by {string}
+  example: node "node1" is unclean as seen by "node2"
 - expectation: {quorum: held}
   sentence: the cluster has quorum
   example: the cluster has quorum
@@ -271,8 +271,8 @@
   sentence: node {string} was fenced
   example: node "node1" was fenced
 - expectation: {happens: $2 $1 on $3}
-  sentence: "{string} got the notification {word} on {string}"
-  example: '"web" got the notification post-start on "node2"'
+  sentence: "{string} received the notification {word} on {string}"
+  example: '"web" received the notification post-start on "node2"'
 - expectation: {happens: nothing}
   sentence: nothing was done
   example: nothing was done
@@ -301,8 +301,8 @@
   sentence: "in this order: {actions}"
   example: 'in this order: fence node1, start db on node2, start web on node2'
 - expectation: {because: $1, says: $2}
-  sentence: the reason for {string} speaks of {string}
-  example: the reason for "fence node1" speaks of "no longer part of the cluster"
+  sentence: the reason for {string} contains {string}
+  example: the reason for "fence node1" contains "no longer part of the cluster"
 
 - expectation: {never-active-twice: $1}
   sentence: "{names} was/were never active twice"
@@ -330,5 +330,45 @@
   sentence: the cluster has settled
   example: the cluster has settled
 - expectation: $1
+  sentence: the expectation {map} is met
+  example: 'the expectation {runs: [web, db], on: node1, role: Started} is met'
+
+# The wording of release 0.2.0, which stays valid. A step without an example is not listed or suggested.
+- setting: {start: unseen}
+  sentence: nothing is known of the nodes
+- event: {confirmed-down: $1}
+  sentence: somebody confirms that node(s) {names} is/are off
+- event: {node-attributes: {node: $1, values: {$2: $3}}}
+  sentence: node(s) {names} is/are given {string} as {string}
+- event: {dies: $1}
+  sentence: "{names} die(s) without notice"
+- event: {dies: {resource: $1, on: $2}}
+  sentence: "{names} die(s) without notice on {names}"
+- event: {started-manually: {resource: $1, on: $2}}
+  sentence: somebody starts {names} by hand on {names}
+- event: {fence-device-fails: $1}
+  sentence: fence device(s) {names} break(s)
+- event: {fence-device-hangs: $1}
+  sentence: fence device(s) {names} hang(s)
+- event: {fence-device-repaired: $1}
+  sentence: fence device(s) {names} is/are mended
+- event: {network: {splits: [[$1], [$2]]}}
+  sentence: "{string} and {string} no longer hear each other"
+- event: {network: {splits: [$1, $2]}}
+  sentence: the network splits into {names} against {names}
+- event: {network: {splits: [$1, $2, $3]}}
+  sentence: the network splits into {names} against {names} against {names}
+- event: {quorum: regained}
+  sentence: quorum is back
+- event: {cluster-options: {$1: $2}}
+  sentence: the cluster is given {string} as {string}
+- event: {resource-options: {resource: $1, values: {$2: $3}}}
+  sentence: resource(s) {names} is/are given {string} as {string}
+- expectation: {node: $1, is: $2, seen-by: $3}
+  sentence: node(s) {names} is/are {condition} in the eyes of {string}
+- expectation: {happens: $2 $1 on $3}
+  sentence: "{string} got the notification {word} on {string}"
+- expectation: {because: $1, says: $2}
+  sentence: the reason for {string} speaks of {string}
+- expectation: $1
   sentence: the expectation {map} holds
-  example: 'the expectation {runs: [web, db], on: node1, role: Started} holds'

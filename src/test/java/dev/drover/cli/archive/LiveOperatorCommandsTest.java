@@ -173,14 +173,14 @@ class LiveOperatorCommandsTest {
     assertRun(0, "`db_password` of a is `secret-word`", "ann", "config show");
     for (String command :
         List.of("node standby a", "resource disable web", "resource cleanup web")) {
-      assertRun(1, "this needs the role `operate`", "rita", command);
+      assertRun(1, "this command requires the role `operate`", "rita", command);
     }
     for (String command :
         List.of(
             "cluster backup " + path("r.gz"),
             "config apply " + path("c.yaml"),
             "property set batch-limit=3")) {
-      assertRun(1, "this needs the role `administer`", "rita", command);
+      assertRun(1, "this command requires the role `administer`", "rita", command);
     }
     assertFalse(Files.exists(path("r.gz")));
   }
@@ -194,7 +194,8 @@ class LiveOperatorCommandsTest {
     assertRun(0, "otto", "ann", "events");
     assertRun(0, "done", "otto", "node maintenance a");
     assertRun(0, "done", "otto", "node maintenance --off a");
-    String rejected = "this needs the role `administer`, but the certificate of `otto` has";
+    String rejected =
+        "this command requires the role `administer`, but the certificate of `otto` has";
     assertRun(0, "applied", "otto", "node attribute a rack=r1");
     assertRun(1, rejected, "otto", "node attribute a terminate=true");
     assertRun(1, rejected, "otto", "attribute set a terminate true");

@@ -72,7 +72,8 @@ class RulesTrialProcessTest {
 
     RulesChanges none = loader.compareRules(snapshot, rules, state, losses, Instant.EPOCH);
     assertEquals(
-        "These rules decide the same as the present ones, now and if a node fails", none.text());
+        "These rules make the same decisions as the current ones, now and if a node fails",
+        none.text());
     assertFalse(none.isHarmful());
 
     rules = AddedRules.withShippedRules();

@@ -42,7 +42,7 @@ class ConfigurationChangeTest {
     @Override
     public ConfigurationText read() throws IOException {
       if (missingLeaders-- > 0) {
-        throw new IOException("the cluster has no leader at present");
+        throw new IOException("the cluster has no leader");
       }
       read = text;
       return new ConfigurationText("cluster.yaml", text);

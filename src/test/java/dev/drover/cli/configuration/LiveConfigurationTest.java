@@ -135,7 +135,7 @@ class LiveConfigurationTest {
         TestEnvironment.enabledUnitFile(cluster.site("a", PeerRole.MEMBER)), "signer.service");
     assertOutput(
         0,
-        "`systemctl disable signer` is needed on a",
+        "`systemctl disable signer` is required on a",
         "resource create signer service:signer --disabled");
     cluster.waitUntil(
         "the status says so",

@@ -33,7 +33,7 @@ class RulesNewCommandTest {
     assertTrue(out.toString().endsWith(", no problems\n"), err + "" + out);
     assertEquals(
         0, run("simulate", "--rules", folder.toString(), folder.toString()), out::toString);
-    assertEquals(7, out.toString().split("expectations hold in in-", -1).length - 1);
+    assertEquals(7, out.toString().split("expectations passed in in-", -1).length - 1);
   }
 
   @Test

@@ -102,8 +102,7 @@ class WhyCommandTest {
     assertEquals(0, why("db", file, "--output-as=json"), err::toString);
     JsonNode json = new ObjectMapper().readTree(out.toString());
     assertEquals(
-        "db runs on n2: the constraint `db-on-n1` keeps it away from n1.",
-        json.at("/sentence").asText());
+        "db runs on n2: the constraint `db-on-n1` bans it from n1.", json.at("/sentence").asText());
     assertEquals("50", json.at("/nodes/1/score").asText());
     assertTrue(out.toString().contains(file + ":10"), out::toString);
   }
@@ -115,7 +114,7 @@ class WhyCommandTest {
     assertTrue(
         out.toString()
             .startsWith(
-                "VIP2 does not run: pcmk1 is offline, and Peer, which must be apart, is on pcmk2."),
+                "VIP2 does not run: pcmk1 is offline, and it cannot share a node with Peer, which runs on pcmk2."),
         out::toString);
     assertTrue(out.toString().contains("(scenarios/validator-pair/cluster.yaml:"), out::toString);
     assertEquals(64, why("Ctz", scenario, "--at", "99"));

@@ -27,14 +27,14 @@ class WatchdogFencingTimeoutTest {
         new WatchdogFencingTimeout(Duration.ofSeconds(28), ""),
         WatchdogFencingTimeout.of("b", 25_000, Duration.ofSeconds(28)));
     assertEquals(
-        "`fencing-watchdog-timeout` is `27999` ms, expected 28000 or more: `b` is reset within 25000 ms after its lease expires, and a leader may grant leases for 3000 ms too long. Maybe `-1` is meant, which waits as long as necessary",
+        "`fencing-watchdog-timeout` is `27999` ms, expected 28000 or more: `b` is reset within 25000 ms after its lease expires, and a leader may grant leases for 3000 ms too long; hint: use `-1` to wait as long as necessary",
         rejectionReason(25_000, 27_999));
   }
 
   @Test
   void rejectsNodeWithoutWatchdog() {
     assertEquals(
-        "no fencing device can fence `b`, and it has no known watchdog. Maybe `watchdog` is missing in its site file",
+        "no fencing device can fence `b`, and it has no known watchdog; hint: set `watchdog` in its site file",
         rejectionReason(0, -1));
   }
 

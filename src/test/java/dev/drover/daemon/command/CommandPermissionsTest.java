@@ -120,7 +120,7 @@ class CommandPermissionsTest {
   @Test
   void rejectionNamesBothRoles() {
     assertEquals(
-        "this needs the role `administer`, but the certificate of `ann` has the role `read`\nMaybe an administrator can do it, or `drover cluster operator add` creates another certificate",
+        "this command requires the role `administer`, but the certificate of `ann` has the role `read`\nhint: ask an administrator, or create another certificate with `drover cluster operator add`",
         CommandPermissions.rejectionReason(
             ann(OperatorRole.READ), new CommandRequest(1, "bob", "policy-apply", Map.of())));
     assertNull(

@@ -3,6 +3,7 @@ package dev.drover.daemon.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.controller.state.ClusterStateMachine;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
@@ -43,7 +44,7 @@ class ConfigurationFormatterTest {
   private String format(String name, String text, ConfigurationOverride... configurationOverrides) {
     stateMachine.apply(1, new LogEntry.ConfigurationChange(-1, name, text, "ann", 0));
     stateMachine.apply(2, new LogEntry.OverrideChange(List.of(configurationOverrides), "ann", 0));
-    return ConfigurationCommandHandler.format(stateMachine.snapshot());
+    return ConfigurationCommandHandler.format(stateMachine.snapshot(), new ShowConfiguration(true));
   }
 
   @Test
@@ -66,7 +67,7 @@ class ConfigurationFormatterTest {
         YAML
             + """
 
-            # Beside this file, by commands:
+            # Overrides set by commands:
             # - web is moved to b
             # - web is banned from a
             # - db has a score of 5 for a
@@ -87,7 +88,7 @@ class ConfigurationFormatterTest {
     assertEquals(
         XML
             + """
-            <!-- Beside this file, by commands:
+            <!-- Overrides set by commands:
               `x` of a is `- -><evil/>`
               `y` of a is `-`
             -->""",

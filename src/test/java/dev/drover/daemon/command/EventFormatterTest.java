@@ -25,7 +25,7 @@ class EventFormatterTest {
     List<ClusterEvent> full = events(5000, ClusterStateMachine.MAX_EVENTS);
     List<String> lines = formatSince(4000, full);
     assertEquals(
-        "5000 1970-01-01T00:00:00Z lines before this were missed: the last 1000 are kept",
+        "5000 1970-01-01T00:00:00Z earlier events were missed: only the last 1000 are kept",
         lines.get(0));
     assertEquals("5000 1970-01-01T00:00:00Z line 5000", lines.get(1));
     assertEquals(ClusterStateMachine.MAX_EVENTS + 1, lines.size());

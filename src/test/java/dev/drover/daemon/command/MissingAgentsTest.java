@@ -88,7 +88,7 @@ class MissingAgentsTest {
     assertEquals(
         "`ocf:test:wbe` of `shop`, `web` is installed on no node: expected an agent that a node"
             + " has\n"
-            + "Maybe `ocf:test:web` is meant, or `--force`, where it is to be installed later",
+            + "hint: did you mean `ocf:test:web`?\nhint: use `--force` if you will install it later",
         missing.error());
     assertEquals(List.of(), missing.warnings());
   }

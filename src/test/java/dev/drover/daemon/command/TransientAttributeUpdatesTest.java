@@ -189,7 +189,7 @@ class TransientAttributeUpdatesTest {
               IllegalArgumentException.class,
               () -> attributeUpdates.set(leader, "a", "disk", big, dampening, () -> {}));
       assertEquals(
-          "the attributes of `a` would have more than `131072` bytes together",
+          "the attributes of `a` would have more than `131072` bytes in total",
           refused.getMessage());
     }
     set(null, DAMPENING);

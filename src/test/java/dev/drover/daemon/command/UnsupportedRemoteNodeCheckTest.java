@@ -27,7 +27,7 @@ class UnsupportedRemoteNodeCheckTest {
         "{primitive: far, agent: 'ocf:pacemaker:remote'}|`far` is a connection to a remote node",
         "{bundle: box, container: {engine: podman, image: i}, network: {ip-range-start: 192.0.2.9},"
             + " of: {primitive: web, agent: 'ocf:heartbeat:Dummy'}}"
-            + "|the resource in the bundle `box` runs on a node of its own"
+            + "|the resource in the bundle `box` runs on a guest node"
       },
       quoteCharacter = '"')
   void remoteAndGuestNodesAreRejected(String more, String why) {
@@ -35,7 +35,8 @@ class UnsupportedRemoteNodeCheckTest {
         String.valueOf(
             assertThrows(IllegalArgumentException.class, () -> checkResource(more)).getMessage());
     assertTrue(said.contains(why), said);
-    assertTrue(said.contains("Maybe run `drover agent` on that machine"), said);
+    assertTrue(
+        said.contains("hint: run `drover agent` on that machine to make it a worker node"), said);
   }
 
   @Test

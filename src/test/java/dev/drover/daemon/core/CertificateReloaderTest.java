@@ -36,7 +36,7 @@ class CertificateReloaderTest {
 
       cluster.renewCertificate("a");
       cluster.waitUntil(
-          "a logs it", () -> cluster.log().contains("the renewed certificate is used"));
+          "a logs it", () -> cluster.log().contains("loaded the renewed certificate"));
       X509Certificate after = presentedCertificate(cluster, a.addresses().get(0));
       assertNotEquals(before.getSerialNumber(), after.getSerialNumber());
       assertEquals(after, presentedCertificate(cluster, a.replicationAddress()));
@@ -50,7 +50,8 @@ class CertificateReloaderTest {
     try (TestCluster cluster = new TestCluster(folder, "a")) {
       cluster.start("a").applyConfiguration("cluster: ring\nnodes: [a]\n");
       Files.writeString(folder.resolve("a.pem"), "half of a");
-      cluster.waitUntil("a logs it", () -> cluster.log().contains("are not used: `"));
+      cluster.waitUntil(
+          "a logs it", () -> cluster.log().contains("ignoring the changed certificate files: `"));
       assertTrue(cluster.log().contains("a.pem`: expected"), cluster.log());
       assertEquals(0, cluster.sendCommand("config-show", Map.of()).exitCode());
     }

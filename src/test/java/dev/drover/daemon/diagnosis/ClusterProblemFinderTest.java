@@ -226,8 +226,8 @@ class ClusterProblemFinderTest {
     votes = new Votes(2, 3);
     others.put("w", node("w", false));
     assertProblems(
-        "ERROR w: w does not answer at 10.0.0.w:7800 and 10.1.0.w:7800 since 2026-02-28 22:00:00Z. $ ssh w systemctl start drover",
-        "WARNING cluster: Only 2 of 3 votes are present: if one more is lost, the cluster has no quorum. $ null");
+        "ERROR w: w has been unreachable at 10.0.0.w:7800 and 10.1.0.w:7800 since 2026-02-28 22:00:00Z. $ ssh w systemctl start drover",
+        "WARNING cluster: Only 2 of 3 votes are present: if one more is lost, the cluster loses quorum. $ null");
   }
 
   @Test
@@ -238,7 +238,7 @@ class ClusterProblemFinderTest {
         "WARNING b: b was shut down at 2026-02-28 22:00:00Z. $ ssh b systemctl start drover");
     fenced("b", FencingReportEntry.State.SUCCESSFUL, "");
     assertProblems(
-        "ERROR b: b was fenced, and has been away since 2026-02-28 22:00:00Z. $ ssh b systemctl start drover");
+        "ERROR b: b was fenced, and has been unreachable since 2026-02-28 22:00:00Z. $ ssh b systemctl start drover");
   }
 
   @Test
@@ -252,7 +252,7 @@ class ClusterProblemFinderTest {
                 new LinkState("10.0.0.2:7800", true, EARLIER),
                 new LinkState("[fd00::2]:7800", false, EARLIER))));
     assertProblems(
-        "WARNING b: The link with b at [fd00::2]:7800 is down since 2026-02-28 22:00:00Z. $ ping fd00::2");
+        "WARNING b: The link with b at [fd00::2]:7800 has been down since 2026-02-28 22:00:00Z. $ ping fd00::2");
   }
 
   @Test
@@ -279,7 +279,7 @@ class ClusterProblemFinderTest {
   void missingLeader() {
     leader = null;
     assertProblems(
-        "ERROR cluster: No member leads the cluster now: no service is started, moved or recovered. If that lasts, maybe something blocks 10.0.0.2:7801, where members vote. $ nc -zv 10.0.0.2 7801");
+        "ERROR cluster: The cluster has no leader: no service is started, moved or recovered. If this persists, check whether a firewall blocks the replication address 10.0.0.2:7801. $ nc -zv 10.0.0.2 7801");
   }
 
   @Test
@@ -288,7 +288,7 @@ class ClusterProblemFinderTest {
         new ReplicationState(
             "a", null, null, List.of(), replication.addresses(), List.of("b"), null);
     assertProblems(
-        "WARNING b: b is reachable, but gets no copy of the cluster's state: its vote is missing, maybe because something blocks 10.0.0.2:7801. $ nc -zv 10.0.0.2 7801");
+        "WARNING b: b is reachable, but does not receive the cluster state, so its vote is missing. Check whether a firewall blocks 10.0.0.2:7801. $ nc -zv 10.0.0.2 7801");
   }
 
   @Test
@@ -299,7 +299,7 @@ class ClusterProblemFinderTest {
     replication =
         replication(new UnopenedLog(UnopenedLog.Reason.NEW_CLUSTER, List.of("w"), ""), null);
     assertEquals(
-        "ERROR cluster: The cluster begins when all members have reached each other: w did not answer a yet. $ ssh w systemctl start drover",
+        "ERROR cluster: The cluster starts when all members have reached each other: w has not answered a yet. $ ssh w systemctl start drover",
         problems().get(0));
   }
 
@@ -320,7 +320,7 @@ class ClusterProblemFinderTest {
     replication =
         replication(new UnopenedLog(UnopenedLog.Reason.MAYBE_OUTDATED, List.of("b"), ""), null);
     assertEquals(
-        "ERROR cluster: a waits for b, which may have continued while a was off: until then, no service is started, moved or recovered. Only if you have checked that b is off, and it never returns, give up what only it knows. $ drover fence confirm --it-is-off --lose-what-only-it-knows b",
+        "ERROR cluster: a waits for b, which may have continued while a was off: until then, no service is started, moved or recovered. If b is off and will never return, you can continue without the changes that only it has. $ drover fence confirm --it-is-off --lose-what-only-it-knows b",
         problems().get(0));
   }
 
@@ -333,14 +333,14 @@ class ClusterProblemFinderTest {
                 UnopenedLog.Reason.DIFFERENT_ORIGIN, List.of("b"), "/var/lib/drover/log"),
             null);
     assertProblems(
-        "ERROR cluster: a and b have different copies of the cluster's state, maybe because one was restored: no service is started, moved or recovered. On the node with the wrong one, stop Drover, move the folder away, and start Drover. $ mv /var/lib/drover/log /var/lib/drover/log.wrong");
+        "ERROR cluster: a and b have different copies of the cluster state, possibly because one was restored: no service is started, moved or recovered. On the node with the wrong one, stop Drover, move the directory aside, and start Drover. $ mv /var/lib/drover/log /var/lib/drover/log.wrong");
     replication =
         replication(
             new UnopenedLog(
                 UnopenedLog.Reason.ADDRESS_UNAVAILABLE, List.of(), "10.0.0.1:7801 is in use"),
             null);
     assertProblems(
-        "ERROR cluster: a cannot take part in the replication: 10.0.0.1:7801 is in use. $ ssh a ss -ltnp");
+        "ERROR cluster: a cannot take part in replication: 10.0.0.1:7801 is in use. $ ssh a ss -ltnp");
   }
 
   @Test
@@ -351,7 +351,7 @@ class ClusterProblemFinderTest {
     others.put("b", node("b", false));
     replication = replication(null, "no contact with `b` since this machine was booted");
     assertEquals(
-        "ERROR cluster: There is no quorum (1 of 2 votes): no service is started, moved or recovered until b is back. a does not continue alone: no contact with b since this machine was booted. Only if you have checked that b is off, and it never returns, give up what only it knows. $ drover fence confirm --it-is-off --lose-what-only-it-knows b",
+        "ERROR cluster: There is no quorum (1 of 2 votes): no service is started, moved or recovered until b is back. a does not continue alone: no contact with b since this machine was booted. If b is off and will never return, you can continue without the changes that only it has. $ drover fence confirm --it-is-off --lose-what-only-it-knows b",
         problems().get(0));
     replication =
         new ReplicationState(
@@ -371,8 +371,8 @@ class ClusterProblemFinderTest {
   void votesThatDifferFromSiteFile() {
     votes = new Votes(3, 3, List.of("c"), List.of("w"));
     assertProblems(
-        "WARNING c: c has a vote, but is missing in the site file: add it there, or take its vote away if it is off for good. $ drover fence confirm --it-is-off c",
-        "WARNING w: w has no vote now: it gets one when its daemon has joined again. $ ssh w systemctl restart drover");
+        "WARNING c: c has a vote, but is missing from the site file: add it there, or remove its vote if it is permanently off. $ drover fence confirm --it-is-off c",
+        "WARNING w: w currently has no vote: it regains it when its daemon rejoins. $ ssh w systemctl restart drover");
   }
 
   @Test
@@ -382,54 +382,54 @@ class ClusterProblemFinderTest {
       others.put("x" + i, new OtherNode("x" + i, List.of(), List.of(down)));
     }
     assertProblems(
-        "ERROR cluster: 7 worker nodes do not answer: x1, x2, x3, x4 and 3 more. $ drover status --full");
+        "ERROR cluster: 7 worker nodes are unreachable: x1, x2, x3, x4 and 3 more. $ drover status --full");
     others.keySet().removeIf(name -> name.startsWith("x") && !name.equals("x5"));
     assertProblems(
-        "ERROR x5: x5 does not answer since 2026-02-28 22:00:00Z. $ ssh x5 systemctl start drover");
+        "ERROR x5: x5 has been unreachable since 2026-02-28 22:00:00Z. $ ssh x5 systemctl start drover");
   }
 
   @Test
   void certificateThatEndsSoon() {
     condition("b", Duration.ofDays(12), 20_000);
     assertProblems(
-        "WARNING b: The certificate of b ends in 12 days: from then on, no other node accepts its connections. $ drover cluster renew --node b FOLDER");
+        "WARNING b: The certificate of b expires in 12 days: from then on, no other node accepts its connections. $ drover cluster renew --node b DIR");
     condition("a", Duration.ofDays(14), 20_000);
     assertProblems(
-        "WARNING cluster: The certificate of a and b ends in 12 days: from then on, no other node accepts its connections. $ drover cluster renew FOLDER");
+        "WARNING cluster: The certificate of a and b expires in 12 days: from then on, no other node accepts its connections. $ drover cluster renew DIR");
     condition("a", Duration.ofDays(300), 20_000);
     condition("b", Duration.ofDays(-1), 20_000);
     assertProblems(
-        "ERROR b: The certificate of b has ended: no other node accepts its connections. $ drover cluster renew --node b FOLDER");
+        "ERROR b: The certificate of b has expired: no other node accepts its connections. $ drover cluster renew --node b DIR");
   }
 
   @Test
   void fullDisk() {
     condition("b", Duration.ofDays(100), 400);
     assertProblems(
-        "WARNING b: b has only 400 MB left for its data: its daemon ends when the disk is full. $ ssh b df -h /var/lib/drover");
+        "WARNING b: b has only 400 MB left for its data: its daemon exits when the disk is full. $ ssh b df -h /var/lib/drover");
   }
 
   @Test
   void unusedRules() {
-    rulesProblem = "3-score/a.drl:5: found `Nod`\nMaybe `Node` is meant";
+    rulesProblem = "3-score/a.drl:5: found `Nod`\nhint: did you mean `Node`?";
     assertProblems(
-        "ERROR cluster: The cluster's rules are not used: 3-score/a.drl:5: found `Nod`; Maybe `Node` is meant $ drover policy apply FOLDER");
+        "ERROR cluster: The cluster's rules are not in use: 3-score/a.drl:5: found `Nod`; hint: did you mean `Node`? $ drover policy apply DIR");
   }
 
   @Test
   void lostNodeThatIsNotFencedYet() {
     editStatus(status -> status.node("b").markLost());
     assertProblems(
-        "ERROR b: b is not fenced yet, because peer is no longer part of the cluster: its services start nowhere else until it is, or you have checked and confirmed that it is off. $ drover fence confirm --it-is-off b");
+        "ERROR b: b is not fenced yet, because peer is no longer part of the cluster: its services cannot start elsewhere until it is fenced, or you have checked and confirmed that it is off. $ drover fence confirm --it-is-off b");
     fenced("b", FencingReportEntry.State.FAILED, "the switch does not answer");
     assertProblems(
-        "ERROR b: b could not be fenced (the switch does not answer): its services start nowhere else until it is, or you have checked and confirmed that it is off. $ drover fence confirm --it-is-off b");
+        "ERROR b: b could not be fenced (the switch does not answer): its services cannot start elsewhere until it is fenced, or you have checked and confirmed that it is off. $ drover fence confirm --it-is-off b");
     fenced("b", FencingReportEntry.State.PENDING, "");
     assertProblems(
-        "ERROR b: b could not be fenced (the switch does not answer): its services start nowhere else until it is, or you have checked and confirmed that it is off. $ drover fence confirm --it-is-off b");
+        "ERROR b: b could not be fenced (the switch does not answer): its services cannot start elsewhere until it is fenced, or you have checked and confirmed that it is off. $ drover fence confirm --it-is-off b");
     fencing.remove(0);
     assertProblems(
-        "ERROR b: b is being fenced, because peer is no longer part of the cluster: then its services start elsewhere. $ null");
+        "ERROR b: b is being fenced, because peer is no longer part of the cluster: its services start elsewhere afterwards. $ null");
   }
 
   @Test
@@ -459,14 +459,14 @@ class ClusterProblemFinderTest {
     override(Kind.LOCATION, "web", "a", "INFINITY");
     override(Kind.LOCATION, "web", "b", "-INFINITY");
     assertProblems(
-        "WARNING web: web is tied to a for 5 hours: it returns there whenever it can. $ drover resource clear web",
+        "WARNING web: web is pinned to a for 5 hours: it moves back there whenever it can. $ drover resource clear web",
         "WARNING web: web is banned from b for 5 hours: it cannot run there if other nodes fail. $ drover resource clear web");
     overrides.replaceAll(override -> override.withEnd(NOW.plusSeconds(60)));
     assertProblems();
     overrides.clear();
     start(CONFIGURATION + "  - {id: cli-prefer-web, locate: web, on: a, score: INFINITY}\n");
     assertProblems(
-        "WARNING web: web is tied to a by `cli-prefer-web`: it returns there whenever it can. $ drover resource clear web");
+        "WARNING web: web is pinned to a by `cli-prefer-web`: it moves back there whenever it can. $ drover resource clear web");
   }
 
   @Test
@@ -514,7 +514,7 @@ class ClusterProblemFinderTest {
             state.status());
     carryOutDecisions();
     assertProblems(
-        "ERROR web: web was removed from the configuration, but may still run: it could not be stopped on a at 2026-02-28 22:00:00Z: cannot unmount /srv. Stop it there yourself, and then let the cluster forget it. $ drover resource cleanup web");
+        "ERROR web: web was removed from the configuration, but may still run: it could not be stopped on a at 2026-02-28 22:00:00Z: cannot unmount /srv. Stop it there yourself, and then clean it up. $ drover resource cleanup web");
   }
 
   @Test
@@ -523,7 +523,7 @@ class ClusterProblemFinderTest {
         CONFIGURATION
             + "  - {locate: web, on: a, score: -INFINITY, id: x}\n  - {locate: web, on: b, score: -INFINITY}\n");
     assertProblems(
-        "ERROR web: web does not run: the constraint `x` keeps it away from a, and the constraint `web-on-b` keeps it away from b. $ drover why web");
+        "ERROR web: web does not run: the constraint `x` bans it from a, and the constraint `web-on-b` bans it from b. $ drover why web");
     start(
         CONFIGURATION.replace("ocf:acme:web", "ocf:acme:web\n    options: {target-role: Stopped}"));
     assertProblems();
@@ -554,13 +554,13 @@ class ClusterProblemFinderTest {
     autostartedServices.put("a", Set.of("chrony.service"));
     autostartedServices.put("b", Set.of("chrony.service", "validator.service"));
     assertProblems(
-        "ERROR b: b starts Peer at boot by itself, even while it runs on another node. $ ssh b systemctl disable validator");
+        "ERROR b: b starts Peer at boot, even while it runs on another node. $ ssh b systemctl disable validator");
     autostartedServices.put("a", Set.of("haproxy.service", "removed.service"));
     autostartedServices.put("b", Set.of("signer.service", "shop"));
     assertProblems(
-        "ERROR a: a starts proxy at boot by itself, even while it runs on another node. $ ssh a systemctl disable haproxy",
-        "ERROR b: b starts shop at boot by itself, even while it runs on another node. $ ssh b 'docker update --restart=no $(docker ps --all --quiet --filter label=com.docker.compose.project=shop)'",
-        "ERROR b: b starts signer at boot by itself, even while it runs on another node. $ ssh b systemctl disable signer");
+        "ERROR a: a starts proxy at boot, even while it runs on another node. $ ssh a systemctl disable haproxy",
+        "ERROR b: b starts shop at boot, even while it runs on another node. $ ssh b 'docker update --restart=no $(docker ps --all --quiet --filter label=com.docker.compose.project=shop)'",
+        "ERROR b: b starts signer at boot, even while it runs on another node. $ ssh b systemctl disable signer");
   }
 
   @Test
@@ -605,7 +605,7 @@ class ClusterProblemFinderTest {
     replication = new ReplicationState("a", null, null, List.of(), Map.of(), List.of(), "b");
 
     assertTrue(
-        problems().get(0).contains("b has lost its copy of the cluster's state"),
+        problems().get(0).contains("b has lost its copy of the cluster state"),
         problems()::toString);
   }
 }

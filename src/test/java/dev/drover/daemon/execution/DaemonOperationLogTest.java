@@ -55,7 +55,7 @@ class DaemonOperationLogTest {
         List.of(
             "web on a: start: no access with *** [3.1.42]",
             "web on a: start: giving up [3.1.42]",
-            "web on a: start ended here (exit 1 after 120 ms) [3.1.42]"),
+            "web on a: start completed here (exit 1 after 120 ms) [3.1.42]"),
         logEnd("start", 1, "no access with sesame\n\n\tgiving up\n"));
   }
 

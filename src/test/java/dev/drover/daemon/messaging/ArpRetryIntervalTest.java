@@ -55,7 +55,7 @@ class ArpRetryIntervalTest {
     Files.writeString(setting, "often");
     retryInterval().limitTo(HEARTBEAT_INTERVAL, "ipv4", "eth0");
     assertEquals("often", Files.readString(setting));
-    assertTrue(log.toString().contains("Maybe set it with `sysctl`"), log.toString());
+    assertTrue(log.toString().contains("hint: set it with `sysctl`"), log.toString());
   }
 
   @Test

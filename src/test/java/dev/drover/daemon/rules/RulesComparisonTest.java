@@ -36,8 +36,8 @@ class RulesComparisonTest {
     assertEquals(
         """
         These rules change what the cluster does:
-          now: a fencing level of a names `swich-2`, which is no fencing device (maybe `switch-2` is meant)
-          now: a fencing level of a names `x`, which is no fencing device""",
+          now: a fencing level of a names `swich-2`, which is not a fencing device (did you mean `switch-2`?)
+          now: a fencing level of a names `x`, which is not a fencing device""",
         changes.text());
     assertTrue(changes.isHarmful());
   }

@@ -64,7 +64,7 @@ class RulesWithFallbackTest {
     assertSame(OTHER, decide(rules));
     hasStartedFailing = true;
     assertSame(OWN, decide(rules));
-    assertTrue(failures.get(0).contains("decides by the previous rules"), failures.get(0));
+    assertTrue(failures.get(0).contains("uses the previous rules"), failures.get(0));
   }
 
   @Test

@@ -42,7 +42,7 @@ class EndlessRulesTest {
       cluster.runFor(Duration.ofSeconds(1));
       cluster.succeed("policy-apply", rules);
       cluster.succeed("attribute-set", RACK);
-      cluster.awaitStatus("The cluster's rules are not used:");
+      cluster.awaitStatus("The cluster's rules are not in use:");
       assertTrue(cluster.status().replaceAll("\\s+", " ").contains(ENDLESS_RULE), cluster::status);
 
       cluster.machine("n1").services.kill("web");

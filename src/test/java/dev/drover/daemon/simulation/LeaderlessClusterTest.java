@@ -25,7 +25,7 @@ class LeaderlessClusterTest {
       cluster.boot("n1", "n2");
       awaitProblem(
           cluster,
-          "The cluster begins when all members have reached each other: n3 did not answer",
+          "The cluster starts when all members have reached each other: n3 has not answered",
           "ssh n3 systemctl start drover");
 
       cluster.boot("n3");
@@ -58,7 +58,7 @@ class LeaderlessClusterTest {
       cluster.cutPower("n1");
       awaitProblem(
           cluster,
-          "the switch is broken): its services start nowhere else until it is",
+          "the switch is broken): its services cannot start elsewhere until it is fenced",
           "drover fence confirm --it-is-off n1");
 
       assertEquals("", cluster.succeed("fence-confirm", Map.of("node", "n1")));

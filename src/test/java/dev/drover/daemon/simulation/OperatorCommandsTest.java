@@ -109,7 +109,7 @@ class OperatorCommandsTest {
 
       assertRefused(
           CommandResponse.INVALID,
-          "Maybe `web` is meant",
+          "hint: did you mean `web`?",
           cluster.send("cleanup", Map.of("resource", "wep")));
       cluster.succeed("cleanup", Map.of("resource", "web"));
       cluster.awaitIdle();
@@ -132,8 +132,7 @@ class OperatorCommandsTest {
 
       cluster.shutDown(cluster.awaitLeader());
 
-      String end =
-          "drover: web is no longer moved to or banned from n2, because that time has ended";
+      String end = "drover: web is no longer moved to or banned from n2, because that has expired";
       assertFalse(cluster.events().contains(end), cluster::events);
       cluster.await("the move has expired", () -> cluster.events().contains(end));
       assertFalse(cluster.status().contains("web is moved to n2"), cluster::status);
@@ -165,9 +164,9 @@ class OperatorCommandsTest {
       String answer = cluster.succeed("amend", MOVE_TO_N2);
       assertTrue(
           answer.endsWith(
-              "\n`web` does not move to `n2` for now: the constraint `cli-prefer-web` ties `web` to `n1`\nhint: `drover resource clear web` removes this obstacle"),
+              "\n`web` does not move to `n2` for now: the constraint `cli-prefer-web` pins `web` to `n1`\nhint: `drover resource clear web` removes this obstacle"),
           answer);
-      cluster.awaitStatus("web is tied to n1 by `cli-prefer-web`");
+      cluster.awaitStatus("web is pinned to n1 by `cli-prefer-web`");
 
       cluster.succeed("clear", Map.of("resource", "web"));
       assertEquals(
@@ -185,8 +184,8 @@ class OperatorCommandsTest {
       cluster.awaitLog("n2: fencing succeeded");
 
       CommandResponse refused = cluster.send("policy-apply", Map.of());
-      assertRefused(CommandResponse.UNAVAILABLE, "`n2` is unreachable: expected every", refused);
-      assertRefused(CommandResponse.UNAVAILABLE, "Maybe `--skip-missing` is meant", refused);
+      assertRefused(CommandResponse.UNAVAILABLE, "`n2` is unreachable, but every", refused);
+      assertRefused(CommandResponse.UNAVAILABLE, "hint: use `--skip-missing`", refused);
 
       cluster.succeed("policy-apply", Map.of("skip-missing", ""));
       assertTrue(cluster.events().contains(": applied the built-in rules"), cluster::events);

@@ -115,6 +115,9 @@ class ResponseCompatibilityTest {
     CommandResponse shown = send(new ShowConfiguration());
     assertEquals(cluster.configuration() + comment, shown.text());
     assertEquals(
+        shown.text().replace("Beside this file, by commands", "Overrides set by commands"),
+        send(new ShowConfiguration(true)).text());
+    assertEquals(
         new ConfigurationState(
             change.index(),
             comment.length(),
@@ -137,9 +140,12 @@ class ResponseCompatibilityTest {
     assertMatches("(?s).*\"problems\".*", send(new ShowStatus(true, false, true, null)));
     assertMatches("(\\d+ \\d{4}-\\S+Z [-!] .+\n?)+", send(new ShowEvents(0, true)));
 
+    assertMatches("(?s).*Leader: n\\d .*: follower.*", send(ShowStatus.full(false)));
+    assertMatches(
+        "(?s).*\"state\" : \"coordinates\".*", cluster.send("status", Map.of("as", "json")));
     Runnable restore = cluster.cutPower("n2");
     cluster.awaitLog("n1 continues alone");
-    cluster.awaitStatus("n2: not reached");
+    cluster.awaitStatus("n2: unreachable");
     assertMatches(
         "(?s).*\"state\" : \"not reached\".*", cluster.send("status", Map.of("as", "json")));
     restore.run();

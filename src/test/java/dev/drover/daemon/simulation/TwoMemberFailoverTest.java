@@ -134,7 +134,7 @@ class TwoMemberFailoverTest {
     try (ScriptedCluster cluster = startWithConflictingResources()) {
       cluster.breakFencing();
       Runnable endFault = cluster.begin(fault, "n1");
-      cluster.awaitLog("spare on n2: stop ended here");
+      cluster.awaitLog("spare on n2: stop completed here");
 
       endFault.run();
 

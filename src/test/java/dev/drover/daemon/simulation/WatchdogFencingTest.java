@@ -104,7 +104,7 @@ class WatchdogFencingTest {
       cluster.awaitLog("watchdog lease: no longer required", 3);
 
       cluster.assertLogged(
-          "fencing does not rely on the watchdog of", "watchdog lease: no longer required");
+          "fencing no longer relies on the watchdog of", "watchdog lease: no longer required");
     }
   }
 

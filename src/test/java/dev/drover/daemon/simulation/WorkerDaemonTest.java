@@ -63,7 +63,7 @@ class WorkerDaemonTest {
 
       cluster.machine("w1").killDaemonAndStartWithin(Duration.ofSeconds(1));
 
-      cluster.awaitLog("w1: the machine answers, its daemon has ended");
+      cluster.awaitLog("w1: the machine answers, its daemon has exited");
       cluster.awaitLog("w1: joined the cluster", joins + 1);
       cluster.assertFenced();
       assertTrue(cluster.isRunning("web", "w1"), cluster::log);

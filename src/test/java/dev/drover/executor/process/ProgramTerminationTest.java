@@ -126,7 +126,7 @@ class ProgramTerminationTest {
     }
     assertEquals(
         List.of(
-            "3 programs are waiting already",
+            "3 programs are already queued",
             "third CANCELLED",
             "first CANCELLED",
             "second",

@@ -118,7 +118,7 @@ class SystemdAgentTest {
         new OperationResult(
             4,
             1,
-            "systemd's start of `a.service` ended with the result `failed`. Maybe `journalctl -u a.service` says why"),
+            "systemd's start of `a.service` completed with the result `failed`; hint: see `journalctl -u a.service`"),
         TestPrograms.await(started).operationResult());
   }
 
@@ -129,7 +129,7 @@ class SystemdAgentTest {
     OperationResult result = runTask("a", "start");
     assertEquals(4, result.status());
     assertTrue(
-        result.reason().contains("ended with the result `" + jobResult + "`"), result.reason());
+        result.reason().contains("completed with the result `" + jobResult + "`"), result.reason());
   }
 
   @Test
@@ -147,8 +147,7 @@ class SystemdAgentTest {
         new OperationResult(
             4,
             1,
-            "`a.service` is `inactive` (dead) after its start. Maybe its service ends by itself and"
-                + " needs `RemainAfterExit=yes`"),
+            "`a.service` is `inactive` (dead) after its start; hint: set `RemainAfterExit=yes` if its process exits after the start"),
         runTask("a", "start"));
   }
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the requests, output and exit codes of the agents' tools. */
 class AgentToolsTest {
   private static final Map<String, String> AGENT_VARIABLES =
-      Map.of("OCF_RESOURCE_INSTANCE", "db:1", "DROVER_PATIENCE", "20");
+      Map.of("OCF_RESOURCE_INSTANCE", "db:1", "DROVER_TOOL_TIMEOUT", "20");
 
   @TempDir Path data;
   private AgentToolRunner toolRunner;
@@ -270,10 +270,11 @@ class AgentToolsTest {
         "crm_attribute: the value has several lines: expected one\n", toolExit.errorOutput());
   }
 
-  @Test
-  void reportsMissingResponseAndDeletesRequest() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"DROVER_TOOL_TIMEOUT", "DROVER_PATIENCE"})
+  void reportsMissingResponseAndDeletesRequest(String variable) throws Exception {
     toolRunner.stopResponding();
-    Map<String, String> variables = Map.of("DROVER_PATIENCE", "1");
+    Map<String, String> variables = Map.of(variable, "1");
     AgentToolRunner.ToolExit toolExit = toolRunner.run(variables, "crm_attribute", "-n", "x", "-G");
     assertEquals(124, toolExit.exitCode());
     assertEquals(

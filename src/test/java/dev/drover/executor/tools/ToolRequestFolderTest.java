@@ -153,7 +153,7 @@ class ToolRequestFolderTest {
     }
     await().atMost(TIMEOUT).until(() -> requests.size() == 100);
     assertEquals(
-        "69\n100 requests are waiting already\n", readResponse(writeRequest("bbbbbbbbbb", text)));
+        "69\n100 requests are already pending\n", readResponse(writeRequest("bbbbbbbbbb", text)));
     callbacks.get(0).accept(new AgentToolResponse(0, "1"));
     await().atMost(TIMEOUT).until(this::hasAnyResponse);
     writeRequest("cccccccccc", text);

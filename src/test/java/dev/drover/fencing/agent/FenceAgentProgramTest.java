@@ -68,7 +68,7 @@ class FenceAgentProgramTest {
         "`fence_test` failed with exit code 3 and without an error message",
         runOff(Map.of()).reason());
     installAgent("kill -9 $$");
-    assertEquals("`fence_test` was ended by signal 9", runOff(Map.of()).reason());
+    assertEquals("`fence_test` was terminated by signal 9", runOff(Map.of()).reason());
   }
 
   @Test

@@ -107,16 +107,16 @@ class FencingDeviceReaderTest {
                 "pcmk_hosts_list", "n1"));
     assertEquals(
         List.of(
-            "fencing device d, pcmk_action_limit: found `many`, expected a whole number",
-            "fencing device d, pcmk_delay_base: found `n2:late`, expected a node and a length of time, such as node1:5s",
-            "fencing device d, pcmk_delay_max: found `soon`, expected a length of time such as 30s, 5min or PT1H",
+            "fencing device d, pcmk_action_limit: found `many`, expected an integer",
+            "fencing device d, pcmk_delay_base: found `n2:late`, expected a node and a duration, such as node1:5s",
+            "fencing device d, pcmk_delay_max: found `soon`, expected a duration such as 30s, 5min or PT1H",
             "fencing device d, pcmk_host_check: found `static`, expected one of static-list,"
                 + " dynamic-list, status, none",
             "fencing device d, pcmk_host_map: found `n2`, expected a node and its port, such as"
                 + " node1:1",
             "fencing device d: found `pcmk_hosts_list`, expected a parameter of the cluster"
                 + System.lineSeparator()
-                + "Maybe `pcmk_host_list` is meant"),
+                + "hint: did you mean `pcmk_host_list`?"),
         parsedDevice.problems().stream().map(InputProblem::toString).sorted().toList());
     DeviceOptions options = parsedDevice.device().options();
     assertNull(options.hostCheck());

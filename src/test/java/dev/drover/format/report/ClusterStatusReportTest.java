@@ -75,12 +75,12 @@ class ClusterStatusReportTest {
           List.of(
               new ClusterStatusData.DaemonState(
                   "pcmk1",
-                  "follows, 1 of 2 links",
+                  "follower, 1 of 2 links",
                   null,
                   List.of(
                       new ClusterStatusData.LinkState("10.0.0.1:7800", true, now),
                       new ClusterStatusData.LinkState("10.1.0.1:7800", false, now))),
-              new ClusterStatusData.DaemonState("pcmk2", "coordinates", "0.1.0", List.of())),
+              new ClusterStatusData.DaemonState("pcmk2", "leader", "0.1.0", List.of())),
           List.of(),
           List.of(
               ClusterProblem.error(
@@ -152,8 +152,8 @@ class ClusterStatusReportTest {
           * reboot of pcmk1 pending: asked by pcmk2, since NOW
 
         Daemon Status:
-          * pcmk1: follows, 1 of 2 links; 10.1.0.1:7800 down since NOW
-          * pcmk2: coordinates (0.1.0)
+          * pcmk1: follower, 1 of 2 links; 10.1.0.1:7800 down since NOW
+          * pcmk2: leader (0.1.0)
         """,
         ClusterStatusReport.of(recorded.statusData(pending), Set.of()).replace(now, "NOW"));
   }

@@ -14,7 +14,7 @@ class ProblemReportTest {
     assertEquals(
         """
         2 problems:
-          * The certificate of pcmk1 ends in 12 days: from then on, no other node
+          * The certificate of pcmk1 expires in 12 days: from then on, no other node
             accepts its connections.
             $ %s
           * pcmk2 is being fenced.
@@ -24,7 +24,7 @@ class ProblemReportTest {
             List.of(
                 ClusterProblem.warning(
                     "pcmk1",
-                    "The certificate of pcmk1 ends in 12 days: from then on, no other node accepts its connections.",
+                    "The certificate of pcmk1 expires in 12 days: from then on, no other node accepts its connections.",
                     command),
                 ClusterProblem.error("pcmk2", "pcmk2 is being fenced.", null))));
   }

@@ -72,7 +72,7 @@ class LogIdentityTest {
     IOException truncated =
         assertThrows(IOException.class, () -> new LogFolder(root).readIdentity());
     assertTrue(
-        truncated.getMessage().contains("maybe the file is incomplete"), truncated.getMessage());
+        truncated.getMessage().contains("the file may be incomplete"), truncated.getMessage());
   }
 
   @Test

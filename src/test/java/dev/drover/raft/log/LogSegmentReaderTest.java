@@ -53,8 +53,8 @@ class LogSegmentReaderTest {
   void reportsWrongChecksumAsDamage() {
     byte[] corrupted = TWO.clone();
     corrupted[5] ^= 1;
-    assertDamaged("an entry does not fit its checksum", HEADER, ONE, corrupted, PREALLOCATED);
-    assertDamaged("an entry does not fit its checksum", HEADER, corrupted, ONE, PREALLOCATED);
+    assertDamaged("an entry does not match its checksum", HEADER, ONE, corrupted, PREALLOCATED);
+    assertDamaged("an entry does not match its checksum", HEADER, corrupted, ONE, PREALLOCATED);
   }
 
   @Test
@@ -62,7 +62,7 @@ class LogSegmentReaderTest {
     byte[] zeros = new byte[TWO.length];
     assertDamaged("an entry is missing before later ones", HEADER, ONE, zeros, ONE);
     byte[] part = Arrays.copyOf(Arrays.copyOf(TWO, 9), TWO.length);
-    assertDamaged("an entry does not fit its checksum", HEADER, part, ONE, PREALLOCATED);
+    assertDamaged("an entry does not match its checksum", HEADER, part, ONE, PREALLOCATED);
   }
 
   @Test

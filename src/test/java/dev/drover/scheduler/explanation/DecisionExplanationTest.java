@@ -209,7 +209,7 @@ class DecisionExplanationTest {
             .constraint("{id: away, locate: web, on: n2, score: -INFINITY}");
     story.assertWhy(
         "web",
-        "web does not run: it is banned from n1 by hand, and the constraint `away` keeps it away from n2.");
+        "web does not run: it is banned from n1 by a command, and the constraint `away` bans it from n2.");
     story.assertChanges(
         reference(Kind.CONSTRAINT, "web", "cli-ban-web-on-n1"),
         reference(Kind.CONSTRAINT, "web", "away"));
@@ -283,7 +283,7 @@ class DecisionExplanationTest {
     new Story()
         .options("fencing-max-attempts: 2")
         .resource("{primitive: power, agent: \"stonith:fence_xvm\"}")
-        .then("fence-device-breaks: power", "loses-power: n1")
+        .then("fence-device-fails: power", "loses-power: n1")
         .assertWhy(
             "web", "web does not run yet: n1 has to be fenced first, which has failed 2 times.");
   }
@@ -294,7 +294,7 @@ class DecisionExplanationTest {
         .options("fencing-max-attempts: 2")
         .resource("{primitive: power, agent: \"stonith:fence_xvm\"}")
         .then("standby: n2")
-        .then("fence-device-breaks: power", "loses-power: n1")
+        .then("fence-device-fails: power", "loses-power: n1")
         .assertWhy(
             "web",
             "web does not run: n1 has to be fenced, because peer is no longer part of the cluster, and n2 is in standby.");
@@ -341,10 +341,10 @@ class DecisionExplanationTest {
                 new ByteArrayInputStream(cib.getBytes(StandardCharsets.UTF_8)), "cib.xml"),
             Instant.ofEpochSecond(1_000_000));
     assertEquals(
-        "db does not run yet: its start on n1 has not ended yet.",
+        "db does not run yet: its start on n1 has not completed yet.",
         decision.explanation().explain("db").orElseThrow().sentence());
     assertEquals(
-        "web does not run yet: the start of db on n1 has not ended yet.",
+        "web does not run yet: the start of db on n1 has not completed yet.",
         decision.explanation().explain("web").orElseThrow().sentence());
   }
 
@@ -391,7 +391,7 @@ class DecisionExplanationTest {
         new Story()
             .options("fencing-enabled: false, node-health-strategy: migrate-on-red")
             .then("reports: {node: n1, name: \"#health-disk\", value: red}", "standby: n2");
-    story.assertWhy("web", "web does not run: n1 is in bad health, and n2 is in standby.");
+    story.assertWhy("web", "web does not run: n1 is unhealthy, and n2 is in standby.");
     story.assertWhy("n2", "n2 is in standby.");
   }
 
@@ -401,7 +401,8 @@ class DecisionExplanationTest {
         new Story()
             .web("options: {resource-stickiness: 100}")
             .constraint("{id: near, locate: web, on: n2, score: 50}");
-    story.assertWhy("web", "web runs on n2: its score there is the highest, 150 against 0 on n1.");
+    story.assertWhy(
+        "web", "web runs on n2: its score there is the highest, 150 compared with 0 on n1.");
     NodeSuitability node = story.explain("web").nodes().get(1);
     assertEquals(null, node.obstacle());
     assertEquals(
@@ -437,7 +438,7 @@ class DecisionExplanationTest {
     new Story()
         .options("fencing-max-attempts: 2")
         .resource("{primitive: power, agent: \"stonith:fence_xvm\"}")
-        .then("fence-device-breaks: power", "loses-power: n1")
+        .then("fence-device-fails: power", "loses-power: n1")
         .assertWhy(
             "n1",
             "n1 has to be fenced, because peer is no longer part of the cluster; that has failed 2 times.");

@@ -85,19 +85,19 @@ class MoveExplainerTest {
   @Test
   void constraintThatIsStronger() throws InputException {
     assertEquals(
-        "`site` does not move to `b` for now: the constraint `cli-prefer-web` ties `web` to `a`\nhint: `drover resource clear web` removes this obstacle",
+        "`site` does not move to `b` for now: the constraint `cli-prefer-web` pins `web` to `a`\nhint: `drover resource clear web` removes this obstacle",
         explain(
             CONFIGURATION + "  - {id: cli-prefer-web, locate: web, on: a, score: INFINITY}\n",
             "b",
             "INFINITY"));
     assertEquals(
-        "`site` does not move to `b` for now: the constraint `never` keeps it away from b",
+        "`site` does not move to `b` for now: the constraint `never` bans it from b",
         explain(
             CONFIGURATION + "  - {id: never, locate: ip, on: b, score: -INFINITY}\n",
             "b",
             "INFINITY"));
     assertEquals(
-        "`site` does not move to `b` for now: it is banned from b by hand\nhint: `drover resource clear ip` removes this obstacle",
+        "`site` does not move to `b` for now: it is banned from b by a command\nhint: `drover resource clear ip` removes this obstacle",
         explain(
             CONFIGURATION,
             "b",

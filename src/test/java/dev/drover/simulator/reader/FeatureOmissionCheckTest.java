@@ -56,7 +56,7 @@ class FeatureOmissionCheckTest {
   void errorSuggestsTheKeyword() {
     InputProblem error = errors("Feature: f\nScenario: s\nWehn quorum is lost\n" + STEPS).get(0);
     assertEquals("Wehn quorum is lost", error.found());
-    assertEquals("`When` is meant", error.suggestion());
+    assertEquals("did you mean `When`?", error.suggestion());
   }
 
   @Test

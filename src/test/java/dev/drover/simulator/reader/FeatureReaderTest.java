@@ -165,19 +165,19 @@ class FeatureReaderTest {
     assertEquals(
         """
         features/test.feature:5:15: found `nod1`, expected the name of a node
-        Maybe `node1` is meant
+        hint: did you mean `node1`?
         features/test.feature:6:36: found `ndoe2`, expected the name of a node
-        Maybe `node2` is meant""",
+        hint: did you mean `node2`?""",
         problems("When node \"nod1\" loses power", "Then \"web\" runs on \"node1\" and \"ndoe2\""));
     assertEquals(
         """
-        features/test.feature:5:10: found `node "node1" looses its power`, expected a sentence that `drover test --sentences` lists
-        Maybe `node "node1" loses power` is meant""",
+        features/test.feature:5:10: found `node "node1" looses its power`, expected a step that `drover test --steps` lists
+        hint: did you mean `node "node1" loses power`?""",
         problems("When node \"node1\" looses its power"));
     assertEquals(
         """
-        features/test.feature:5:38: found `node "node1" looses its power`, expected a sentence that `drover test --sentences` lists
-        Maybe `node "node1" loses power` is meant""",
+        features/test.feature:5:38: found `node "node1" looses its power`, expected a step that `drover test --steps` lists
+        hint: did you mean `node "node1" loses power`?""",
         problems("Given before the cluster starts, node \"node1\" looses its power"));
   }
 
@@ -203,7 +203,7 @@ class FeatureReaderTest {
     assertEquals(
         """
         features/test.feature:5: found `Whenn node "node1" loses power`, expected a line of a feature, such as `Scenario: …` or `When …`
-        Maybe `When` is meant""",
+        hint: did you mean `When`?""",
         problems("Whenn node \"node1\" loses power"));
   }
 

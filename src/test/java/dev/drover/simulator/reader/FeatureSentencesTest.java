@@ -49,6 +49,12 @@ class FeatureSentencesTest {
     assertEquals(List.of(), unknown);
   }
 
+  @Test
+  void everyStepOfSecondReleaseIsKnown() throws IOException {
+    List<String> steps = Files.readAllLines(Path.of("src/test/resources/formats/steps-2.txt"));
+    assertEquals(List.of(), steps.stream().filter(step -> !SENTENCES.isKnown(step)).toList());
+  }
+
   /** An earlier sentence that matches, too, would hide the later one. */
   @Test
   void everyExampleBelongsToItsOwnSentence() {
@@ -100,6 +106,9 @@ class FeatureSentencesTest {
         .properties()
         .forEach(
             event -> {
+              if (event.getValue().has("deprecated")) {
+                return;
+              }
               String name = SentenceKind.EVENT + " " + event.getKey();
               words.add(name);
               JsonNode fields = event.getValue().findValue("properties");

@@ -74,12 +74,12 @@ class ScenarioReaderTest {
                 "{node-attributes: {node: a, values: {rack: r1}}}",
                 "{fails: {resource: web, operation: start, on: a, code: 5, times: always}}",
                 "{hangs: {resource: web, operation: stop, times: 2}}",
-                "{mended: web}",
+                "{repaired: web}",
                 "{dies: {resource: web, on: a}}",
-                "{started-by-hand: {resource: web, on: b}}",
-                "{fence-device-breaks: f}",
+                "{started-manually: {resource: web, on: b}}",
+                "{fence-device-fails: f}",
                 "{fence-device-hangs: f}",
-                "{fence-device-mended: f}",
+                "{fence-device-repaired: f}",
                 "{quorum: lost}",
                 "{network: {splits: [[a, b], [c]]}}",
                 "{network: heals}",
@@ -116,12 +116,12 @@ class ScenarioReaderTest {
             "stop of web hangs, 2 times",
             "web works again",
             "web dies on a",
-            "web is started by hand on b",
-            "fence device f breaks",
-            "fence device f hangs",
-            "fence device f is mended",
+            "web is started manually on b",
+            "fencing device f fails",
+            "fencing device f hangs",
+            "fencing device f is repaired",
             "quorum is lost",
-            "the network splits into a and b against c",
+            "the network separates a and b from c",
             "the network heals",
             "ticket T is granted",
             "failures of everything are cleaned up",
@@ -142,7 +142,7 @@ class ScenarioReaderTest {
             "web runs on a and b",
             "web is Promoted on a",
             "web runs nowhere",
-            "a is unclean in the eyes of b",
+            "a is unclean as seen by b",
             "web is blocked",
             "web has failed 1 time on a",
             "the cluster does start web on a",
@@ -151,7 +151,7 @@ class ScenarioReaderTest {
             "the cluster does not stop web",
             "web is never active twice",
             "web and f are never on the same node",
-            "the reason given for start web on a speaks of \"quorum\"",
+            "the reason for start web on a contains \"quorum\"",
             "the partition of a has no quorum"),
         readExpectations(
             "{runs: web, on: [a, b]}",
@@ -245,21 +245,21 @@ class ScenarioReaderTest {
 
   @Test
   void reportsMistakesWithSuggestions() {
-    assertEquals("`loses-power` is meant", findProblem("{looses-power: a}", "").suggestion());
+    assertEquals("did you mean `loses-power`?", findProblem("{looses-power: a}", "").suggestion());
     assertEquals("d", findProblem("{loses-power: d}", "").found());
-    assertEquals("`web` is meant", findProblem("", "{stopped: wbe}").suggestion());
-    assertEquals("`start` is meant", findProblem("", "{happens: strat web}").suggestion());
+    assertEquals("did you mean `web`?", findProblem("", "{stopped: wbe}").suggestion());
+    assertEquals("did you mean `start`?", findProblem("", "{happens: strat web}").suggestion());
     assertEquals("the expectation runs without `on`", findProblem("", "{runs: web}").found());
-    assertEquals("`standby` is meant", findProblem("", "{node: a, is: stanby}").suggestion());
+    assertEquals("did you mean `standby`?", findProblem("", "{node: a, is: stanby}").suggestion());
     assertEquals(
-        "`no-quorum-policy` is meant",
+        "did you mean `no-quorum-policy`?",
         findProblem("{cluster-options: {no-quorum-polcy: stop}}", "").suggestion());
     assertEquals(
-        "the name of a fencing device", findProblem("{fence-device-breaks: web}", "").expected());
+        "the name of a fencing device", findProblem("{fence-device-fails: web}", "").expected());
     assertEquals("2 events", findProblem("{standby: a, unstandby: b}", "").found());
     assertEquals(
         "0", findProblem("{fails: {resource: web, operation: stop, code: 0}}", "").found());
-    assertEquals("`all` is meant", findProblem("{dies: al}", "").suggestion());
+    assertEquals("did you mean `all`?", findProblem("{dies: al}", "").suggestion());
     assertEquals(
         "each node in one partition only",
         findProblem("{network: {splits: [[a], [a, b]]}}", "").expected());

@@ -23,7 +23,7 @@ class ScenariosAsFeaturesTest {
   private static final Map<String, String> SETTINGS =
       Map.of(
           "start: online", "all members are up",
-          "start: unseen", "nothing is known of the nodes",
+          "start: unseen", "the state of the nodes is unknown",
           "quorum: majority", "quorum needs a majority",
           "quorum: two-node", "one of two members is enough for quorum",
           "quorum: given", "quorum is as the cluster file says");
@@ -109,6 +109,6 @@ class ScenariosAsFeaturesTest {
   }
 
   private static String expectation(YamlNode expectation) {
-    return "the expectation " + YamlNodes.toLine(expectation) + " holds";
+    return "the expectation " + YamlNodes.toLine(expectation) + " is met";
   }
 }

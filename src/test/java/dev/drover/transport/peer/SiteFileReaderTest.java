@@ -99,13 +99,16 @@ class SiteFileReaderTest {
   }
 
   @Test
-  void writesNoRenamedKeyForDefaults() throws InputException {
+  void writesNoKeyThatOlderReleasesReject() throws InputException {
     String text =
         SiteFileWriter.write(
             SiteFileReader.read(
                 "cluster: c\nnode: a\nrole: member\nmembers: {a: a}", "site.yaml", ETC));
     assertEquals(
-        List.of(), SiteFileReader.FORMER_KEYS.values().stream().filter(text::contains).toList());
+        List.of(),
+        SiteFileReader.FORMER_KEYS.values().stream()
+            .filter((text + SiteFileWriter.write(SITE))::contains)
+            .toList());
   }
 
   @Test

@@ -68,7 +68,7 @@ public final class ClusterFileCompatibilityCheck {
     if (ConfigurationTextReader.isCibName(name)) {
       if (CIB_TIME_ZONE.matcher(text).find()) {
         throw new IllegalArgumentException(
-            "%s: found a date with a time zone, but %s runs an earlier release that reads every date as UTC, or has not reported its release yet"
+            "%s: found a date with a time zone, but %s runs an older release that reads every date as UTC, or has not reported its release yet"
                 .formatted(name, String.join(", ", formerMembers)));
       }
       return;
@@ -76,21 +76,21 @@ public final class ClusterFileCompatibilityCheck {
     List<String> ineffectiveParts = findIneffectiveParts(name, text);
     if (!ineffectiveParts.isEmpty()) {
       throw new IllegalArgumentException(
-          "%s: found %s, but %s runs an earlier release that cannot read this, or has not reported its release yet%nMaybe leave it out, because it has no effect"
+          "%s: found %s, but %s runs an older release that cannot read this, or has not reported its release yet%nhint: remove it, because it has no effect"
               .formatted(
                   name, String.join(", ", ineffectiveParts), String.join(", ", formerMembers)));
     }
     List<InputProblem> recentWords = findRecentWords(name, text);
     if (!recentWords.isEmpty()) {
       throw new IllegalArgumentException(
-          "%s%n%s runs an earlier release, or has not reported its release yet"
+          "%s%n%s runs an older release, or has not reported its release yet"
               .formatted(
                   new InputException(recentWords).getMessage(), String.join(", ", formerMembers)));
     }
     Optional<String> newPart = findNewPart(configuration);
     if (newPart.isPresent()) {
       throw new IllegalArgumentException(
-          "%s: %s, but %s runs an earlier release that cannot read this, or has not reported its release yet%nMaybe apply a CIB: `drover config convert` creates one"
+          "%s: %s, but %s runs an older release that cannot read this, or has not reported its release yet%nhint: convert the file with `drover config convert`, and apply the CIB"
               .formatted(name, newPart.get(), String.join(", ", formerMembers)));
     }
   }
@@ -108,7 +108,7 @@ public final class ClusterFileCompatibilityCheck {
         && isClusterFileWithPowerCheck(name, configuration)
         && !isClusterFileWithPowerCheck(presentName, present)) {
       throw new IllegalArgumentException(
-          "%s: found the option `%s`, but %s runs an earlier release that cannot read it, or has not reported its release yet%nhint: start or update every member first"
+          "%s: found the option `%s`, but %s runs an older release that cannot read it, or has not reported its release yet%nhint: start or upgrade every member first"
               .formatted(name, POWER_CHECK, String.join(", ", formerMembers)));
     }
   }
@@ -127,7 +127,7 @@ public final class ClusterFileCompatibilityCheck {
     if (alias.isPresent()
         && findScalarAlias(present.configurationName(), present.configurationText()).isEmpty()) {
       throw new IllegalArgumentException(
-          "%s:%d: found an alias of a single value, but %s runs an earlier release that cannot read it, or has not reported its release yet%nhint: repeat the value, or start or update every member first"
+          "%s:%d: found an alias of a single value, but %s runs an older release that cannot read it, or has not reported its release yet%nhint: repeat the value, or start or upgrade every member first"
               .formatted(name, alias.get().line(), String.join(", ", formerMembers)));
     }
   }

@@ -30,7 +30,7 @@ public final class ParameterProblemFinder {
    * An unknown or missing parameter.
    *
    * @param parameter the name of the parameter if it is unknown; empty if one is missing
-   * @param suggestion a possible correction, without the word "Maybe"; null if there is none
+   * @param suggestion a possible correction, as the text of a hint; null if there is none
    */
   public record ParameterProblem(
       String resource,
@@ -72,7 +72,7 @@ public final class ParameterProblemFinder {
                 parameter,
                 parameter,
                 "a parameter of %s for %s".formatted(agent, resource.id()),
-                closest.map(match -> "`" + match + "` is meant").orElse(null)));
+                closest.map(SpellingSuggestion::didYouMean).orElse(null)));
       }
     }
     for (Parameter parameter : metadata.parameters()) {

@@ -37,11 +37,11 @@ final class CommandClientConnections implements ConnectionListener {
       long left = (end - System.nanoTime()) / 1_000_000;
       if (left <= 0) {
         throw new IOException(
-            "no member answers: "
+            "no member responds: "
                 + (connectProblems.isEmpty()
                     ? "none is reachable"
                     : String.join("; ", connectProblems.values()))
-                + "\nMaybe no daemon runs, or `--site` names another cluster");
+                + "\nhint: check that the daemons are running, and that `--site` names the right cluster");
       }
       try {
         wait(left);

@@ -76,7 +76,7 @@ final class NetworkSession implements AutoCloseable {
     try {
       if (!NodeConnections.send(
           connection, new ClusterMessage.CommandRequest(number, site.node(), verb, arguments))) {
-        throw new IOException(connection.peer().name() + " accepts no command at present");
+        throw new IOException(connection.peer().name() + " is not accepting commands");
       }
       return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {

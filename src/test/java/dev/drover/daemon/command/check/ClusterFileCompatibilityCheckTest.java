@@ -79,7 +79,7 @@ class ClusterFileCompatibilityCheckTest {
             .getMessage();
     assertTrue(
         rejection.startsWith(
-            "c.yaml: found the option `priority-fencing-power-check`, but b runs an earlier release"),
+            "c.yaml: found the option `priority-fencing-power-check`, but b runs an older release"),
         rejection);
     assertThrows(
         IllegalArgumentException.class,
@@ -115,7 +115,7 @@ class ClusterFileCompatibilityCheckTest {
             .getMessage();
     assertTrue(
         rejection.startsWith(
-            "c.yaml: found the score 0 of a, the empty `parameters` of g, the empty `parameters` of c, the empty `alerts`, but b runs an earlier release"),
+            "c.yaml: found the score 0 of a, the empty `parameters` of g, the empty `parameters` of c, the empty `alerts`, but b runs an older release"),
         rejection);
     versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, true));
     check.check("c.yaml", text, configuration);

@@ -50,7 +50,7 @@ class ParameterProblemFinderTest {
   @Test
   void findsUnknownAndMissingParameters() throws Exception {
     assertEquals(
-        List.of("cidr_netmsk: `cidr_netmask` is meant", "web without ip"),
+        List.of("cidr_netmsk: did you mean `cidr_netmask`?", "web without ip"),
         problems("ocf:x:y", "{cidr_netmsk: 24}", Set.of(), metadata(IP, NETMASK)));
     assertEquals(
         List.of(), problems("ocf:x:y", "{ip: 1.2.3.4, trace_ra: 1}", Set.of(), metadata(IP)));
@@ -59,7 +59,8 @@ class ParameterProblemFinderTest {
   @Test
   void misspeltParameterIsNotMissingToo() throws Exception {
     assertEquals(
-        List.of("ipp: `ip` is meant"), problems("ocf:x:y", "{ipp: 1}", Set.of(), metadata(IP)));
+        List.of("ipp: did you mean `ip`?"),
+        problems("ocf:x:y", "{ipp: 1}", Set.of(), metadata(IP)));
   }
 
   @Test

@@ -120,7 +120,7 @@ class CommandSocketTest {
 
     assertTrue(send("ann", "config-show").text().contains("secret-word"));
     assertTrue(send("rita", "config-show").text().contains("db_password: '***'"));
-    assertTrue(send("rita", "config-apply").text().startsWith("this needs the role"));
+    assertTrue(send("rita", "config-apply").text().startsWith("this command requires the role"));
 
     Path site =
         Files.writeString(
