@@ -2,7 +2,7 @@
 # and `packaging/drover` in an installation. They set `home` (the program's directory), `jar`, and `cache` (a directory for files
 # that can be created again).
 #
-# An archive of the loaded classes makes a start a third faster. The first command of a user who may write to `cache` creates
+# An archive of the loaded classes shortens the start. The first command of a user who may write to `cache` creates
 # it, and again after a change of Drover or Java. Other users start without it if it does not fit.
 # shellcheck shell=sh
 
@@ -66,25 +66,23 @@ is_archived() {
   [ -r "$archived" ] && read -r last <"$archived" && [ "$last" = "$(identity)" ]
 }
 
-# runs a command to find the classes that it needs, and archives them; without an archive a start is only slower. The exit
-# code 1 only means that the scenario failed
+# runs the daily commands to find the classes that they need, and archives them; without an archive a start is only slower
 dump() {
+  # shellcheck disable=SC2086 # options are words
+  set -- $quick -Ddrover.home="$home" -cp "$jar" dev.drover.cli.ClassArchiveTraining "$cache"
   if [ "$(major "$java")" -ge 25 ]; then
     # also contains linked classes
-    "$java" -XX:AOTCacheOutput="$archive.part" $quick -Ddrover.home="$home" -jar "$jar" "$@" || [ $? -eq 1 ]
+    "$java" -XX:AOTCacheOutput="$archive.part" "$@"
   else
-    "$java" -XX:DumpLoadedClassList="$archive.list" $quick -Ddrover.home="$home" -jar "$jar" "$@" ||
-      [ $? -eq 1 ] &&
+    "$java" -XX:DumpLoadedClassList="$archive.list" "$@" &&
       # a complete archive, because one based on Java's own archive leaves out classes of an old format, such as picocli
       "$java" -Xshare:dump -XX:SharedClassListFile="$archive.list" -XX:SharedArchiveFile="$archive.part" -jar "$jar"
   fi >/dev/null 2>&1 && [ -s "$archive.part" ] && mv -f "$archive.part" "$archive"
 }
 
 create_archive() {
-  # a simulation needs most classes that other commands need
-  sample=$home/scenarios/validator-pair/active-node-loses-power.yaml
   rm -f "$archive"
-  { [ -f "$sample" ] && dump simulate "$sample"; } || dump rules check || dump --version || :
+  dump || :
   rm -f "$archive.list" "$archive.part"
   identity >"$archived"
 }

@@ -29,6 +29,7 @@ import dev.drover.cli.status.QuorumCommand;
 import dev.drover.cli.status.StatusCommand;
 import java.io.PrintWriter;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ import picocli.CommandLine.Help;
 import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
@@ -96,11 +98,25 @@ public final class Drover implements Runnable {
   private static final Set<Class<?>> COMMANDS_ABOUT_OTHERS =
       Set.of(HelpCommand.class, GenerateCompletion.class, CompletionNamesCommand.class);
 
+  private static final Set<String> HELP_OPTIONS = Set.of("-h", "--help", "-V", "--version");
+
+  /** These are found without loading all other commands. */
+  private static final Map<String, Class<?>> COMMON_COMMANDS =
+      Map.of("simulate", SimulateCommand.class, "status", StatusCommand.class);
+
   @Spec private CommandSpec spec;
 
   /** Runs one command, and exits with its exit code. */
   public static void main(String[] args) {
+    if (args.length == 1 && args[0].equals("--version")) {
+      System.out.println(new Version().getVersion()[0]);
+      return;
+    }
     SchedulerLoader.preloadIfSimulating(args);
+    // Otherwise picocli searches all libraries for Groovy, and loads converters that no option
+    // needs.
+    System.setProperty("picocli.disable.closures", "true");
+    System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
     PrintWriter out = ColorWriter.open(System.out, 1);
     PrintWriter err = ColorWriter.open(System.err, 2);
     System.exit(run(out, err, args));
@@ -110,33 +126,62 @@ public final class Drover implements Runnable {
   public static int run(PrintWriter out, PrintWriter err, String... givenArgs) {
     boolean isSimulation = givenArgs.length > 0 && givenArgs[0].equals("simulate");
     String[] args = isSimulation ? givenArgs : PacemakerArguments.normalize(givenArgs);
-    Object onlyCommand = needsAllCommands(args) ? null : findCommand(args[0]);
+    Class<?> named = args.length == 0 ? null : findCommand(args[0]);
+    boolean showsHelp = Stream.of(args).anyMatch(HELP_OPTIONS::contains);
+    boolean runsAlone = named != null && !showsHelp;
     CommandLine command =
-        (onlyCommand == null
-                ? CommandGroup.install(new CommandLine(new Drover()))
-                : new CommandLine(onlyCommand).setCommandName("drover " + args[0]))
-            .setOut(out)
-            .setErr(err)
-            .setColorScheme(
-                Help.defaultColorScheme(out instanceof ColorWriter ? Help.Ansi.ON : Help.Ansi.OFF))
-            .setExecutionExceptionHandler(new ErrorReporter())
-            .setParameterExceptionHandler(
-                (error, parsedArgs) -> ErrorReporter.reportUsageError(error, args))
-            .setCaseInsensitiveEnumValuesAllowed(true)
-            .setUnmatchedOptionsArePositionalParams(
-                !isSimulation && PacemakerArguments.containNegativeScore(args))
-            .setUsageHelpAutoWidth(true);
+        runsAlone
+            ? new CommandLine(named).setCommandName("drover " + args[0])
+            : CommandGroup.install(
+                named != null || (showsHelp && args.length == 1)
+                    ? outline(named)
+                    : new CommandLine(new Drover()));
+    command
+        .setOut(out)
+        .setErr(err)
+        .setColorScheme(
+            Help.defaultColorScheme(out instanceof ColorWriter ? Help.Ansi.ON : Help.Ansi.OFF))
+        .setExecutionExceptionHandler(new ErrorReporter())
+        .setParameterExceptionHandler(
+            (error, parsedArgs) -> ErrorReporter.reportUsageError(error, args))
+        .setCaseInsensitiveEnumValuesAllowed(true)
+        .setUnmatchedOptionsArePositionalParams(
+            !isSimulation && PacemakerArguments.containNegativeScore(args))
+        .setUsageHelpAutoWidth(System.console() != null);
     try {
-      return command.execute(onlyCommand == null ? args : Arrays.copyOfRange(args, 1, args.length));
+      return command.execute(runsAlone ? Arrays.copyOfRange(args, 1, args.length) : args);
     } catch (Error error) {
       return ErrorReporter.report(error, command.getErr());
     }
   }
 
-  /** Returns whether the commands that are not run are needed, too: for help and version. */
-  private static boolean needsAllCommands(String... args) {
-    return args.length == 0
-        || Stream.of(args).anyMatch(Set.of("-h", "--help", "-V", "--version")::contains);
+  /**
+   * Creates the top command for help, in a fraction of the time that all commands take.
+   *
+   * @param complete the only command of which more than the name and the description is needed
+   */
+  private static CommandLine outline(@Nullable Class<?> complete) {
+    Command drover = Drover.class.getAnnotation(Command.class);
+    CommandSpec top =
+        describe(drover).versionProvider(new Version()).mixinStandardHelpOptions(true);
+    top.usageMessage()
+        .exitCodeListHeading(drover.exitCodeListHeading())
+        .exitCodeList(UsageMessageSpec.keyValuesMap(drover.exitCodeList()));
+    CommandLine command = new CommandLine(top);
+    if (complete != null) {
+      top.scopeType(drover.scope());
+      return command.addSubcommand(complete);
+    }
+    for (Class<?> type : drover.subcommands()) {
+      command.addSubcommand(describe(type.getAnnotation(Command.class)));
+    }
+    return command;
+  }
+
+  private static CommandSpec describe(Command command) {
+    CommandSpec spec = CommandSpec.create().name(command.name());
+    spec.usageMessage().header(command.header()).description(command.description());
+    return spec;
   }
 
   /**
@@ -144,15 +189,17 @@ public final class Drover implements Runnable {
    *
    * @return null if there is none with this name, or if it is about other commands
    */
-  private static @Nullable Object findCommand(String name) {
-    if (name.equals("simulate")) {
-      return new SimulateCommand();
+  private static @Nullable Class<?> findCommand(String name) {
+    Class<?> common = COMMON_COMMANDS.get(name);
+    if (common != null) {
+      return common;
     }
-    return Stream.of(Drover.class.getAnnotation(Command.class).subcommands())
-        .filter(type -> type.getAnnotation(Command.class).name().equals(name))
-        .filter(type -> !COMMANDS_ABOUT_OTHERS.contains(type))
-        .findFirst()
-        .orElse(null);
+    for (Class<?> type : Drover.class.getAnnotation(Command.class).subcommands()) {
+      if (type.getAnnotation(Command.class).name().equals(name)) {
+        return COMMANDS_ABOUT_OTHERS.contains(type) ? null : type;
+      }
+    }
+    return null;
   }
 
   @Override

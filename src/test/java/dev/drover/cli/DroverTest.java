@@ -40,6 +40,19 @@ class DroverTest {
     assertFalse(out.toString().contains("Commands:"), out::toString);
   }
 
+  /** {@code --help} creates only the commands that it shows, and {@code help} creates all. */
+  @ParameterizedTest
+  @ValueSource(strings = {"", "status", "resource", "resource disable", "cluster operator add"})
+  void helpOptionShowsTheSameAsHelpCommand(String command) {
+    assertEquals(0, run(("help " + command).split(" ")));
+    String expected = out.toString();
+    out.getBuffer().setLength(0);
+
+    assertEquals(0, run((command + " --help").strip().split(" ")));
+
+    assertEquals(expected, out.toString());
+  }
+
   @Test
   void everyCommandIsInExactlyOneGroup() {
     assertEquals(
