@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.configuration.edit.AlertChanges;
 import dev.drover.cli.configuration.edit.ClusterDocument;
 import dev.drover.cli.configuration.edit.InvalidWordsException;
@@ -14,26 +15,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Implements {@code drover alert}, which changes and lists the programs called for events. */
 @Command(
     name = "alert",
     description = "Manage the programs that are notified of events.",
     subcommands = AlertCommand.RecipientCommand.class)
-public final class AlertCommand implements Runnable {
+public final class AlertCommand extends CommandWithSubcommands {
   private static final String SECTION = "alerts";
-
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "expected a command such as `drover alert create`");
-  }
 
   @Command(
       name = "list",
@@ -153,14 +143,7 @@ public final class AlertCommand implements Runnable {
 
   /** Implements {@code drover alert recipient}. */
   @Command(name = "recipient", description = "Manage the recipients of an alert.")
-  static final class RecipientCommand implements Runnable {
-    @Spec private CommandSpec spec;
-
-    @Override
-    public void run() {
-      throw new ParameterException(
-          spec.commandLine(), "expected a command such as `drover alert recipient add`");
-    }
+  static final class RecipientCommand extends CommandWithSubcommands {
 
     @Command(
         name = "add",

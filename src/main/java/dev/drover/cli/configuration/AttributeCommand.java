@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.NodeName;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
@@ -14,22 +15,13 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Implements {@code drover attribute}, which shows and changes node attributes. */
 @Command(name = "attribute", description = "Show or set node attributes in a running cluster.")
-public final class AttributeCommand implements Runnable {
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "expected a command such as `drover attribute show`");
-  }
+public final class AttributeCommand extends CommandWithSubcommands {
 
   @Command(
       name = "set",

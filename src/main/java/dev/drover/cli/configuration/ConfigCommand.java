@@ -1,6 +1,7 @@
 package dev.drover.cli.configuration;
 
 import dev.drover.cli.common.CommandSender;
+import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.ConfigurationCheckpoints;
 import dev.drover.cli.common.ConfigurationCheckpoints.Checkpoint;
 import dev.drover.cli.common.Diagnostics;
@@ -27,29 +28,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Implements {@code drover config}, which shows and applies the cluster configuration. */
 @Command(
     name = "config",
     description = "Show, apply, compare or convert the configuration.",
     subcommands = {ConfigConvertCommand.class})
-public final class ConfigCommand implements Runnable {
+public final class ConfigCommand extends CommandWithSubcommands {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT)
           .withZone(ZoneId.systemDefault());
-
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "expected a command such as `drover config show`");
-  }
 
   @Command(
       name = "show",

@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.configuration.edit.ConstraintChanges;
 import dev.drover.cli.configuration.edit.InvalidWordsException;
 import dev.drover.cli.configuration.edit.LocationChanges;
@@ -11,24 +12,14 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Implements {@code drover constraint}, which adds, deletes and lists constraints. */
 @Command(
     name = "constraint",
     description = "Manage location, order and colocation constraints.",
     subcommands = ConstraintCommand.RuleCommand.class)
-public final class ConstraintCommand implements Runnable {
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "expected a command such as `drover constraint location`");
-  }
+public final class ConstraintCommand extends CommandWithSubcommands {
 
   @Command(
       name = "list",
@@ -217,14 +208,7 @@ public final class ConstraintCommand implements Runnable {
 
   /** Implements {@code drover constraint rule}. */
   @Command(name = "rule", description = "Delete rules of location constraints.")
-  static final class RuleCommand implements Runnable {
-    @Spec private CommandSpec spec;
-
-    @Override
-    public void run() {
-      throw new ParameterException(
-          spec.commandLine(), "expected a command such as `drover constraint rule delete`");
-    }
+  static final class RuleCommand extends CommandWithSubcommands {
 
     @Command(
         name = "delete",

@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.configuration.CleanupCommands.CleanupOptions;
 import dev.drover.format.InputException;
 import java.io.IOException;
@@ -7,21 +8,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Implements {@code failcount} of {@code drover resource} and {@code drover stonith}. */
 @Command(name = "failcount", description = "Show or reset the fail counts of resources.")
-public final class FailCountCommand implements Runnable {
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "expected a command such as `drover resource failcount show`");
-  }
+public final class FailCountCommand extends CommandWithSubcommands {
 
   @Command(
       name = "show",

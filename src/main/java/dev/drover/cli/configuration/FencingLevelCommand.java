@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.configuration.ConfigurationStore.ConfigurationText;
 import dev.drover.cli.configuration.edit.FencingLevelChanges;
@@ -17,28 +18,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Implements {@code drover stonith level}, which changes and lists fencing levels. */
 @Command(
     name = "level",
     description =
         "Manage fencing levels. The devices of a level fence a node together. If one of them fails, the next level is tried.")
-public final class FencingLevelCommand implements Runnable {
+public final class FencingLevelCommand extends CommandWithSubcommands {
   private static final String SECTION = "fencing";
   private static final String TARGET = "target";
   private static final String DEVICES = "stonith";
-
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "expected a command such as `drover stonith level add`");
-  }
 
   @Command(
       name = "config",

@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.configuration.edit.ResourceChanges;
 import dev.drover.cli.configuration.edit.ResourceTree;
 import dev.drover.format.InputException;
@@ -9,21 +10,11 @@ import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Implements {@code drover group} and {@code drover resource group}. */
 @Command(name = "group", description = "Manage groups: resources that run together, in order.")
-public final class GroupCommand implements Runnable {
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "expected a command such as `drover group add`");
-  }
+public final class GroupCommand extends CommandWithSubcommands {
 
   @Command(
       name = "list",

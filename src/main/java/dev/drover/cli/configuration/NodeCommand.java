@@ -10,21 +10,11 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Implements {@code drover node}, which sets standby and maintenance mode. */
 @Command(name = "node", description = "Manage standby, maintenance and attributes of nodes.")
-public final class NodeCommand extends NodeConfigurationCommands implements Runnable {
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "expected a command such as `drover node standby`");
-  }
+public final class NodeCommand extends NodeConfigurationCommands {
 
   @Command(
       name = "standby",

@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.configuration.edit.ClusterDocument;
 import dev.drover.cli.configuration.edit.SettingChanges;
 import dev.drover.cli.configuration.edit.SettingWords;
@@ -18,7 +19,7 @@ import picocli.CommandLine.Parameters;
 
 /** The commands below {@code drover node} that change or list configured nodes. */
 @Command
-public abstract class NodeConfigurationCommands {
+public abstract class NodeConfigurationCommands extends CommandWithSubcommands {
   private static final String SECTION = "nodes";
   private static final String ATTRIBUTES = "attributes";
   private static final String UTILIZATION = "utilization";

@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.ResourceName;
 import dev.drover.cli.configuration.edit.ResourceChanges;
 import dev.drover.format.InputException;
@@ -8,21 +9,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Implements {@code drover op} and {@code drover resource op}, which change operations. */
 @Command(name = "op", description = "Manage operations of resources, and their defaults.")
-public final class OperationCommand implements Runnable {
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "expected a command such as `drover op defaults`");
-  }
+public final class OperationCommand extends CommandWithSubcommands {
 
   @Command(
       name = "defaults",

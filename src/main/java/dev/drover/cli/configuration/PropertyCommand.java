@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.configuration.edit.ClusterDocument;
 import dev.drover.cli.configuration.edit.SettingWords;
 import dev.drover.controller.state.ConfigurationOverride;
@@ -13,24 +14,13 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Implements {@code drover property}, which changes and lists cluster options. */
 @Command(name = "property", description = "Set or list cluster options.")
-public final class PropertyCommand implements Runnable {
+public final class PropertyCommand extends CommandWithSubcommands {
   private static final String SECTION = "options";
-
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "expected a command such as `drover property set`");
-  }
 
   @Command(
       name = "list",

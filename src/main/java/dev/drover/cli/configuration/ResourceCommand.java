@@ -3,9 +3,6 @@ package dev.drover.cli.configuration;
 import dev.drover.cli.agents.ResourceAgentCommands;
 import dev.drover.cli.agents.ResourceDebugCommand;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Implements {@code drover resource}, which changes, lists, moves and bans resources. */
 @Command(
@@ -26,12 +23,4 @@ import picocli.CommandLine.Spec;
       ResourceAgentCommands.AgentsCommand.class,
       ResourceAgentCommands.DescribeCommand.class
     })
-public final class ResourceCommand extends ResourceConfigurationCommands implements Runnable {
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "expected a command such as `drover resource create`");
-  }
-}
+public final class ResourceCommand extends ResourceConfigurationCommands {}

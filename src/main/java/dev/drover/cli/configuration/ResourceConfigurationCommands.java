@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.ResourceName;
 import dev.drover.cli.common.ResourceNames;
 import dev.drover.cli.configuration.edit.AgentAdvice;
@@ -19,7 +20,7 @@ import picocli.CommandLine.Parameters;
 
 /** The commands below {@code drover resource} that change or list configured resources. */
 @Command
-public abstract class ResourceConfigurationCommands {
+public abstract class ResourceConfigurationCommands extends CommandWithSubcommands {
   private static final String[] SECTIONS = {"op", "meta", "clone", "promotable", "group", "bundle"};
 
   /** Lists resources. */

@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.configuration.edit.AgentAdvice;
 import dev.drover.cli.configuration.edit.ClusterDocument;
 import dev.drover.cli.configuration.edit.ResourceChanges;
@@ -19,7 +20,7 @@ import picocli.CommandLine.Parameters;
 
 /** The commands below {@code drover stonith} that change or list fencing devices. */
 @Command
-public abstract class StonithConfigurationCommands {
+public abstract class StonithConfigurationCommands extends CommandWithSubcommands {
   private static final String PREFIX = "stonith:";
 
   /** Lists fencing devices. */

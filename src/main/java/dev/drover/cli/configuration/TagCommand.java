@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.configuration.edit.ClusterDocument;
 import dev.drover.cli.configuration.edit.InvalidWordsException;
 import dev.drover.cli.configuration.edit.WordSections;
@@ -11,23 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Implements {@code drover tag}, which changes and lists names for several resources. */
 @Command(name = "tag", description = "Manage tags, which name several resources at once.")
-public final class TagCommand implements Runnable {
+public final class TagCommand extends CommandWithSubcommands {
   private static final String SECTION = "tags";
-
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "expected a command such as `drover tag create`");
-  }
 
   @Command(
       name = "list",

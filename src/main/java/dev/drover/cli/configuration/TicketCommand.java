@@ -1,28 +1,18 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Implements {@code drover ticket}, which gives tickets to a cluster and takes them away. */
 @Command(name = "ticket", description = "Grant or revoke tickets that resources depend on.")
-public final class TicketCommand implements Runnable {
+public final class TicketCommand extends CommandWithSubcommands {
   private static final String SECTION = "tickets";
-
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "expected a command such as `drover ticket grant`");
-  }
 
   @Command(
       name = "grant",

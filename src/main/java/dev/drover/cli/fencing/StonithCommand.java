@@ -12,9 +12,6 @@ import dev.drover.format.report.ClusterStatusReport.Part;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Implements {@code drover stonith}, which changes and lists fencing devices. */
 @Command(
@@ -30,14 +27,7 @@ import picocli.CommandLine.Spec;
       ResourceAgentCommands.StonithListCommand.class,
       ResourceAgentCommands.StonithDescribeCommand.class
     })
-public final class StonithCommand extends StonithConfigurationCommands implements Runnable {
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "expected a command such as `drover stonith create`");
-  }
+public final class StonithCommand extends StonithConfigurationCommands {
 
   @Command(
       name = "history",

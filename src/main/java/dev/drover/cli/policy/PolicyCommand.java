@@ -1,6 +1,7 @@
 package dev.drover.cli.policy;
 
 import dev.drover.cli.common.CommandSender;
+import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.RuleWarnings;
 import dev.drover.cli.common.SiteOption;
@@ -19,24 +20,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Implements {@code drover policy}, which replaces the rules of a running cluster. */
 @Command(name = "policy", description = "Deploy rules to a running cluster.")
-public final class PolicyCommand implements Runnable {
+public final class PolicyCommand extends CommandWithSubcommands {
   private static final int MAX_FILES = 1000;
-
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "expected a command such as `drover policy apply`");
-  }
 
   @Command(
       name = "apply",

@@ -3,6 +3,7 @@ package dev.drover.cli.setup;
 import dev.drover.cli.archive.BackupCommand;
 import dev.drover.cli.archive.ReportCommand;
 import dev.drover.cli.archive.RestoreCommand;
+import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.configuration.ClusterStartCommand;
 import dev.drover.cli.configuration.ClusterStopCommand;
@@ -44,17 +45,9 @@ import picocli.CommandLine.Spec;
       ClusterVerifyCommand.class,
       ClusterWaitCommand.class
     })
-public final class ClusterCommand implements Runnable {
+public final class ClusterCommand extends CommandWithSubcommands {
   /** The directory of the site file on every node. */
   static final String INSTALLATION_FOLDER = "/etc/drover";
-
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "expected a command such as `drover cluster init`");
-  }
 
   /** Implements {@code drover cluster init}, which creates certificates and site files. */
   @Command(

@@ -1,6 +1,7 @@
 package dev.drover.cli.setup;
 
 import dev.drover.cli.common.CommandSender;
+import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
@@ -20,22 +21,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Implements {@code drover cluster operator}, which creates certificates for people. */
 @Command(name = "operator", description = "Add or remove operators, each with a certificate.")
-final class ClusterOperatorCommand implements Runnable {
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "expected a command such as `drover cluster operator add`");
-  }
+final class ClusterOperatorCommand extends CommandWithSubcommands {
 
   @Command(
       name = "add",

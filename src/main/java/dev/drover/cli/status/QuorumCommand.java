@@ -1,25 +1,16 @@
 package dev.drover.cli.status;
 
+import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.format.InputException;
 import dev.drover.format.report.ClusterStatusReport.Part;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Implements {@code drover quorum}. */
 @Command(name = "quorum", description = "Show whether the cluster has quorum.")
-public final class QuorumCommand implements Runnable {
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "expected a command such as `drover quorum status`");
-  }
+public final class QuorumCommand extends CommandWithSubcommands {
 
   @Command(
       name = "status",
