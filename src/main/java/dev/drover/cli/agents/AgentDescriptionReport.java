@@ -124,14 +124,12 @@ final class AgentDescriptionReport {
               "parameters",
               parameters(agent),
               parameter -> {
-                json.startObject();
                 json.writeText("name", parameter.name());
                 json.writeBoolean("required", parameter.mustBeSet());
                 json.writeText("type", parameter.type());
                 json.writeText("default", parameter.defaultValue());
                 json.writeTextList("values", parameter.values());
                 json.writeText("description", parameter.description());
-                json.endObject();
               });
         });
   }

@@ -4,7 +4,7 @@ import dev.drover.cli.configuration.edit.ClusterDocument;
 import dev.drover.cli.configuration.edit.ResourceTree;
 import dev.drover.format.InputException;
 import dev.drover.format.report.ClusterStatusData.FailCountEntry;
-import dev.drover.format.report.JsonObjectWriter;
+import dev.drover.format.report.ClusterStatusJson;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.Score;
@@ -18,8 +18,6 @@ import java.util.Objects;
 
 /** Selects fail counts of resources, and writes them in the layout of {@code pcs}. */
 final class FailCountListing {
-  /** The version of the JSON output. */
-  private static final int FORMAT = 1;
 
   private final HistorySelection selection;
   private final List<FailCountEntry> entries;
@@ -90,20 +88,6 @@ final class FailCountListing {
   }
 
   String json() {
-    return JsonObjectWriter.toJsonWithInlineLists(
-        json -> {
-          json.writeNumber("format", FORMAT);
-          json.writeList(
-              "failures",
-              entries,
-              entry -> {
-                json.startObject();
-                json.writeText("node", entry.node());
-                json.writeText("resource", entry.resource());
-                json.writeText("count", entry.count().toString());
-                json.writeText("last", entry.last() == null ? null : entry.last().toString());
-                json.endObject();
-              });
-        });
+    return ClusterStatusJson.ofFailCounts(entries);
   }
 }

@@ -34,7 +34,6 @@ final class AssessmentJson {
   }
 
   private void write(NodeAssessment node) throws IOException {
-    json.startObject();
     json.writeText("id", node.id());
     json.writeText("name", node.name());
     json.writeText("kind", DecisionJson.toKebabCase(node.kind()));
@@ -58,11 +57,9 @@ final class AssessmentJson {
       json.writeTexts("leftRunning", left);
       json.writeText("awaited", DecisionJson.toKebabCase(node.leftRunningCondition()));
     }
-    json.endObject();
   }
 
   private void write(ResourceAssessment resource) throws IOException {
-    json.startObject();
     json.writeText("id", resource.id());
     json.writeText("name", resource.displayName());
     json.writeText("kind", DecisionJson.toKebabCase(resource.kind()));
@@ -88,7 +85,6 @@ final class AssessmentJson {
     if (resource.kind().isCollective()) {
       json.writeList("members", resource.members(), this::write);
     }
-    json.endObject();
   }
 
   private static List<String> flags(ResourceAssessment resource) {

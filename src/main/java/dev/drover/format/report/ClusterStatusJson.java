@@ -27,6 +27,15 @@ public final class ClusterStatusJson {
     return JsonObjectWriter.toJson(json -> new ClusterStatusJson(json).write(data));
   }
 
+  /** Writes only fail counts. */
+  public static String ofFailCounts(List<FailCountEntry> counts) {
+    return JsonObjectWriter.toJsonWithInlineLists(
+        json -> {
+          json.writeNumber("format", FORMAT);
+          json.writeList("failures", counts, new ClusterStatusJson(json)::write);
+        });
+  }
+
   /** Writes only what is wrong. */
   public static String ofProblems(List<ClusterProblem> problems) {
     return JsonObjectWriter.toJson(
@@ -60,16 +69,13 @@ public final class ClusterStatusJson {
   }
 
   private void write(ClusterProblem problem) throws IOException {
-    json.startObject();
     json.writeText("severity", DecisionJson.toKebabCase(problem.severity()));
     json.writeText("subject", problem.subject());
     json.writeText("sentence", problem.sentence());
     json.writeText("command", problem.command());
-    json.endObject();
   }
 
   private void write(FailedOperation failed) throws IOException {
-    json.startObject();
     json.writeText("node", failed.node());
     json.writeText("resource", failed.resource());
     json.writeText("operation", failed.operation().text());
@@ -79,20 +85,16 @@ public final class ClusterStatusJson {
     json.writeText(
         "exitReason", failed.result().reason().isEmpty() ? null : failed.result().reason());
     writeTime("at", failed.at());
-    json.endObject();
   }
 
   private void write(FailCountEntry count) throws IOException {
-    json.startObject();
     json.writeText("node", count.node());
     json.writeText("resource", count.resource());
     json.writeText("count", count.count().toString());
     writeTime("last", count.last());
-    json.endObject();
   }
 
   private void write(FencingReportEntry entry) throws IOException {
-    json.startObject();
     json.writeText("target", entry.target());
     json.writeText("action", entry.action());
     json.writeText("state", DecisionJson.toKebabCase(entry.state()));
@@ -100,26 +102,21 @@ public final class ClusterStatusJson {
     json.writeText("device", entry.device());
     writeTime("at", entry.at());
     json.writeText("detail", entry.detail().isEmpty() ? null : entry.detail());
-    json.endObject();
   }
 
   private void write(ClusterStatusData.DaemonState daemon) throws IOException {
-    json.startObject();
     json.writeText("node", daemon.node());
     json.writeText("state", daemon.state());
     json.writeText("version", daemon.version());
     if (!daemon.links().isEmpty()) {
       json.writeList("links", daemon.links(), this::write);
     }
-    json.endObject();
   }
 
   private void write(ClusterStatusData.LinkState link) throws IOException {
-    json.startObject();
     json.writeText("address", link.address());
     json.writeText("state", link.isUp() ? "up" : "down");
     writeTime("since", link.since());
-    json.endObject();
   }
 
   /** Writes a time in UTC, in ISO 8601 format. */

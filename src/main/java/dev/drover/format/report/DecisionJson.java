@@ -103,7 +103,6 @@ public final class DecisionJson {
   }
 
   private void write(PlannedChange change) throws IOException {
-    json.startObject();
     if (change instanceof PlannedChange.NodeChange node) {
       json.writeText("node", node.node());
       json.writeText("change", toKebabCase(node.kind()));
@@ -119,11 +118,9 @@ public final class DecisionJson {
       json.writeBoolean("blocked", resource.blocked());
     }
     json.writeText("reason", change.reason());
-    json.endObject();
   }
 
   private void write(Action action, List<Integer> inputs) throws IOException {
-    json.startObject();
     json.writeNumber("id", action.id());
     json.writeText("key", action.key());
     json.writeText("kind", toKebabCase(action.kind()));
@@ -139,34 +136,27 @@ public final class DecisionJson {
     json.writeText("reason", action.reason());
     json.writeTexts("parameters", action.parameters());
     json.writeNumbers("after", inputs);
-    json.endObject();
   }
 
   private void write(ExecutedAction executed) throws IOException {
-    json.startObject();
     json.writeNumber("action", executed.action().id());
     json.writeText("key", executed.action().key());
     json.writeText("node", executed.action().node());
     json.writeBoolean("failed", executed.failed());
     json.writeNumber("exitCode", executed.exitCode());
-    json.endObject();
   }
 
   private void write(AllocationScore score) throws IOException {
-    json.startObject();
     json.writeText("step", score.step());
     json.writeText("resource", score.resource());
     json.writeText("node", score.node().isEmpty() ? null : score.node());
     json.writeText("score", score.score().toString());
-    json.endObject();
   }
 
   private void write(Derivation derivation) throws IOException {
-    json.startObject();
     json.writeText("fact", derivation.fact());
     json.writeText("rule", derivation.rule());
     json.writeTexts("from", derivation.sourceFacts());
-    json.endObject();
   }
 
   /** Converts the name of a constant: {@code SHUT_DOWN} becomes {@code shut-down}. */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes members of JSON objects, and omits null texts and empty lists or maps. */
 public final class JsonObjectWriter {
-  /** Writes one element of a list. */
+  /** Writes one element of a list; of an object, only its members. */
   public interface ElementWriter<T> {
     void write(T element) throws IOException;
   }
@@ -65,7 +65,7 @@ public final class JsonObjectWriter {
     try (JsonGenerator generator =
         new JsonFactory().createGenerator(text).setPrettyPrinter(layout)) {
       JsonObjectWriter json = new JsonObjectWriter(generator);
-      json.startObject();
+      generator.writeStartObject();
       members.write(json);
       json.endObject();
     } catch (IOException problem) {
@@ -74,10 +74,6 @@ public final class JsonObjectWriter {
     return CONTROL_CHARACTER
         .matcher(text.append('\n').toString())
         .replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)));
-  }
-
-  public void startObject() throws IOException {
-    out.writeStartObject();
   }
 
   public void startObject(String name) throws IOException {
@@ -110,7 +106,7 @@ public final class JsonObjectWriter {
 
   /** Writes a list of texts, even if it is empty. */
   public void writeTextList(String name, List<String> values) throws IOException {
-    writeList(name, values, out::writeString);
+    writeArray(name, values, out::writeString);
   }
 
   void writeTexts(String name, Map<String, String> values) throws IOException {
@@ -125,7 +121,7 @@ public final class JsonObjectWriter {
 
   void writeNumbers(String name, List<Integer> values) throws IOException {
     if (!values.isEmpty()) {
-      writeList(name, values, out::writeNumber);
+      writeArray(name, values, out::writeNumber);
     }
   }
 
@@ -153,8 +149,20 @@ public final class JsonObjectWriter {
     }
   }
 
-  /** Writes a list, even if it is empty. */
-  public <T> void writeList(String name, List<T> elements, ElementWriter<T> writer)
+  /** Writes a list of objects, even if it is empty. */
+  public <T> void writeList(String name, List<T> objects, ElementWriter<T> members)
+      throws IOException {
+    writeArray(
+        name,
+        objects,
+        object -> {
+          out.writeStartObject();
+          members.write(object);
+          out.writeEndObject();
+        });
+  }
+
+  private <T> void writeArray(String name, List<T> elements, ElementWriter<T> writer)
       throws IOException {
     out.writeArrayFieldStart(name);
     for (T element : elements) {

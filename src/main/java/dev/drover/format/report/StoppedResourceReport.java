@@ -49,12 +49,10 @@ public final class StoppedResourceReport {
           "notRunning",
           stopped,
           resource -> {
-            json.startObject();
             json.writeText("resource", resource.resource());
             json.writeText("name", resource.name());
             json.writeText("sentence", resource.sentence());
             json.writeBoolean("isStarting", resource.isStarting());
-            json.endObject();
           });
     }
   }

@@ -165,16 +165,12 @@ public final class SubjectExplanationReport {
     }
 
     private void writeChange(List<StateReference> together) throws IOException {
-      json.startObject();
       json.writeList("parts", together, this::writeReference);
-      json.endObject();
     }
 
     private void writeReference(StateReference reference) throws IOException {
-      json.startObject();
       json.writeText("text", describe(reference));
       writeMembers(reference);
-      json.endObject();
     }
 
     private void writeMembers(StateReference reference) throws IOException {
@@ -186,7 +182,6 @@ public final class SubjectExplanationReport {
     }
 
     private void write(NodeSuitability node) throws IOException {
-      json.startObject();
       json.writeText("node", node.node());
       json.writeBoolean("possible", node.obstacle() == null);
       json.writeText("obstacle", node.obstacle());
@@ -195,25 +190,20 @@ public final class SubjectExplanationReport {
       json.writeText(
           "promotionScore",
           node.promotionScore() == null ? null : node.promotionScore().toString());
-      json.endObject();
     }
 
     private void write(ScorePart part) throws IOException {
-      json.startObject();
       json.writeText("name", part.name());
       json.writeText("score", part.score().toString());
-      json.endObject();
     }
 
     private void write(Cause cause) throws IOException {
-      json.startObject();
       json.writeText("text", cause.text());
       StateReference reference = cause.reference();
       if (reference != null) {
         writeMembers(reference);
       }
       json.writeList("causes", cause.causes(), this::write);
-      json.endObject();
     }
   }
 }

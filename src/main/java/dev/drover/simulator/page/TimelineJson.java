@@ -53,15 +53,12 @@ final class TimelineJson {
         "explanations",
         explanations.explanations(),
         listed -> {
-          json.startObject();
           SubjectExplanationReport.writeMembers(json, listed.explanation(), source.positions());
           json.writeBoolean("brief", listed.isBrief());
-          json.endObject();
         });
   }
 
   private void write(Period period) throws IOException {
-    json.startObject();
     json.writeText("title", period.title());
     json.writeNumber("from", period.from());
     json.writeNumber("to", period.to());
@@ -69,14 +66,12 @@ final class TimelineJson {
     json.writeList("expectations", period.expectationResults(), this::write);
     json.writeTextList("problems", period.problems());
     json.writeTextList("notes", period.notes());
-    json.endObject();
   }
 
   private void write(View view) throws IOException {
     Map<String, Map<String, String>> instances = findInstances(view.decision().assessment());
     Set<String> explained = new LinkedHashSet<>(subjects);
     instances.values().forEach(each -> explained.addAll(each.values()));
-    json.startObject();
     json.writeTextList("members", view.members());
     json.startObject("instances");
     for (Map.Entry<String, Map<String, String>> node : instances.entrySet()) {
@@ -94,7 +89,6 @@ final class TimelineJson {
         json.writeNumber(subject, explanation);
       }
     }
-    json.endObject();
     json.endObject();
   }
 
@@ -118,31 +112,24 @@ final class TimelineJson {
   }
 
   private void write(ExpectationResult result) throws IOException {
-    json.startObject();
     json.writeText("text", result.expectation().description());
     json.writeText("instead", result.actual());
-    json.endObject();
   }
 
   private void write(NodeRow node) throws IOException {
-    json.startObject();
     json.writeText("name", node.name());
     json.writeList("states", node.states(), this::write);
     json.writeList("services", node.services(), this::write);
-    json.endObject();
   }
 
   private void write(ServiceRow service) throws IOException {
-    json.startObject();
     json.writeText("name", service.name());
     json.writeText("group", service.group());
     json.writeBoolean("isFencingDevice", service.isFencingDevice());
     json.writeList("roles", service.roles(), this::write);
-    json.endObject();
   }
 
   private void write(Span span) throws IOException {
-    json.startObject();
     json.writeNumber("period", span.period());
     json.writeNumber("from", span.from());
     Long to = span.to();
@@ -151,11 +138,9 @@ final class TimelineJson {
     }
     json.writeText("state", span.state());
     json.writeText("cause", span.cause());
-    json.endObject();
   }
 
   private void write(Occurrence occurrence) throws IOException {
-    json.startObject();
     json.writeNumber("period", occurrence.period());
     json.writeNumber("from", occurrence.from());
     json.writeNumber("to", occurrence.to());
@@ -172,6 +157,5 @@ final class TimelineJson {
         json.writeNumber("why", explanation);
       }
     }
-    json.endObject();
   }
 }

@@ -33,7 +33,6 @@ public final class ScenarioJson {
   }
 
   private void writeStep(StepReport step) throws IOException {
-    json.startObject();
     json.writeText("step", step.step().description());
     json.writeText("began", step.startTime().toString());
     json.writeText("ended", step.endTime().toString());
@@ -42,11 +41,9 @@ public final class ScenarioJson {
     json.writeTextList("brokenPromises", step.violations());
     json.writeTextList("troubles", step.errors());
     json.writeTextList("notes", step.notes());
-    json.endObject();
   }
 
   private void writeRound(DecisionRound round) throws IOException {
-    json.startObject();
     json.writeText("at", round.time().toString());
     json.writeTextList("side", round.members());
     json.startObject("decision");
@@ -55,14 +52,11 @@ public final class ScenarioJson {
         round.decision(),
         round.performedActions().stream().map(PerformedAction::executed).toList());
     json.endObject();
-    json.endObject();
   }
 
   private void writeExpectation(ExpectationResult result) throws IOException {
-    json.startObject();
     json.writeText("expectation", result.expectation().description());
     json.writeBoolean("holds", result.holds());
     json.writeText("instead", result.actual());
-    json.endObject();
   }
 }
