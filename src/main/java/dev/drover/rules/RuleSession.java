@@ -8,11 +8,14 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.drools.base.InitialFact;
@@ -176,6 +179,30 @@ public final class RuleSession implements AutoCloseable {
       lastMatch = match;
     }
     return isEnabled;
+  }
+
+  /** Returns a field of all facts of a class, in a set that the caller may change. */
+  public <T, V> Set<V> values(Class<T> type, Function<T, V> field) {
+    Set<V> values = new HashSet<>();
+    for (T fact : facts(type)) {
+      values.add(field.apply(fact));
+    }
+    return values;
+  }
+
+  /** Returns a field of all facts of a class by another field. Of equal keys, any one counts. */
+  public <T, K, V> Map<K, V> index(Class<T> type, Function<T, K> key, Function<T, V> value) {
+    return index(type, key, value, (earlier, later) -> later);
+  }
+
+  /** Returns a field of all facts of a class by another field, and merges those with equal keys. */
+  public <T, K, V> Map<K, V> index(
+      Class<T> type, Function<T, K> key, Function<T, V> value, BinaryOperator<V> merge) {
+    Map<K, V> index = new HashMap<>();
+    for (T fact : facts(type)) {
+      index.merge(key.apply(fact), value.apply(fact), merge);
+    }
+    return index;
   }
 
   /** Returns all inserted and derived facts of a class, in no particular order. */

@@ -17,7 +17,6 @@ import dev.drover.scheduler.constraints.TicketFacts;
 import dev.drover.scheduler.facts.DecisionInput;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -78,12 +77,12 @@ final class ConstraintFacts {
     if (colocations.isEmpty()) {
       return List.of();
     }
-    Map<ColocationPair, Colocation> concluded = new HashMap<>();
-    session
-        .facts(Colocation.class)
-        .forEach(
-            colocation ->
-                concluded.merge(pairOf(colocation), colocation, ConstraintFacts::selectWeaker));
+    Map<ColocationPair, Colocation> concluded =
+        session.index(
+            Colocation.class,
+            colocation -> pairOf(colocation),
+            colocation -> colocation,
+            ConstraintFacts::selectWeaker);
     return colocations.stream()
         .flatMap(pair -> Stream.of(pair.withInfluence(true), pair.withInfluence(false)))
         .map(colocation -> concluded.get(pairOf(colocation)))

@@ -22,7 +22,6 @@ import dev.drover.scheduler.resources.Placement;
 import dev.drover.scheduler.resources.PrimitiveState;
 import dev.drover.scheduler.resources.ScheduledResource;
 import dev.drover.scheduler.resources.ValuesByResource;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,17 +38,14 @@ final class OrderingInputBuilder {
       ValuesByResource<PrimitiveState> primitiveStates,
       Map<String, Placement> placements,
       List<Colocation> colocations) {
-    Set<String> migratable = new HashSet<>();
-    session.facts(MigrationAllowed.class).forEach(fact -> migratable.add(fact.resource()));
-    Set<String> requiringNothing = new HashSet<>();
-    session.facts(RequiresNothing.class).forEach(fact -> requiringNothing.add(fact.resource()));
-    Map<String, String> startBlockReasons = new HashMap<>();
-    session
-        .facts(StartNotAllowed.class)
-        .forEach(
-            fact ->
-                startBlockReasons.merge(
-                    fact.resource(), fact.reason(), OrderingInputBuilder::alphabeticallyFirst));
+    Set<String> migratable = session.values(MigrationAllowed.class, MigrationAllowed::resource);
+    Set<String> requiringNothing = session.values(RequiresNothing.class, RequiresNothing::resource);
+    Map<String, String> startBlockReasons =
+        session.index(
+            StartNotAllowed.class,
+            StartNotAllowed::resource,
+            StartNotAllowed::reason,
+            OrderingInputBuilder::alphabeticallyFirst);
     return new OrderingInput(
         decisionInput.resources().roots(),
         decisionInput.resources().byId(),
@@ -95,19 +91,14 @@ final class OrderingInputBuilder {
 
   private static Map<String, NodeAvailability> nodes(
       DecisionInput decisionInput, RuleSession session) {
-    Set<String> online = new HashSet<>();
-    session.facts(Online.class).forEach(fact -> online.add(fact.node()));
+    Set<String> online = session.values(Online.class, Online::node);
     session.facts(ConnectionPlaced.class).forEach(fact -> online.add(fact.node()));
-    Set<String> guestsDown = new HashSet<>();
-    session.facts(GuestNodeDown.class).forEach(fact -> guestsDown.add(fact.node()));
-    Set<String> pending = new HashSet<>();
-    session.facts(NodePending.class).forEach(fact -> pending.add(fact.node()));
-    Set<String> unclean = new HashSet<>();
-    session.facts(Unclean.class).forEach(fact -> unclean.add(fact.node()));
+    Set<String> guestsDown = session.values(GuestNodeDown.class, GuestNodeDown::node);
+    Set<String> pending = session.values(NodePending.class, NodePending::node);
+    Set<String> unclean = session.values(Unclean.class, Unclean::node);
     session.facts(FencingRevoked.class).forEach(fact -> unclean.remove(fact.node()));
     session.facts(UnrecoverableRemoteNode.class).forEach(fact -> unclean.add(fact.node()));
-    Set<String> fenceable = new HashSet<>();
-    session.facts(CanBeFenced.class).forEach(fact -> fenceable.add(fact.node()));
+    Set<String> fenceable = session.values(CanBeFenced.class, CanBeFenced::node);
     Map<String, NodeAvailability> nodes = new LinkedHashMap<>();
     for (NodeTable.NodeEntry node : decisionInput.nodes().entries()) {
       nodes.put(

@@ -108,19 +108,18 @@ final class PlacementInputBuilder {
   }
 
   private List<PlacementNode> nodes() {
-    Set<String> usable = new HashSet<>();
-    session.facts(Usable.class).forEach(fact -> usable.add(fact.node()));
-    Set<String> unavailable = new HashSet<>();
-    session.facts(MemberNodeUnavailable.class).forEach(fact -> unavailable.add(fact.node()));
-    Set<String> reachable = new HashSet<>();
-    session.facts(UsableWhenConnected.class).forEach(fact -> reachable.add(fact.node()));
-    Map<String, RemoteConnection> connections = new HashMap<>();
-    session.facts(RemoteConnection.class).forEach(fact -> connections.put(fact.node(), fact));
-    Map<String, Integer> scores = new HashMap<>();
-    session
-        .facts(NodeScoreForAllResources.class)
-        .forEach(
-            fact -> scores.merge(fact.node(), fact.score(), PlacementInputBuilder::higherScore));
+    Set<String> usable = session.values(Usable.class, Usable::node);
+    Set<String> unavailable =
+        session.values(MemberNodeUnavailable.class, MemberNodeUnavailable::node);
+    Set<String> reachable = session.values(UsableWhenConnected.class, UsableWhenConnected::node);
+    Map<String, RemoteConnection> connections =
+        session.index(RemoteConnection.class, RemoteConnection::node, fact -> fact);
+    Map<String, Integer> scores =
+        session.index(
+            NodeScoreForAllResources.class,
+            NodeScoreForAllResources::node,
+            NodeScoreForAllResources::score,
+            PlacementInputBuilder::higherScore);
     Set<String> bundleConnections = new HashSet<>();
     decisionInput
         .replicas()
@@ -166,21 +165,16 @@ final class PlacementInputBuilder {
   }
 
   private ValuesByResource<PlacementOptions> placementOptions() {
-    Map<String, Integer> priority = new HashMap<>();
-    session
-        .facts(Priority.class)
-        .forEach(fact -> priority.merge(fact.resource(), fact.value(), Math::max));
-    Map<String, Integer> stickiness = new HashMap<>();
-    session
-        .facts(Stickiness.class)
-        .forEach(fact -> stickiness.merge(fact.resource(), fact.value(), Math::max));
-    Map<String, Role> roleLimits = new HashMap<>();
-    session
-        .facts(RoleLimit.class)
-        .forEach(
-            fact ->
-                roleLimits.merge(
-                    fact.resource(), fact.role(), (a, b) -> a.compareTo(b) <= 0 ? a : b));
+    Map<String, Integer> priority =
+        session.index(Priority.class, Priority::resource, Priority::value, Math::max);
+    Map<String, Integer> stickiness =
+        session.index(Stickiness.class, Stickiness::resource, Stickiness::value, Math::max);
+    Map<String, Role> roleLimits =
+        session.index(
+            RoleLimit.class,
+            RoleLimit::resource,
+            RoleLimit::role,
+            (a, b) -> a.compareTo(b) <= 0 ? a : b);
     Map<String, PlacementRestriction> placementRestrictions = new HashMap<>();
     firstReasonByResource(MustNotBePlaced.class, MustNotBePlaced::resource, MustNotBePlaced::reason)
         .forEach(
@@ -191,8 +185,7 @@ final class PlacementInputBuilder {
             (resource, reason) ->
                 placementRestrictions.put(
                     resource, new PlacementRestriction.KeepCurrentNode(reason)));
-    Set<String> frozen = new HashSet<>();
-    session.facts(Frozen.class).forEach(fact -> frozen.add(fact.resource()));
+    Set<String> frozen = session.values(Frozen.class, Frozen::resource);
     Set<String> bannedByDefault = new HashSet<>();
     session
         .facts(DefaultNodeScore.class)
@@ -202,23 +195,18 @@ final class PlacementInputBuilder {
                 bannedByDefault.add(fact.resource());
               }
             });
-    Map<String, Integer> groupColocations = new HashMap<>();
-    session
-        .facts(NonCollocatedGroup.class)
-        .forEach(fact -> groupColocations.put(fact.group(), Score.ZERO.value()));
+    Map<String, Integer> groupColocations =
+        session.index(
+            NonCollocatedGroup.class, NonCollocatedGroup::group, fact -> Score.ZERO.value());
     session
         .facts(GroupColocation.class)
         .forEach(fact -> groupColocations.merge(fact.group(), fact.score().value(), Math::min));
-    Set<String> nonCritical = new HashSet<>();
-    session.facts(NonCritical.class).forEach(fact -> nonCritical.add(fact.member()));
-    Set<String> bundleConnections = new HashSet<>();
-    session.facts(BundleReplica.class).forEach(fact -> bundleConnections.add(fact.connection()));
-    Set<String> withHostAttributes = new HashSet<>();
-    session
-        .facts(UsesHostAttributes.class)
-        .forEach(fact -> withHostAttributes.add(fact.resource()));
-    Set<String> neverPromoted = new HashSet<>();
-    session.facts(PromotionNotAllowed.class).forEach(fact -> neverPromoted.add(fact.resource()));
+    Set<String> nonCritical = session.values(NonCritical.class, NonCritical::member);
+    Set<String> bundleConnections = session.values(BundleReplica.class, BundleReplica::connection);
+    Set<String> withHostAttributes =
+        session.values(UsesHostAttributes.class, UsesHostAttributes::resource);
+    Set<String> neverPromoted =
+        session.values(PromotionNotAllowed.class, PromotionNotAllowed::resource);
     ValuesByResource<PlacementOptions> placementOptions = new ValuesByResource<>();
     for (ScheduledResource scheduledResource : scheduledResources) {
       placementOptions.put(
@@ -296,8 +284,7 @@ final class PlacementInputBuilder {
   }
 
   private void addAvoidedNodes(List<NodePreference> preferences) {
-    Set<String> emptiedOneByOne = new HashSet<>();
-    session.facts(EmptiedOneByOne.class).forEach(fact -> emptiedOneByOne.add(fact.node()));
+    Set<String> emptiedOneByOne = session.values(EmptiedOneByOne.class, EmptiedOneByOne::node);
     List<AvoidsNode> avoided = new ArrayList<>(session.facts(AvoidsNode.class));
     // The last reason is shown.
     avoided.sort(Comparator.comparing(AvoidsNode::reason).reversed());
@@ -323,10 +310,8 @@ final class PlacementInputBuilder {
     if (facts.isEmpty()) {
       return;
     }
-    Set<String> withHostAttributes = new HashSet<>();
-    session
-        .facts(UsesHostAttributes.class)
-        .forEach(fact -> withHostAttributes.add(fact.resource()));
+    Set<String> withHostAttributes =
+        session.values(UsesHostAttributes.class, UsesHostAttributes::resource);
     ColocationDomains colocationDomains =
         new ColocationDomains(
             decisionInput,

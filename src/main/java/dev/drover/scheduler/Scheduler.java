@@ -53,7 +53,6 @@ import dev.drover.scheduler.resources.ValuesByResource;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -293,10 +292,8 @@ public final class Scheduler {
     }
 
     private Map<String, Integer> priorities() {
-      Map<String, Integer> priorities = new HashMap<>();
-      session
-          .facts(Priority.class)
-          .forEach(fact -> priorities.merge(fact.resource(), fact.value(), Math::max));
+      Map<String, Integer> priorities =
+          session.index(Priority.class, Priority::resource, Priority::value, Math::max);
       return priorities;
     }
 

@@ -37,7 +37,6 @@ import dev.drover.scheduler.resources.ScheduledResource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -132,8 +131,7 @@ public final class ActionPlanner {
    * not among them.
    */
   private Set<String> onlineNodes() {
-    Set<String> online = new HashSet<>();
-    session.facts(Online.class).forEach(fact -> online.add(fact.node()));
+    Set<String> online = session.values(Online.class, Online::node);
     return online;
   }
 

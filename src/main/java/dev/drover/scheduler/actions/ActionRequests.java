@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -64,16 +63,11 @@ record ActionRequests(
    * @param nodes the ids of all nodes; recurring operations are sorted in this order
    */
   static ActionRequests of(RuleSession session, Collection<String> nodes) {
-    Set<String> mustStop = new HashSet<>();
-    session.facts(MustStop.class).forEach(fact -> mustStop.add(fact.resource()));
-    Set<String> stopUnexpected = new HashSet<>();
-    session.facts(StopUnexpected.class).forEach(fact -> stopUnexpected.add(fact.resource()));
-    Set<String> mustPromoteAgain = new HashSet<>();
-    session.facts(PromoteAgain.class).forEach(fact -> mustPromoteAgain.add(fact.resource()));
-    Set<String> needingRecurringOperations = new HashSet<>();
-    session
-        .facts(RecurringOperationsOn.class)
-        .forEach(fact -> needingRecurringOperations.add(fact.resource()));
+    Set<String> mustStop = session.values(MustStop.class, MustStop::resource);
+    Set<String> stopUnexpected = session.values(StopUnexpected.class, StopUnexpected::resource);
+    Set<String> mustPromoteAgain = session.values(PromoteAgain.class, PromoteAgain::resource);
+    Set<String> needingRecurringOperations =
+        session.values(RecurringOperationsOn.class, RecurringOperationsOn::resource);
     List<String> nodeOrder = List.copyOf(nodes);
     Map<String, List<RunRecurring>> recurringOperations = new HashMap<>();
     for (RunRecurring fact : session.facts(RunRecurring.class)) {
@@ -117,8 +111,7 @@ record ActionRequests(
     unconditionalStops
         .values()
         .forEach(all -> all.sort(Comparator.comparing(UnconditionalStop::node)));
-    Map<String, Migrate> migrations = new HashMap<>();
-    session.facts(Migrate.class).forEach(fact -> migrations.put(fact.resource(), fact));
+    Map<String, Migrate> migrations = session.index(Migrate.class, Migrate::resource, fact -> fact);
     return new ActionRequests(
         mustStop,
         stopUnexpected,

@@ -17,7 +17,6 @@ import dev.drover.scheduler.resources.ScheduledResource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,10 +42,8 @@ final class SharedLocationOrderer {
     this.orderingInput = orderingInput;
     this.decisionInput = decisionInput;
     this.taskDependencies = taskDependencies;
-    Set<String> withHostAttributes = new HashSet<>();
-    session
-        .facts(UsesHostAttributes.class)
-        .forEach(fact -> withHostAttributes.add(fact.resource()));
+    Set<String> withHostAttributes =
+        session.values(UsesHostAttributes.class, UsesHostAttributes::resource);
     this.currentDomains =
         new ColocationDomains(
             decisionInput,

@@ -142,8 +142,7 @@ public final class EvaluatedHistories {
   /** Returns the trusted histories that are not evaluated yet, in the order of the report. */
   private List<SortedHistory> unreadHistories(RuleSession session) {
     readOrder.readConnections(session);
-    Set<String> trustedNodes = new HashSet<>();
-    session.facts(TrustedHistory.class).forEach(fact -> trustedNodes.add(fact.node()));
+    Set<String> trustedNodes = session.values(TrustedHistory.class, TrustedHistory::node);
     List<SortedHistory> unread = new ArrayList<>(decisionInput.histories());
     unread.removeIf(
         history ->

@@ -16,7 +16,6 @@ import dev.drover.scheduler.facts.NodeTable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,28 +32,20 @@ final class NodeAssessor {
   /** Returns the assessment of each node, sorted by name. */
   static List<NodeAssessment> assess(
       DecisionInput decisionInput, Set<String> onlineNodes, RuleSession session) {
-    Set<String> pending = new HashSet<>();
-    session.facts(NodePending.class).forEach(fact -> pending.add(fact.node()));
-    Set<String> shuttingDown = new HashSet<>();
-    session.facts(ShutdownRequested.class).forEach(fact -> shuttingDown.add(fact.node()));
-    Set<String> maintenance = new HashSet<>();
-    session.facts(InMaintenance.class).forEach(fact -> maintenance.add(fact.node()));
-    Set<String> neverReported = new HashSet<>();
-    session.facts(NeverReported.class).forEach(fact -> neverReported.add(fact.node()));
-    Map<String, Boolean> standby = new HashMap<>();
-    session
-        .facts(Standby.class)
-        .forEach(fact -> standby.merge(fact.node(), fact.byFailure(), Boolean::logicalOr));
-    Map<String, Unclean> unclean = new HashMap<>();
-    session
-        .facts(Unclean.class)
-        .forEach(fact -> unclean.merge(fact.node(), fact, NodeAssessor::firstReason));
-    Map<String, String> health = new HashMap<>();
-    session
-        .facts(HealthColour.class)
-        .forEach(
-            fact ->
-                health.merge(fact.node(), fact.colour(), (a, b) -> a.compareTo(b) <= 0 ? a : b));
+    Set<String> pending = session.values(NodePending.class, NodePending::node);
+    Set<String> shuttingDown = session.values(ShutdownRequested.class, ShutdownRequested::node);
+    Set<String> maintenance = session.values(InMaintenance.class, InMaintenance::node);
+    Set<String> neverReported = session.values(NeverReported.class, NeverReported::node);
+    Map<String, Boolean> standby =
+        session.index(Standby.class, Standby::node, Standby::byFailure, Boolean::logicalOr);
+    Map<String, Unclean> unclean =
+        session.index(Unclean.class, Unclean::node, fact -> fact, NodeAssessor::firstReason);
+    Map<String, String> health =
+        session.index(
+            HealthColour.class,
+            HealthColour::node,
+            HealthColour::colour,
+            (a, b) -> a.compareTo(b) <= 0 ? a : b);
     Map<String, RecoveryWaitCondition> waitConditions = new HashMap<>();
     for (NodeReturnAwaited fact : session.facts(NodeReturnAwaited.class)) {
       waitConditions.put(
