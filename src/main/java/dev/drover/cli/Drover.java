@@ -152,6 +152,9 @@ public final class Drover implements Runnable {
       return command.execute(runsAlone ? Arrays.copyOfRange(args, 1, args.length) : args);
     } catch (Error error) {
       return ErrorReporter.report(error, command.getErr());
+    } finally {
+      out.flush();
+      err.flush();
     }
   }
 

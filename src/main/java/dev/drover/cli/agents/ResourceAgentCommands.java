@@ -32,7 +32,6 @@ public final class ResourceAgentCommands {
   private static int print(CommandSpec spec, Iterable<String> lines) {
     PrintWriter out = spec.commandLine().getOut();
     lines.forEach(out::println);
-    out.flush();
     return ExitCode.OK.number();
   }
 
@@ -67,7 +66,6 @@ public final class ResourceAgentCommands {
         output.isJson()
             ? AgentDescriptionReport.json(metadata)
             : AgentDescriptionReport.text(metadata));
-    out.flush();
     return ExitCode.OK.number();
   }
 

@@ -1,12 +1,11 @@
 package dev.drover.cli.agents;
 
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.LocalAgents;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.UnknownWordErrors;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
-import dev.drover.executor.local.LocalAgentRunner;
-import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.format.InputException;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.NodeConfig;
@@ -26,10 +25,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -109,7 +106,8 @@ public final class ResourceDebugCommand implements Callable<Integer> {
       throw UnknownWordErrors.create(spec, timeout, "a duration above 0", List.of("20s"));
     }
     AgentResult result =
-        runAgent(createAgentCall(SimulationInput.read(file).cluster(), Duration.ofMillis(limit)));
+        LocalAgents.inUsualFolders()
+            .run(createAgentCall(SimulationInput.read(file).cluster(), Duration.ofMillis(limit)));
     printResult(result);
     boolean isRunning =
         result.operationResult().status() == OperationResult.DONE
@@ -165,25 +163,6 @@ public final class ResourceDebugCommand implements Callable<Integer> {
                         "a node of " + file,
                         nodes.stream().map(NodeConfig::name).toList()));
     return SettingResolver.resolve(selected.attributes(), ConditionContext.atTime(Instant.now()));
-  }
-
-  private static AgentResult runAgent(AgentCall call) {
-    Path root =
-        Optional.ofNullable(System.getenv("OCF_ROOT"))
-            .map(Path::of)
-            .orElse(LocalAgentRunner.OCF_ROOT);
-    try (LocalAgentRunner agents =
-        new LocalAgentRunner(
-            root,
-            null,
-            LocalAgentRunner.INIT_SCRIPTS,
-            null,
-            line -> {},
-            ProcessLimits.defaults(1))) {
-      CompletableFuture<AgentResult> result = new CompletableFuture<>();
-      agents.start(call, result::complete);
-      return result.join();
-    }
   }
 
   private void printResult(AgentResult result) {

@@ -71,7 +71,6 @@ public final class ReportCommand implements Callable<Integer> {
     out.printf(
         "Saved %s in %s.%nPasswords and keys are masked. Names, addresses and log messages are not: review the report before you share it.%n",
         String.join(", ", texts.keySet()), archive);
-    out.flush();
     return ExitCode.OK.number();
   }
 }

@@ -1,6 +1,7 @@
 package dev.drover.cli.common;
 
 import dev.drover.daemon.execution.AgentQuestionHandler;
+import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.InstalledAgents;
 import dev.drover.executor.compose.ComposeAgent;
@@ -60,7 +61,8 @@ public record LocalAgents(Path ocfRoot, List<Path> fenceAgentFolders) {
     return agent.isFenceDevice() ? runFenceAgent(agent) : runResourceAgent(agent);
   }
 
-  private String runResourceAgent(AgentId agent) throws InvalidMetadataException {
+  /** Runs a resource agent once, without a cluster, and waits for its result. */
+  public AgentResult run(AgentCall call) {
     try (LocalAgentRunner runner =
         new LocalAgentRunner(
             ocfRoot,
@@ -70,16 +72,20 @@ public record LocalAgents(Path ocfRoot, List<Path> fenceAgentFolders) {
             line -> {},
             ProcessLimits.defaults(1))) {
       CompletableFuture<AgentResult> ended = new CompletableFuture<>();
-      runner.start(AgentQuestionHandler.metadataCall(agent, TIMEOUT), ended::complete);
-      AgentResult result = ended.join();
-      if (result.output().isBlank()) {
-        throw new InvalidMetadataException(
-            result.operationResult().reason().isEmpty()
-                ? "only `ocf` and `stonith` agents provide metadata"
-                : result.operationResult().reason());
-      }
-      return result.output();
+      runner.start(call, ended::complete);
+      return ended.join();
     }
+  }
+
+  private String runResourceAgent(AgentId agent) throws InvalidMetadataException {
+    AgentResult result = run(AgentQuestionHandler.metadataCall(agent, TIMEOUT));
+    if (result.output().isBlank()) {
+      throw new InvalidMetadataException(
+          result.operationResult().reason().isEmpty()
+              ? "only `ocf` and `stonith` agents provide metadata"
+              : result.operationResult().reason());
+    }
+    return result.output();
   }
 
   private String runFenceAgent(AgentId agent) throws InvalidMetadataException {

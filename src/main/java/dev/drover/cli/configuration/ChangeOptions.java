@@ -133,7 +133,6 @@ public final class ChangeOptions {
     try (ClusterStore store = source.openCluster(false)) {
       String response = store.send(new SetTicket(ticket, state));
       spec.commandLine().getOut().println(response);
-      spec.commandLine().getOut().flush();
       return ExitCode.OK.number();
     }
   }
@@ -144,9 +143,8 @@ public final class ChangeOptions {
    * @param sections the keys of the cluster file that JSON output contains
    * @return the exit code
    */
-  int print(List<String> sections, ConfigurationPrinter.Listing listing)
-      throws IOException, InputException {
-    return new ConfigurationPrinter(source, spec.commandLine()).print(sections, listing);
+  int print(List<String> sections, ListOptions.Listing listing) throws IOException, InputException {
+    return ListOptions.print(source, spec.commandLine(), sections, listing);
   }
 
   /**

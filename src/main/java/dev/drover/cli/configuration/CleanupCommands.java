@@ -164,7 +164,6 @@ public final class CleanupCommands {
         PrintWriter out = spec.commandLine().getOut();
         if (timeout == null) {
           out.println(message);
-          out.flush();
           return ExitCode.OK.number();
         }
         ConfigurationText configuration = store.read();

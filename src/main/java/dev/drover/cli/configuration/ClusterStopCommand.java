@@ -80,7 +80,9 @@ public final class ClusterStopCommand implements Callable<Integer> {
     if (timeout != null) {
       return awaitEnd(stopping, operatorSite, timeout);
     }
-    print("%s will stop as soon as no resource runs there".formatted(describe(stopping)));
+    spec.commandLine()
+        .getOut()
+        .println("%s will stop as soon as no resource runs there".formatted(describe(stopping)));
     return ExitCode.OK.number();
   }
 
@@ -120,7 +122,9 @@ public final class ClusterStopCommand implements Callable<Integer> {
         return ExitCode.TIMED_OUT.number();
       }
     }
-    print(describe(stopping) + (stopping.size() == 1 ? " has stopped" : " have stopped"));
+    spec.commandLine()
+        .getOut()
+        .println(describe(stopping) + (stopping.size() == 1 ? " has stopped" : " have stopped"));
     return ExitCode.OK.number();
   }
 
@@ -142,10 +146,5 @@ public final class ClusterStopCommand implements Callable<Integer> {
     } catch (IOException nobodyAnswers) {
       return stopsAllMembers;
     }
-  }
-
-  private void print(String line) {
-    spec.commandLine().getOut().println(line);
-    spec.commandLine().getOut().flush();
   }
 }

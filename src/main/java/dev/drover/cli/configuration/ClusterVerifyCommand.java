@@ -63,7 +63,6 @@ public final class ClusterVerifyCommand implements Callable<Integer> {
           warnings.isEmpty()
               ? "The configuration is valid."
               : "The configuration is valid, with warnings.");
-      out.flush();
       return ExitCode.OK.number();
     }
   }

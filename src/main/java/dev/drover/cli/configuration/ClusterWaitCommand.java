@@ -4,14 +4,12 @@ import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.format.InputException;
-import dev.drover.model.DurationParser;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -36,13 +34,7 @@ public final class ClusterWaitCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InputException {
-    Duration timeout =
-        DurationParser.parse(time)
-            .orElseThrow(
-                () ->
-                    new ParameterException(
-                        spec.commandLine(),
-                        "found `" + time + "`, expected a duration such as `30s`"));
+    Duration timeout = WaitOption.parse(spec, time);
     try (ClusterStore store = new ClusterStore(site.createClient(), false)) {
       if (new ClusterWait(store).awaitCompletion(store.read(), timeout)) {
         return ExitCode.OK.number();

@@ -49,7 +49,6 @@ final class ConfigConvertCommand implements Callable<Integer> {
       ClusterFileReader.readStored(text, file + " as a cluster file", mistake -> {});
       out.print(text);
     }
-    out.flush();
     return ExitCode.OK.number();
   }
 }

@@ -158,7 +158,6 @@ public final class FencingLevelCommand extends CommandWithSubcommands {
     }
     problems.throwIfAny();
     spec.commandLine().getOut().println("All nodes and devices of the fencing levels exist.");
-    spec.commandLine().getOut().flush();
     return ExitCode.OK.number();
   }
 }

@@ -43,13 +43,16 @@ final class WaitOption {
    */
   @Nullable Duration timeout(CommandSpec command) {
     String text = time;
-    return text == null
-        ? null
-        : DurationParser.parse(text)
-            .orElseThrow(
-                () ->
-                    new ParameterException(
-                        command.commandLine(),
-                        "found `" + text + "`, expected a duration such as `30s`"));
+    return text == null ? null : parse(command, text);
+  }
+
+  /** Parses a time to wait, and reports an invalid one as a usage error. */
+  static Duration parse(CommandSpec command, String text) {
+    return DurationParser.parse(text)
+        .orElseThrow(
+            () ->
+                new ParameterException(
+                    command.commandLine(),
+                    "found `" + text + "`, expected a duration such as `30s`"));
   }
 }

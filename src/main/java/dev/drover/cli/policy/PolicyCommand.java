@@ -82,7 +82,6 @@ public final class PolicyCommand extends CommandWithSubcommands {
     PrintWriter out = spec.commandLine().getOut();
     String members = skipMissing ? "all reachable members" : "all members";
     out.println(members + " use these rules as of index " + index);
-    out.flush();
     return ExitCode.OK.number();
   }
 

@@ -136,7 +136,6 @@ public final class RulesCommand implements Callable<Integer> {
         out.println(rule.text());
         separator = System.lineSeparator();
       }
-      out.flush();
       return ExitCode.OK.number();
     }
 
@@ -184,7 +183,6 @@ public final class RulesCommand implements Callable<Integer> {
           RulesCommand.describeCount(engine.catalogue().rules())
               + ", "
               + (warnings == 0 ? "no problems" : countWithUnit(warnings, "warning")));
-      out.flush();
       return ExitCode.OK.number();
     }
   }

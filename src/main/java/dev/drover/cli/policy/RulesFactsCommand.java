@@ -61,7 +61,6 @@ public final class RulesFactsCommand implements Callable<Integer> {
       FactDescription fact = find(facts, name);
       explain(fact, facts.valuesOf(fact), FactUse.of(fact, catalogue), out);
     }
-    out.flush();
     return ExitCode.OK.number();
   }
 

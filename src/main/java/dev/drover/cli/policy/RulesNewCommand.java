@@ -83,7 +83,6 @@ final class RulesNewCommand implements Callable<Integer> {
     out.printf(
         "Run them: drover simulate --rules %s %s%n",
         ShellCommand.quote(folder.toString()), ShellCommand.quote(scenario.toString()));
-    out.flush();
     return ExitCode.OK.number();
   }
 

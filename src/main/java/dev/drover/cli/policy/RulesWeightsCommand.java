@@ -41,7 +41,6 @@ final class RulesWeightsCommand implements Callable<Integer> {
           weight.file(),
           weight.rule());
     }
-    out.flush();
     return ExitCode.OK.number();
   }
 }

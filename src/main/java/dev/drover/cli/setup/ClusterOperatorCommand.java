@@ -82,7 +82,6 @@ final class ClusterOperatorCommand extends CommandWithSubcommands {
     if (role != OperatorRole.ADMINISTER) {
       out.println("Members of older releases reject this certificate: upgrade them first.");
     }
-    out.flush();
     return ExitCode.OK.number();
   }
 

@@ -75,7 +75,6 @@ final class ClusterRenewCommand implements Callable<Integer> {
         onlyNode == null
             ? describe(clusterFolder, renewed)
             : describe(clusterFolder, renewed.get(0)));
-    out.flush();
     return ExitCode.OK.number();
   }
 

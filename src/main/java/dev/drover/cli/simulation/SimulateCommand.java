@@ -231,7 +231,6 @@ public final class SimulateCommand implements Callable<Integer> {
     } else {
       exitCode = simulateEach(files, runner, scheduler, out, archives);
     }
-    out.flush();
     return exitCode;
   }
 
