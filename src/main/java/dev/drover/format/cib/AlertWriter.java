@@ -15,19 +15,14 @@ final class AlertWriter {
     if (alerts.isEmpty()) {
       return;
     }
-    XmlElement list = XmlElementFactory.add(configuration, XmlElementFactory.element("alerts"));
+    XmlElement list = configuration.add("alerts");
     for (AlertConfig alert : alerts) {
-      XmlElement element =
-          XmlElementFactory.add(
-              list, XmlElementFactory.element("alert", "id", alert.id(), "path", alert.path()));
+      XmlElement element = list.add("alert", "id", alert.id(), "path", alert.path());
       addSettings(element, alert.options(), alert.parameters());
       addSelection(element, alert);
       for (Recipient recipient : alert.recipients()) {
         XmlElement child =
-            XmlElementFactory.add(
-                element,
-                XmlElementFactory.element(
-                    "recipient", "id", recipient.id(), "value", recipient.value()));
+            element.add("recipient", "id", recipient.id(), "value", recipient.value());
         addSettings(child, recipient.options(), recipient.parameters());
       }
     }
@@ -35,30 +30,23 @@ final class AlertWriter {
 
   private static void addSettings(
       XmlElement owner, List<SettingSet> options, List<SettingSet> parameters) {
-    XmlElementFactory.addAll(owner, SettingWriter.settingElements("meta_attributes", options));
-    XmlElementFactory.addAll(
-        owner, SettingWriter.settingElements("instance_attributes", parameters));
+    SettingWriter.addSets(owner, "meta_attributes", options);
+    SettingWriter.addSets(owner, "instance_attributes", parameters);
   }
 
   private static void addSelection(XmlElement element, AlertConfig alert) {
     if (alert.events().equals(EventKind.DEFAULT)) {
       return;
     }
-    XmlElement selection = XmlElementFactory.add(element, XmlElementFactory.element("select"));
+    XmlElement selection = element.add("select");
     for (EventKind kind : EventKind.values()) {
       if (alert.events().contains(kind)) {
-        XmlElement selected =
-            XmlElementFactory.add(
-                selection, XmlElementFactory.element(AlertReader.elementName(kind)));
+        XmlElement selected = selection.add(AlertReader.elementName(kind));
         if (kind == EventKind.ATTRIBUTES) {
           alert
               .attributes()
               .forEach(
-                  name ->
-                      XmlElementFactory.add(
-                          selected,
-                          XmlElementFactory.element(
-                              "attribute", "id", alert.id() + "-" + name, "name", name)));
+                  name -> selected.add("attribute", "id", alert.id() + "-" + name, "name", name));
         }
       }
     }

@@ -56,8 +56,8 @@ public final class CibQuery {
     if (matches.size() == 1) {
       return write(matches.get(0));
     }
-    XmlElement list = XmlElementFactory.element("xpath-query");
-    XmlElementFactory.addAll(list, matches);
+    XmlElement list = XmlElement.of("xpath-query");
+    list.children().addAll(matches);
     return write(list);
   }
 

@@ -58,14 +58,14 @@ public final class CibWriter {
   /** Returns the whole state as one tree, which may need much more memory than the state. */
   static XmlElement toTree(ClusterState state) {
     XmlElement cib = rootElement(state.status());
-    XmlElementFactory.add(cib, configurationElement(state.configuration()));
-    XmlElement status = XmlElementFactory.add(cib, XmlElementFactory.element("status"));
-    StatusWriter.writeParts(state.status(), part -> XmlElementFactory.add(status, part));
+    cib.add(configurationElement(state.configuration()));
+    XmlElement status = cib.add("status");
+    StatusWriter.writeParts(state.status(), part -> status.add(part));
     return cib;
   }
 
   private static XmlElement rootElement(ReportedClusterStatus status) {
-    return XmlElementFactory.element(
+    return XmlElement.of(
         "cib",
         "validate-with",
         SCHEMA,
@@ -86,17 +86,16 @@ public final class CibWriter {
   }
 
   private static XmlElement configurationElement(Configuration configuration) {
-    XmlElement element = XmlElementFactory.element("configuration");
-    XmlElement options = XmlElementFactory.add(element, XmlElementFactory.element("crm_config"));
-    XmlElementFactory.addAll(
+    XmlElement element = XmlElement.of("configuration");
+    XmlElement options = element.add("crm_config");
+    SettingWriter.addSets(
         options,
-        SettingWriter.settingElements(
-            "cluster_property_set",
-            configuration.options().stream().map(CibWriter::withFormerNames).toList()));
-    XmlElement nodes = XmlElementFactory.add(element, XmlElementFactory.element("nodes"));
-    configuration.nodes().forEach(node -> XmlElementFactory.add(nodes, nodeElement(node)));
-    XmlElementFactory.add(element, ResourceWriter.resourcesElement(configuration.resources()));
-    XmlElementFactory.add(element, ConstraintWriter.constraintsElement(configuration));
+        "cluster_property_set",
+        configuration.options().stream().map(CibWriter::withFormerNames).toList());
+    XmlElement nodes = element.add("nodes");
+    configuration.nodes().forEach(node -> nodes.add(nodeElement(node)));
+    element.add(ResourceWriter.resourcesElement(configuration.resources()));
+    element.add(ConstraintWriter.constraintsElement(configuration));
     addLevels(element, configuration.fencingLevels());
     addDefaults(element, "rsc_defaults", configuration.resourceDefaults());
     addDefaults(element, "op_defaults", configuration.operationDefaults());
@@ -107,16 +106,12 @@ public final class CibWriter {
   }
 
   private static SettingSet withFormerNames(SettingSet options) {
-    return new SettingSet(
-        options.id(),
-        options.score(),
-        options.condition(),
-        SettingReader.FormerNames.formerOptions(options.values()));
+    return options.withValues(SettingReader.FormerNames.formerOptions(options.values()));
   }
 
   private static XmlElement nodeElement(NodeConfig node) {
     XmlElement element =
-        XmlElementFactory.element(
+        XmlElement.of(
             "node",
             "id",
             node.id(),
@@ -126,10 +121,8 @@ public final class CibWriter {
             node.kind() == NodeKind.MEMBER ? null : "remote",
             "score",
             node.score().equals(Score.ZERO) ? null : node.score());
-    XmlElementFactory.addAll(
-        element, SettingWriter.settingElements("instance_attributes", node.attributes()));
-    XmlElementFactory.addAll(
-        element, SettingWriter.settingElements("utilization", node.utilization()));
+    SettingWriter.addSets(element, "instance_attributes", node.attributes());
+    SettingWriter.addSets(element, "utilization", node.utilization());
     return element;
   }
 
@@ -137,35 +130,30 @@ public final class CibWriter {
     if (levels.isEmpty()) {
       return;
     }
-    XmlElement topology =
-        XmlElementFactory.add(configuration, XmlElementFactory.element("fencing-topology"));
+    XmlElement topology = configuration.add("fencing-topology");
     for (FencingLevel level : levels) {
-      XmlElementFactory.add(
-          topology,
-          XmlElementFactory.element(
-              "fencing-level",
-              "id",
-              XmlElementFactory.nullIfEmpty(level.id()),
-              "target",
-              level.target(),
-              "target-pattern",
-              level.targetPattern(),
-              "target-attribute",
-              level.targetAttribute(),
-              "target-value",
-              level.targetValue(),
-              "index",
-              level.index(),
-              "devices",
-              String.join(",", level.devices())));
+      topology.add(
+          "fencing-level",
+          "id",
+          SettingWriter.nullIfEmpty(level.id()),
+          "target",
+          level.target(),
+          "target-pattern",
+          level.targetPattern(),
+          "target-attribute",
+          level.targetAttribute(),
+          "target-value",
+          level.targetValue(),
+          "index",
+          level.index(),
+          "devices",
+          String.join(",", level.devices()));
     }
   }
 
   private static void addDefaults(XmlElement configuration, String section, List<SettingSet> sets) {
     if (!sets.isEmpty()) {
-      XmlElementFactory.addAll(
-          XmlElementFactory.add(configuration, XmlElementFactory.element(section)),
-          SettingWriter.settingElements("meta_attributes", sets));
+      SettingWriter.addSets(configuration.add(section), "meta_attributes", sets);
     }
   }
 
@@ -173,15 +161,11 @@ public final class CibWriter {
     if (tags.isEmpty()) {
       return;
     }
-    XmlElement list = XmlElementFactory.add(configuration, XmlElementFactory.element("tags"));
+    XmlElement list = configuration.add("tags");
     tags.forEach(
         (tag, taggedIds) -> {
-          XmlElement element =
-              XmlElementFactory.add(list, XmlElementFactory.element("tag", "id", tag));
-          taggedIds.forEach(
-              taggedId ->
-                  XmlElementFactory.add(
-                      element, XmlElementFactory.element("obj_ref", "id", taggedId)));
+          XmlElement element = list.add("tag", "id", tag);
+          taggedIds.forEach(taggedId -> element.add("obj_ref", "id", taggedId));
         });
   }
 

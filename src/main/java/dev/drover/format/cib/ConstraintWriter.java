@@ -16,21 +16,17 @@ final class ConstraintWriter {
   private ConstraintWriter() {}
 
   static XmlElement constraintsElement(Configuration configuration) {
-    XmlElement list = XmlElementFactory.element("constraints");
-    configuration
-        .locations()
-        .forEach(location -> XmlElementFactory.add(list, locationElement(location)));
-    configuration
-        .colocations()
-        .forEach(colocation -> XmlElementFactory.add(list, colocationElement(colocation)));
-    configuration.orders().forEach(order -> XmlElementFactory.add(list, orderElement(order)));
-    configuration.tickets().forEach(ticket -> XmlElementFactory.add(list, ticketElement(ticket)));
+    XmlElement list = XmlElement.of("constraints");
+    configuration.locations().forEach(location -> list.add(locationElement(location)));
+    configuration.colocations().forEach(colocation -> list.add(colocationElement(colocation)));
+    configuration.orders().forEach(order -> list.add(orderElement(order)));
+    configuration.tickets().forEach(ticket -> list.add(ticketElement(ticket)));
     return list;
   }
 
   private static XmlElement locationElement(LocationConstraint location) {
     XmlElement element =
-        XmlElementFactory.element(
+        XmlElement.of(
             "rsc_location",
             "id",
             location.id(),
@@ -47,16 +43,16 @@ final class ConstraintWriter {
             "resource-discovery",
             location.discovery());
     addSets(element, location.sets());
-    location.rules().forEach(rule -> XmlElementFactory.add(element, ruleElement(rule)));
+    location.rules().forEach(rule -> element.add(ruleElement(rule)));
     return element;
   }
 
   private static XmlElement ruleElement(LocationRule rule) {
     XmlElement element =
-        XmlElementFactory.element(
+        XmlElement.of(
             "rule",
             "id",
-            XmlElementFactory.nullIfEmpty(rule.id()),
+            SettingWriter.nullIfEmpty(rule.id()),
             "score",
             rule.score(),
             "score-attribute",
@@ -68,7 +64,7 @@ final class ConstraintWriter {
 
   private static XmlElement colocationElement(ColocationConstraint colocation) {
     XmlElement element =
-        XmlElementFactory.element(
+        XmlElement.of(
             "rsc_colocation",
             "id",
             colocation.id(),
@@ -92,7 +88,7 @@ final class ConstraintWriter {
 
   private static XmlElement orderElement(OrderConstraint order) {
     XmlElement element =
-        XmlElementFactory.element(
+        XmlElement.of(
             "rsc_order",
             "id",
             order.id(),
@@ -116,7 +112,7 @@ final class ConstraintWriter {
 
   private static XmlElement ticketElement(TicketConstraint ticket) {
     XmlElement element =
-        XmlElementFactory.element(
+        XmlElement.of(
             "rsc_ticket",
             "id",
             ticket.id(),
@@ -135,31 +131,25 @@ final class ConstraintWriter {
   private static void addSets(XmlElement constraint, List<ResourceSet> sets) {
     for (ResourceSet set : sets) {
       XmlElement element =
-          XmlElementFactory.add(
-              constraint,
-              XmlElementFactory.element(
-                  "resource_set",
-                  "id",
-                  XmlElementFactory.nullIfEmpty(set.id()),
-                  "sequential",
-                  set.orderedAtEndsOnly() ? Boolean.TRUE : nullIfTrue(set.sequential()),
-                  "require-all",
-                  nullIfTrue(set.requireAll()),
-                  "action",
-                  set.action(),
-                  "role",
-                  set.role(),
-                  "score",
-                  set.score(),
-                  "ordering",
-                  set.ordering(),
-                  "kind",
-                  set.kind()));
-      set.resources()
-          .forEach(
-              resource ->
-                  XmlElementFactory.add(
-                      element, XmlElementFactory.element("resource_ref", "id", resource)));
+          constraint.add(
+              "resource_set",
+              "id",
+              SettingWriter.nullIfEmpty(set.id()),
+              "sequential",
+              set.orderedAtEndsOnly() ? Boolean.TRUE : nullIfTrue(set.sequential()),
+              "require-all",
+              nullIfTrue(set.requireAll()),
+              "action",
+              set.action(),
+              "role",
+              set.role(),
+              "score",
+              set.score(),
+              "ordering",
+              set.ordering(),
+              "kind",
+              set.kind());
+      set.resources().forEach(resource -> element.add("resource_ref", "id", resource));
     }
   }
 

@@ -22,16 +22,15 @@ final class ResourceWriter {
 
   static XmlElement resourcesElement(List<ResourceConfig> resources) {
     ResourceWriter writer = new ResourceWriter();
-    XmlElement list = XmlElementFactory.element("resources");
-    resources.forEach(resource -> XmlElementFactory.add(list, writer.writeResource(resource)));
-    writer.templates.forEach(
-        (id, agent) -> XmlElementFactory.add(list, elementWithAgent("template", id, agent)));
+    XmlElement list = XmlElement.of("resources");
+    resources.forEach(resource -> list.add(writer.writeResource(resource)));
+    writer.templates.forEach((id, agent) -> list.add(elementWithAgent("template", id, agent)));
     return list;
   }
 
   /** Creates an element with the attributes of an agent. */
   static XmlElement elementWithAgent(String name, String id, AgentId agent) {
-    return XmlElementFactory.element(
+    return XmlElement.of(
         name,
         "id",
         id,
@@ -48,68 +47,54 @@ final class ResourceWriter {
     if (resource.container() != null) {
       addContainer(element, resource.id(), resource.container());
     }
-    XmlElementFactory.addAll(
-        element, SettingWriter.settingElements("meta_attributes", resource.meta()));
-    XmlElementFactory.addAll(
-        element, SettingWriter.settingElements("instance_attributes", resource.parameters()));
-    XmlElementFactory.addAll(
-        element, SettingWriter.settingElements("utilization", resource.utilization()));
+    SettingWriter.addSets(element, "meta_attributes", resource.meta());
+    SettingWriter.addSets(element, "instance_attributes", resource.parameters());
+    SettingWriter.addSets(element, "utilization", resource.utilization());
     if (!resource.operations().isEmpty()) {
       XmlElement operations =
-          XmlElementFactory.add(
-              element,
-              XmlElementFactory.element(
-                  "operations", "id", XmlElementFactory.validId(resource.id(), "operations")));
-      resource
-          .operations()
-          .forEach(operation -> XmlElementFactory.add(operations, operationElement(operation)));
+          element.add("operations", "id", SettingWriter.validId(resource.id(), "operations"));
+      resource.operations().forEach(operation -> operations.add(operationElement(operation)));
     }
-    resource.members().forEach(member -> XmlElementFactory.add(element, writeResource(member)));
+    resource.members().forEach(member -> element.add(writeResource(member)));
     return element;
   }
 
   private XmlElement resourceElement(ResourceConfig resource) {
     AgentId agent = resource.agent();
     if (resource.kind() != ResourceKind.PRIMITIVE || agent == null) {
-      return XmlElementFactory.element(
-          resource.kind().name().toLowerCase(Locale.ROOT), "id", resource.id());
+      return XmlElement.of(resource.kind().name().toLowerCase(Locale.ROOT), "id", resource.id());
     }
     if (resource.template() == null) {
       return elementWithAgent("primitive", resource.id(), agent);
     }
     templates.putIfAbsent(resource.template(), agent);
-    return XmlElementFactory.element(
-        "primitive", "id", resource.id(), "template", resource.template());
+    return XmlElement.of("primitive", "id", resource.id(), "template", resource.template());
   }
 
   private static XmlElement operationElement(OperationConfig operation) {
     XmlElement element =
-        XmlElementFactory.element(
+        XmlElement.of(
             "op",
             "id",
-            XmlElementFactory.nullIfEmpty(operation.id()),
+            SettingWriter.nullIfEmpty(operation.id()),
             "name",
             operation.name(),
             "interval",
             operation.interval());
     element.attributes().putAll(operation.attributes());
-    XmlElementFactory.addAll(
-        element, SettingWriter.settingElements("meta_attributes", operation.meta()));
-    XmlElementFactory.addAll(
-        element, SettingWriter.settingElements("instance_attributes", operation.parameters()));
+    SettingWriter.addSets(element, "meta_attributes", operation.meta());
+    SettingWriter.addSets(element, "instance_attributes", operation.parameters());
     return element;
   }
 
   private static void addContainer(XmlElement bundle, String name, ContainerConfig container) {
-    XmlElementFactory.add(
-        bundle, elementWithAttributes(container.engine(), container.attributes()));
+    bundle.add(elementWithAttributes(container.engine(), container.attributes()));
     if (!container.network().isEmpty() || !container.ports().isEmpty()) {
-      XmlElement network =
-          XmlElementFactory.add(bundle, elementWithAttributes("network", container.network()));
+      XmlElement network = bundle.add(elementWithAttributes("network", container.network()));
       addMappings(network, "port-mapping", name + "-port-", container.ports());
     }
     if (!container.storage().isEmpty()) {
-      XmlElement storage = XmlElementFactory.add(bundle, XmlElementFactory.element("storage"));
+      XmlElement storage = bundle.add("storage");
       addMappings(storage, "storage-mapping", name + "-storage-", container.storage());
     }
   }
@@ -118,14 +103,13 @@ final class ResourceWriter {
   private static void addMappings(
       XmlElement parent, String element, String prefix, List<Map<String, String>> mappings) {
     for (int i = 0; i < mappings.size(); i++) {
-      XmlElement mapping =
-          XmlElementFactory.add(parent, elementWithAttributes(element, mappings.get(i)));
+      XmlElement mapping = parent.add(elementWithAttributes(element, mappings.get(i)));
       mapping.attributes().putIfAbsent("id", prefix + i);
     }
   }
 
   private static XmlElement elementWithAttributes(String name, Map<String, String> attributes) {
-    XmlElement element = XmlElementFactory.element(name);
+    XmlElement element = XmlElement.of(name);
     element.attributes().putAll(attributes);
     return element;
   }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Writes setting sets and conditions as XML elements. */
 final class SettingWriter {
@@ -24,43 +25,30 @@ final class SettingWriter {
   private SettingWriter() {}
 
   /**
-   * Creates an element for each set, in reverse order. If scores are equal, the last set wins in
+   * Adds an element for each set, in reverse order. If scores are equal, the last set wins in
    * Pacemaker, but the first one wins in the model.
    */
-  static List<XmlElement> settingElements(String name, List<SettingSet> sets) {
+  static void addSets(XmlElement parent, String name, List<SettingSet> sets) {
     List<XmlElement> elements = new ArrayList<>();
     for (SettingSet set : sets) {
       Score score = set.score().equals(Score.ZERO) ? null : set.score();
-      XmlElement element =
-          XmlElementFactory.element(
-              name, "id", XmlElementFactory.nullIfEmpty(set.id()), "score", score);
+      XmlElement element = XmlElement.of(name, "id", nullIfEmpty(set.id()), "score", score);
       if (set.condition() != null) {
         XmlElement rule =
-            XmlElementFactory.element(
-                "rule", "id", XmlElementFactory.validId(set.id(), "rule"), "score", Score.INFINITY);
-        XmlElementFactory.add(element, addCondition(rule, set.condition()));
+            XmlElement.of("rule", "id", validId(set.id(), "rule"), "score", Score.INFINITY);
+        element.add(addCondition(rule, set.condition()));
       }
-      XmlElementFactory.addAll(element, pairElements(set.id(), set.values()));
+      addPairs(element, set.id(), set.values());
       elements.add(element);
     }
     Collections.reverse(elements);
-    return elements;
+    parent.children().addAll(elements);
   }
 
-  static List<XmlElement> pairElements(String prefix, Map<String, String> values) {
-    List<XmlElement> pairs = new ArrayList<>();
+  static void addPairs(XmlElement parent, String prefix, Map<String, String> values) {
     values.forEach(
         (name, value) ->
-            pairs.add(
-                XmlElementFactory.element(
-                    "nvpair",
-                    "id",
-                    XmlElementFactory.validId(prefix, name),
-                    "name",
-                    name,
-                    "value",
-                    value)));
-    return pairs;
+            parent.add("nvpair", "id", validId(prefix, name), "name", name, "value", value));
   }
 
   /** Adds a condition to a rule. */
@@ -78,18 +66,15 @@ final class SettingWriter {
       parts = List.of(NEVER);
     }
     for (ConditionExpression part : parts) {
-      XmlElementFactory.add(
-          rule,
-          conditionElement(
-              XmlElementFactory.validId(rule.id(), Integer.toString(rule.children().size() + 1)),
-              part));
+      rule.add(
+          conditionElement(validId(rule.id(), Integer.toString(rule.children().size() + 1)), part));
     }
     return rule;
   }
 
   private static XmlElement conditionElement(String id, ConditionExpression part) {
     if (part instanceof AttributeTest test) {
-      return XmlElementFactory.element(
+      return XmlElement.of(
           "expression",
           "id",
           id,
@@ -108,7 +93,7 @@ final class SettingWriter {
       return dateElement(id, test);
     }
     if (part instanceof ResourceTest test) {
-      return XmlElementFactory.element(
+      return XmlElement.of(
           "rsc_expression",
           "id",
           id,
@@ -120,15 +105,15 @@ final class SettingWriter {
           test.type());
     }
     if (part instanceof OperationTest test) {
-      return XmlElementFactory.element(
+      return XmlElement.of(
           "op_expression", "id", id, "name", test.name(), "interval", test.interval());
     }
-    return addCondition(XmlElementFactory.element("rule", "id", id, "score", "0"), part);
+    return addCondition(XmlElement.of("rule", "id", id, "score", "0"), part);
   }
 
   private static XmlElement dateElement(String id, DateTest test) {
     XmlElement element =
-        XmlElementFactory.element(
+        XmlElement.of(
             "date_expression",
             "id",
             id,
@@ -139,15 +124,22 @@ final class SettingWriter {
             "end",
             test.end());
     if (!test.duration().isEmpty()) {
-      XmlElementFactory.add(element, XmlElementFactory.element("duration", "id", id + "-duration"))
-          .attributes()
-          .putAll(test.duration());
+      element.add("duration", "id", id + "-duration").attributes().putAll(test.duration());
     }
     if (!test.spec().isEmpty()) {
-      XmlElementFactory.add(element, XmlElementFactory.element("date_spec", "id", id + "-spec"))
-          .attributes()
-          .putAll(test.spec());
+      element.add("date_spec", "id", id + "-spec").attributes().putAll(test.spec());
     }
     return element;
+  }
+
+  /** Omits an empty value. */
+  static @Nullable String nullIfEmpty(String text) {
+    return text.isEmpty() ? null : text;
+  }
+
+  /** Joins texts to an id that XML allows. */
+  static String validId(String... parts) {
+    String id = String.join("-", parts).replaceAll("[^A-Za-z0-9_.-]", "_");
+    return id.isEmpty() || !Character.isLetter(id.charAt(0)) && id.charAt(0) != '_' ? "_" + id : id;
   }
 }

@@ -22,15 +22,15 @@ final class StatusWriter {
   static void writeParts(ReportedClusterStatus status, Consumer<XmlElement> consumer) {
     status.nodes().forEach(node -> consumer.accept(nodeElement(node)));
     if (!status.tickets().isEmpty()) {
-      XmlElement tickets = XmlElementFactory.element("tickets");
-      status.tickets().forEach(ticket -> XmlElementFactory.add(tickets, ticketElement(ticket)));
+      XmlElement tickets = XmlElement.of("tickets");
+      status.tickets().forEach(ticket -> tickets.add(ticketElement(ticket)));
       consumer.accept(tickets);
     }
   }
 
   private static XmlElement nodeElement(NodeState node) {
     XmlElement element =
-        XmlElementFactory.element(
+        XmlElement.of(
             "node_state",
             "id",
             node.id(),
@@ -48,26 +48,22 @@ final class StatusWriter {
             node.expected());
     element.attributes().putAll(node.flags());
     if (!node.attributes().isEmpty() || !node.utilization().isEmpty()) {
-      XmlElement transients =
-          XmlElementFactory.add(
-              element, XmlElementFactory.element("transient_attributes", "id", node.id()));
+      XmlElement transients = element.add("transient_attributes", "id", node.id());
       addValues(
           transients,
           "instance_attributes",
-          XmlElementFactory.validId("status", node.id()),
+          SettingWriter.validId("status", node.id()),
           node.attributes());
       addValues(
           transients,
           "utilization",
-          XmlElementFactory.validId("utilization", node.id()),
+          SettingWriter.validId("utilization", node.id()),
           node.utilization());
     }
     if (!node.history().isEmpty()) {
-      XmlElement executor =
-          XmlElementFactory.add(element, XmlElementFactory.element("lrm", "id", node.id()));
-      XmlElement resources =
-          XmlElementFactory.add(executor, XmlElementFactory.element("lrm_resources"));
-      node.history().forEach(history -> XmlElementFactory.add(resources, historyElement(history)));
+      XmlElement executor = element.add("lrm", "id", node.id());
+      XmlElement resources = executor.add("lrm_resources");
+      node.history().forEach(history -> resources.add(historyElement(history)));
     }
     return element;
   }
@@ -75,9 +71,7 @@ final class StatusWriter {
   private static void addValues(
       XmlElement parent, String name, String id, Map<String, String> values) {
     if (!values.isEmpty()) {
-      XmlElementFactory.addAll(
-          XmlElementFactory.add(parent, XmlElementFactory.element(name, "id", id)),
-          SettingWriter.pairElements(id, values));
+      SettingWriter.addPairs(parent.add(name, "id", id), id, values);
     }
   }
 
@@ -85,18 +79,16 @@ final class StatusWriter {
     AgentId agent = history.agent();
     XmlElement element =
         agent == null
-            ? XmlElementFactory.element("lrm_resource", "id", history.resource())
+            ? XmlElement.of("lrm_resource", "id", history.resource())
             : ResourceWriter.elementWithAgent("lrm_resource", history.resource(), agent);
     element.attributes().putAll(history.attributes());
-    history
-        .operations()
-        .forEach(operation -> XmlElementFactory.add(element, operationElement(operation)));
+    history.operations().forEach(operation -> element.add(operationElement(operation)));
     return element;
   }
 
   private static XmlElement operationElement(OperationRecord operation) {
     XmlElement element =
-        XmlElementFactory.element(
+        XmlElement.of(
             "lrm_rsc_op",
             "id",
             operation.id(),
@@ -105,9 +97,9 @@ final class StatusWriter {
             "operation",
             operation.operation(),
             "transition-key",
-            XmlElementFactory.nullIfEmpty(operation.transitionKey()),
+            SettingWriter.nullIfEmpty(operation.transitionKey()),
             "exit-reason",
-            XmlElementFactory.nullIfEmpty(operation.exitReason()),
+            SettingWriter.nullIfEmpty(operation.exitReason()),
             "call-id",
             operation.callId(),
             "rc-code",
@@ -130,7 +122,7 @@ final class StatusWriter {
 
   private static XmlElement ticketElement(TicketState ticket) {
     XmlElement element =
-        XmlElementFactory.element(
+        XmlElement.of(
             "ticket_state",
             "id",
             ticket.id(),

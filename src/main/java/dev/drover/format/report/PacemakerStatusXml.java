@@ -1,5 +1,7 @@
 package dev.drover.format.report;
 
+import static dev.drover.format.xml.XmlElement.attributesOf;
+
 import dev.drover.format.NodeNumber;
 import dev.drover.format.xml.XmlWriter;
 import dev.drover.model.NodeKind;
@@ -9,10 +11,8 @@ import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import java.io.StringWriter;
-import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes an assessment as XML like Pacemaker's {@code crm_mon --output-as=xml}, which resource
@@ -49,11 +49,11 @@ public final class PacemakerStatusXml {
   private void write() {
     xml.startElement(
         "pacemaker-result",
-        attributes("api-version", FORMAT_VERSION, "request", "crm_mon --output-as=xml"));
+        attributesOf("api-version", FORMAT_VERSION, "request", "crm_mon --output-as=xml"));
     xml.startElement("summary", Map.of());
     xml.writeEmptyElement(
         "current_dc",
-        attributes("present", true, "name", leader, "with_quorum", assessment.quorate()));
+        attributesOf("present", true, "name", leader, "with_quorum", assessment.quorate()));
     xml.endElement();
     xml.startElement("nodes", Map.of());
     assessment.nodes().forEach(this::writeNode);
@@ -61,7 +61,7 @@ public final class PacemakerStatusXml {
     xml.startElement("resources", Map.of());
     assessment.resources().forEach(resource -> write(resource, false));
     xml.endElement();
-    xml.writeEmptyElement("status", attributes("code", 0, "message", "OK"));
+    xml.writeEmptyElement("status", attributesOf("code", 0, "message", "OK"));
     xml.endElement();
   }
 
@@ -73,7 +73,7 @@ public final class PacemakerStatusXml {
             .count();
     xml.writeEmptyElement(
         "node",
-        attributes(
+        attributesOf(
             "name", node.name(),
             "id", NodeNumber.of(node.id(), node.name()),
             "online", node.online(),
@@ -104,13 +104,13 @@ public final class PacemakerStatusXml {
         resource.kind().name().toLowerCase(Locale.ROOT),
         switch (resource.kind()) {
           case GROUP ->
-              attributes(
+              attributesOf(
                   "id", resource.id(),
                   "number_resources", resource.members().size(),
                   "managed", resource.managed(),
                   "disabled", isDisabled);
           case CLONE ->
-              attributes(
+              attributesOf(
                   "id", resource.id(),
                   "multi_state", resource.promotable(),
                   "unique", resource.unique(),
@@ -119,7 +119,7 @@ public final class PacemakerStatusXml {
                   "failed", resource.failed(),
                   "failure_ignored", resource.failures().ignored());
           default ->
-              attributes(
+              attributesOf(
                   "id", resource.id(),
                   "unique", resource.unique(),
                   "managed", resource.managed(),
@@ -131,7 +131,7 @@ public final class PacemakerStatusXml {
 
   private void writePrimitive(ResourceAssessment resource, boolean isUnique) {
     Map<String, String> attributes =
-        attributes(
+        attributesOf(
             "id", isUnique ? resource.displayName() : resource.baseName(),
             "resource_agent", resource.agent(),
             "role", resource.role().label(),
@@ -150,19 +150,7 @@ public final class PacemakerStatusXml {
     xml.startElement("resource", attributes);
     resource
         .activeOn()
-        .forEach(node -> xml.writeEmptyElement("node", attributes("name", node, "cached", true)));
+        .forEach(node -> xml.writeEmptyElement("node", attributesOf("name", node, "cached", true)));
     xml.endElement();
-  }
-
-  /** Returns attributes from names and values in turn, without those whose value is null. */
-  private static Map<String, String> attributes(@Nullable Object... namesAndValues) {
-    Map<String, String> attributes = new LinkedHashMap<>();
-    for (int i = 0; i + 1 < namesAndValues.length; i += 2) {
-      Object value = namesAndValues[i + 1];
-      if (value != null) {
-        attributes.put(String.valueOf(namesAndValues[i]), value.toString());
-      }
-    }
-    return attributes;
   }
 }

@@ -1,6 +1,7 @@
 package dev.drover.format.xml;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,34 @@ public record XmlElement(
   /** Creates an element without text or children. */
   public XmlElement(String name, Map<String, String> attributes, int line, int column) {
     this(name, attributes, new ArrayList<>(), "", line, column);
+  }
+
+  /** Creates an element for writing, with attributes as for {@link #attributesOf}. */
+  public static XmlElement of(String name, @Nullable Object... namesAndValues) {
+    return new XmlElement(name, attributesOf(namesAndValues), 0, 0);
+  }
+
+  /** Returns attributes from names and values in turn, without those whose value is null. */
+  public static Map<String, String> attributesOf(@Nullable Object... namesAndValues) {
+    Map<String, String> attributes = new LinkedHashMap<>();
+    for (int i = 0; i + 1 < namesAndValues.length; i += 2) {
+      Object value = namesAndValues[i + 1];
+      if (value != null) {
+        attributes.put(String.valueOf(namesAndValues[i]), value.toString());
+      }
+    }
+    return attributes;
+  }
+
+  /** Adds a child, and returns it. */
+  public XmlElement add(XmlElement child) {
+    children.add(child);
+    return child;
+  }
+
+  /** Adds a new child, and returns it. */
+  public XmlElement add(String childName, @Nullable Object... namesAndValues) {
+    return add(of(childName, namesAndValues));
   }
 
   /** Returns the value of an attribute; null if it is missing. */

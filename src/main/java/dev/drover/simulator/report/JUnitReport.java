@@ -1,5 +1,7 @@
 package dev.drover.simulator.report;
 
+import static dev.drover.format.xml.XmlElement.attributesOf;
+
 import dev.drover.format.xml.XmlWriter;
 import dev.drover.simulator.report.TestResult.Failure;
 import java.io.Writer;
@@ -47,7 +49,7 @@ public final class JUnitReport {
 
   private void writeUnreadable(String file, String problem) {
     startSuite(file, 1, 0, 1, Duration.ZERO);
-    xml.startElement("testcase", attributes("name", "can be read", "classname", file));
+    xml.startElement("testcase", attributesOf("name", "can be read", "classname", file));
     xml.writeTextElement("error", Map.of("message", problem), problem);
     xml.endElement();
     xml.endElement();
@@ -56,17 +58,17 @@ public final class JUnitReport {
   private void startSuite(String file, int tests, long failures, int errors, Duration duration) {
     xml.startElement(
         "testsuite",
-        attributes(
+        attributesOf(
             "name", file,
-            "tests", Integer.toString(tests),
-            "failures", Long.toString(failures),
-            "errors", Integer.toString(errors),
+            "tests", tests,
+            "failures", failures,
+            "errors", errors,
             "time", seconds(duration)));
   }
 
   private void writeCase(TestResult result) {
     Map<String, String> attributes =
-        attributes(
+        attributesOf(
             "name", result.scenario().name(),
             "classname", result.file(),
             "time", seconds(result.duration()));
@@ -82,15 +84,6 @@ public final class JUnitReport {
         Map.of("message", "expected: " + first.expected() + ", found: " + first.found()),
         TestReport.failure(result));
     xml.endElement();
-  }
-
-  /** Returns attributes in the given order of names and values. */
-  private static Map<String, String> attributes(String... namesAndValues) {
-    Map<String, String> attributes = new LinkedHashMap<>();
-    for (int i = 0; i < namesAndValues.length; i += 2) {
-      attributes.put(namesAndValues[i], namesAndValues[i + 1]);
-    }
-    return attributes;
   }
 
   private static String seconds(Duration duration) {
