@@ -168,4 +168,9 @@ public final class OptionCatalogue {
       return text(value);
     }
   }
+
+  /** Returns the current name of an option; the same name if it is current or unknown. */
+  public static String currentName(String name, OptionScope... scopes) {
+    return load().findByFormerName(name, scopes).map(OptionDefinition::name).orElse(name);
+  }
 }

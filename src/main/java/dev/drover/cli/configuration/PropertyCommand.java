@@ -5,6 +5,7 @@ import dev.drover.cli.configuration.edit.ClusterDocument;
 import dev.drover.cli.configuration.edit.SettingWords;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.InputException;
+import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.config.Configuration;
@@ -70,7 +71,7 @@ public final class PropertyCommand extends CommandWithSubcommands {
         document -> {
           Map<String, String> changes = new LinkedHashMap<>();
           names.forEach(
-              name -> changes.put(SettingWords.currentName(name, OptionScope.CLUSTER), ""));
+              name -> changes.put(OptionCatalogue.currentName(name, OptionScope.CLUSTER), ""));
           set(document, changes);
         });
   }

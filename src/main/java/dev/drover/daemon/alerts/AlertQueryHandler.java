@@ -3,7 +3,6 @@ package dev.drover.daemon.alerts;
 import dev.drover.executor.tools.ToolRequestFolder.AgentToolResponse;
 import dev.drover.executor.tools.ToolRequestFolder.RequestHandler;
 import dev.drover.format.OptionCatalogue;
-import dev.drover.format.OptionDefinition;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SettingSet;
@@ -52,11 +51,7 @@ record AlertQueryHandler(
       case "option" -> {
         values.put(Configuration.CLUSTER_NAME, cluster);
         values.putAll(resolve(current.configuration().options()));
-        name =
-            OptionCatalogue.load()
-                .findByFormerName(name, OptionScope.CLUSTER)
-                .map(OptionDefinition::name)
-                .orElse(name);
+        name = OptionCatalogue.currentName(name, OptionScope.CLUSTER);
       }
       case "permanent" ->
           current.configuration().nodes().stream()

@@ -18,7 +18,6 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.executor.tools.ToolRequestFolder.AgentToolResponse;
 import dev.drover.format.OptionCatalogue;
-import dev.drover.format.OptionDefinition;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
@@ -264,10 +263,7 @@ final class AgentAttributeHandler {
 
   /** Returns the current name of a cluster option; agents may use a former one. */
   private static String currentOption(String name) {
-    return OptionCatalogue.load()
-        .findByFormerName(name, OptionScope.CLUSTER)
-        .map(OptionDefinition::name)
-        .orElse(name);
+    return OptionCatalogue.currentName(name, OptionScope.CLUSTER);
   }
 
   /**

@@ -307,10 +307,7 @@ public final class ClusterFileReader {
             "one of `node`, `pattern` and `attribute`",
             null);
       }
-      String node = mapReader.text("node");
-      if (node != null) {
-        names.checkNode(node, mapReader.valuePosition("node"));
-      }
+      String node = names.readNode(mapReader, "node");
       if (mapReader.hasKey("attribute") && !mapReader.hasKey("value")) {
         mapReader.addMissing("value");
       }

@@ -136,10 +136,7 @@ public final class ConstraintReader {
         constraintKey.equals("locate") ? readResource(mapReader, constraintKey) : null;
     String pattern =
         constraintKey.equals("locate-pattern") ? readPattern(mapReader, constraintKey) : null;
-    String where = mapReader.hasKey("on") ? mapReader.text("on") : null;
-    if (where != null) {
-      names.checkNode(where, mapReader.valuePosition("on"));
-    }
+    String where = names.readNode(mapReader, "on");
     String id = readId(mapReader, DefaultConstraintNames.location(resource, pattern, where));
     List<ResourceSet> resources =
         constraintKey.equals("locate-sets")

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Checks names of nodes, resources and constraints against those already read. */
 public final class KnownNames {
@@ -208,5 +209,14 @@ public final class KnownNames {
     if (!constraints.contains(name)) {
       problems.addUnknownWord(position, name, "the name of a constraint", constraints);
     }
+  }
+
+  /** Reads and checks the name of a node; returns null if the key is missing. */
+  public @Nullable String readNode(MapReader map, String key) {
+    String node = map.text(key);
+    if (node != null) {
+      checkNode(node, map.valuePosition(key));
+    }
+    return node;
   }
 }

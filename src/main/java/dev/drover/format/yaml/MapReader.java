@@ -274,27 +274,22 @@ public final class MapReader {
    * Returns all values as texts. An empty text needs quotes, because a missing value is a problem.
    */
   Map<String, String> textsWithQuotedEmpty() {
-    Map<String, String> texts = new LinkedHashMap<>();
-    entries.forEach(
-        (key, field) -> {
-          boolean isEmptyText =
-              field.value() instanceof YamlNode.Scalar text
-                  && text.value().isEmpty()
-                  && !text.isMissing();
-          String value = isEmptyText ? "" : text(key);
-          if (value != null) {
-            texts.put(key, value);
-          }
-        });
-    return texts;
+    return textsWithEmpty(false);
   }
 
   /** Returns all values as texts, with an empty text for keys without a value. */
   public Map<String, String> textsOrEmpty() {
+    return textsWithEmpty(true);
+  }
+
+  private Map<String, String> textsWithEmpty(boolean mayBeMissing) {
     Map<String, String> texts = new LinkedHashMap<>();
     entries.forEach(
         (key, field) -> {
-          boolean empty = field.value() instanceof YamlNode.Scalar text && text.value().isEmpty();
+          boolean empty =
+              field.value() instanceof YamlNode.Scalar text
+                  && text.value().isEmpty()
+                  && (mayBeMissing || !text.isMissing());
           String value = empty ? "" : text(key);
           if (value != null) {
             texts.put(key, value);

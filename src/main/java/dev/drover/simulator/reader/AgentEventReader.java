@@ -76,7 +76,7 @@ final class AgentEventReader {
     return new AgentEvent.OperationFails(
         readResource(mapReader),
         Objects.requireNonNullElse(operation, Task.MONITOR.text()),
-        readNode(mapReader),
+        names.readNode(mapReader, "on"),
         mapReader.integer("code", 1, 255, GENERIC_ERROR),
         readTimes(mapReader),
         mapReader.hasKey("reason") ? mapReader.requiredText("reason") : "");
@@ -90,7 +90,7 @@ final class AgentEventReader {
     return new AgentEvent.OperationHangs(
         readResource(mapReader),
         Objects.requireNonNullElse(operation, Task.MONITOR.text()),
-        readNode(mapReader),
+        names.readNode(mapReader, "on"),
         readTimes(mapReader));
   }
 
@@ -98,13 +98,13 @@ final class AgentEventReader {
     MapReader mapReader =
         openWithShortForm(node, "a repair", List.of("resource", "operation", "on"));
     return new AgentEvent.AgentRepaired(
-        readResource(mapReader), readOperation(mapReader, false), readNode(mapReader));
+        readResource(mapReader), readOperation(mapReader, false), names.readNode(mapReader, "on"));
   }
 
   private ScenarioEvent readServiceDeath(YamlNode node) {
     MapReader mapReader =
         openWithShortForm(node, "the death of a service", List.of("resource", "on"));
-    return new AgentEvent.ServiceDies(readResource(mapReader), readNode(mapReader));
+    return new AgentEvent.ServiceDies(readResource(mapReader), names.readNode(mapReader, "on"));
   }
 
   private ScenarioEvent readManualStart(YamlNode node) {
@@ -113,7 +113,7 @@ final class AgentEventReader {
     String resource = readResource(mapReader);
     mapReader.requiredText("on");
     return new AgentEvent.ServiceStartedManually(
-        resource, Objects.requireNonNullElse(readNode(mapReader), ""));
+        resource, Objects.requireNonNullElse(names.readNode(mapReader, "on"), ""));
   }
 
   private ScenarioEvent readAttributeWrite(YamlNode node) {
@@ -123,14 +123,11 @@ final class AgentEventReader {
             "an attribute that an agent sets",
             List.of("resource", "operation", "on", "node", "name", "value", "private"),
             problemCollector);
-    String target = mapReader.text("node");
-    if (target != null) {
-      names.checkNode(target, mapReader.valuePosition("node"));
-    }
+    String target = names.readNode(mapReader, "node");
     return new AgentEvent.AgentSetsAttribute(
         readResource(mapReader),
         Objects.requireNonNullElse(readOperation(mapReader, true), Task.START.text()),
-        readNode(mapReader),
+        names.readNode(mapReader, "on"),
         target,
         mapReader.requiredText("name"),
         Objects.requireNonNullElse(mapReader.text("value"), ""),
@@ -151,14 +148,6 @@ final class AgentEventReader {
     String name = mapReader.requiredText("resource");
     names.checkResource(name, mapReader.valuePosition("resource"));
     return name;
-  }
-
-  private @Nullable String readNode(MapReader mapReader) {
-    String node = mapReader.text("on");
-    if (node != null) {
-      names.checkNode(node, mapReader.valuePosition("on"));
-    }
-    return node;
   }
 
   private @Nullable String readOperation(MapReader mapReader, boolean isRequired) {

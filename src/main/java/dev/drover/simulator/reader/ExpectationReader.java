@@ -15,8 +15,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the expectations of a scenario step. One key of each map names the type of the expectation.
@@ -100,27 +100,15 @@ final class ExpectationReader {
           List.of(
               new Expectation.HasQuorum(
                   "held".equals(mapReader.oneOf("quorum", List.of("held", "lost"))),
-                  readNode(mapReader, "seen-by")));
+                  names.readNode(mapReader, "seen-by")));
     };
   }
 
-  private interface ExpectationFactory {
-    Expectation create(String resource);
-  }
-
   private List<Expectation> readForEachResource(
-      MapReader mapReader, String key, ExpectationFactory factory) {
+      MapReader mapReader, String key, Function<String, Expectation> factory) {
     List<YamlNode.Scalar> texts = mapReader.texts(key);
     texts.forEach(each -> names.checkResource(each.value(), each.position()));
-    return texts.stream().map(each -> factory.create(each.value())).toList();
-  }
-
-  private @Nullable String readNode(MapReader mapReader, String key) {
-    String node = mapReader.text(key);
-    if (node != null) {
-      names.checkNode(node, mapReader.valuePosition(key));
-    }
-    return node;
+    return texts.stream().map(each -> factory.apply(each.value())).toList();
   }
 
   private List<Expectation> readRuns(MapReader mapReader) {
@@ -142,7 +130,7 @@ final class ExpectationReader {
     String word =
         mapReader.oneOf(
             "is", Arrays.stream(NodeCondition.values()).map(NodeCondition::label).toList());
-    String seenBy = readNode(mapReader, "seen-by");
+    String seenBy = names.readNode(mapReader, "seen-by");
     NodeCondition condition =
         Arrays.stream(NodeCondition.values())
             .filter(each -> each.label().equals(word))
@@ -169,7 +157,7 @@ final class ExpectationReader {
 
   private List<Expectation> readFailureCount(MapReader mapReader) {
     mapReader.requiredText("on");
-    String on = Objects.requireNonNullElse(readNode(mapReader, "on"), "");
+    String on = Objects.requireNonNullElse(names.readNode(mapReader, "on"), "");
     mapReader.requiredText("count");
     int count = mapReader.integer("count", 0, 1_000_000, 0);
     return readForEachResource(
@@ -206,7 +194,7 @@ final class ExpectationReader {
         new Expectation.AtMostOnNode(
             mapReader.integer("at-most", 0, 1_000_000, 0),
             resources.stream().map(YamlNode.Scalar::value).toList(),
-            readNode(mapReader, "on")));
+            names.readNode(mapReader, "on")));
   }
 
   /** Reads an expected reason, whose subject is an action, a resource or a node. */

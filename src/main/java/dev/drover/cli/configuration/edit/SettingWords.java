@@ -1,7 +1,6 @@
 package dev.drover.cli.configuration.edit;
 
 import dev.drover.format.OptionCatalogue;
-import dev.drover.format.OptionDefinition;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.model.Role;
 import java.util.LinkedHashMap;
@@ -32,16 +31,9 @@ public final class SettingWords {
         .forEach(
             (name, value) ->
                 settings.put(
-                    currentName(name, scopes), name.endsWith("role") ? role(value) : value));
+                    OptionCatalogue.currentName(name, scopes),
+                    name.endsWith("role") ? role(value) : value));
     return settings;
-  }
-
-  /** Returns the current name of an option; the same name if it is current or unknown. */
-  public static String currentName(String name, OptionScope... scopes) {
-    return OptionCatalogue.load()
-        .findByFormerName(name, scopes)
-        .map(OptionDefinition::name)
-        .orElse(name);
   }
 
   /** Returns the current name of a role; the same text if it is none. */
