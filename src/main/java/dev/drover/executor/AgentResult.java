@@ -45,15 +45,6 @@ public record AgentResult(
     this(operationResult, output, "", duration, null, null);
   }
 
-  /** Creates the result of an operation whose resource runs with the requested parameters. */
-  public AgentResult(
-      OperationResult operationResult,
-      String output,
-      Duration duration,
-      @Nullable NonReloadableParameters nonReloadableParameters) {
-    this(operationResult, output, "", duration, nonReloadableParameters, null);
-  }
-
   /** Returns this result with what the agent wrote to standard error. */
   AgentResult withErrorOutput(String text) {
     return new AgentResult(

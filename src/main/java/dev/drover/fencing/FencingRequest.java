@@ -28,16 +28,6 @@ public record FencingRequest(
     Duration timeout,
     @Nullable List<List<String>> levels,
     Set<String> excludedDevices) {
-  /** Creates a request that waits for its whole delay, and may use every device. */
-  public FencingRequest(
-      String node,
-      FenceAgentAction action,
-      String requestedBy,
-      Duration delay,
-      Duration timeout,
-      @Nullable List<List<String>> levels) {
-    this(node, action, requestedBy, delay, Duration.ZERO, timeout, levels, Set.of());
-  }
 
   /** Rejects invalid values. */
   public FencingRequest {

@@ -132,11 +132,6 @@ public final class ScenarioSimulator {
     eventApplier.interruptActions(choice);
   }
 
-  /** Checks an expectation against the report of a step. */
-  public static ExpectationResult checkExpectation(StepReport step, Expectation expectation) {
-    return new ExpectationChecker(step).check(expectation);
-  }
-
   private StepReport createReport(
       Step step,
       Instant startTime,

@@ -151,7 +151,8 @@ public class ControllerFixture implements ActionDispatcher {
     OperationHistoryWriter.HistoryEntry entry = assignment.operation().entry();
     NonReloadableParameters names =
         entry.intervalMs() > 0 ? null : reloadableParameters.get(entry.resource());
-    return new OperationReport(lastSerial + 1, isMonitorChange, assignment, result, names);
+    return new OperationReport(
+        lastSerial + 1, isMonitorChange, assignment, result, names, null, null);
   }
 
   /** Returns the pending operations, each as {@code start web node1}. */

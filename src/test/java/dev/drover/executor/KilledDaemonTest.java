@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.controller.protocol.OperationReport;
 import dev.drover.daemon.execution.OperationExecutor;
+import dev.drover.daemon.execution.TestExecutors;
 import dev.drover.executor.ProcessWatch.ProcessId;
 import dev.drover.executor.ProcessWatch.ProcessTable;
 import dev.drover.executor.process.LocalProgramRunner;
@@ -64,7 +65,7 @@ class KilledDaemonTest {
         ocfRoot.resolve("resource.d/test/thing"), TestPrograms.DAEMON_AGENT.formatted(ocfRoot));
     CountDownLatch watched = new CountDownLatch(1);
     OperationExecutor operationExecutor =
-        new OperationExecutor(
+        TestExecutors.create(
             "a",
             "boot",
             new OcfAgent(ocfRoot, null, supervisor, null),

@@ -7,6 +7,7 @@ import dev.drover.controller.protocol.OperationReport;
 import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.daemon.execution.OperationExecutor;
+import dev.drover.daemon.execution.TestExecutors;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.fencing.ManualTimer;
@@ -52,7 +53,7 @@ class OperationEnvironmentTest {
         """
             .formatted(ocfRoot));
     operationExecutor =
-        new OperationExecutor(
+        TestExecutors.create(
             "a",
             "boot",
             new OcfAgent(ocfRoot, null, supervisor, null),

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.protocol.OperationReport;
 import dev.drover.daemon.execution.OperationExecutor;
+import dev.drover.daemon.execution.TestExecutors;
 import dev.drover.fencing.ManualTimer;
 import dev.drover.model.status.OperationResult;
 import java.time.Duration;
@@ -24,7 +25,7 @@ class PausedMonitorsTest {
   private final ManualTimer timer = new ManualTimer();
   private final List<OperationReport> reports = new ArrayList<>();
   private final OperationExecutor operationExecutor =
-      new OperationExecutor(
+      TestExecutors.create(
           "a",
           "boot",
           agents,

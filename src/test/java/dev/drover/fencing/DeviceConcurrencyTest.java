@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -64,7 +65,14 @@ class DeviceConcurrencyTest {
       for (int i = 0; i < 90; i++) {
         FencingRequest request =
             new FencingRequest(
-                "n" + i, FenceAgentAction.OFF, "test", Duration.ZERO, Duration.ofMinutes(1), null);
+                "n" + i,
+                FenceAgentAction.OFF,
+                "test",
+                Duration.ZERO,
+                Duration.ZERO,
+                Duration.ofMinutes(1),
+                null,
+                Set.of());
         for (int j = 0; j < 3; j++) {
           results.add(
               CompletableFuture.supplyAsync(() -> fencingExecutor.fence(request), threads)

@@ -116,8 +116,10 @@ class FencingExecutorTest {
             FenceAgentAction.REBOOT,
             "scheduler",
             Duration.ofSeconds(2),
+            Duration.ZERO,
             FencingTestSetup.TIMEOUT,
-            null);
+            null,
+            Set.of());
     CompletableFuture<FencingResult> result = setup.createExecutor().fence(request);
     setup.timer.advanceOneHour();
     assertEquals(List.of("7 fence_a reboot n1", "7 fence_b reboot n1"), setup.fenceAgents.calls());
@@ -131,8 +133,10 @@ class FencingExecutorTest {
             FenceAgentAction.REBOOT,
             "scheduler",
             Duration.ofSeconds(15),
+            Duration.ZERO,
             FencingTestSetup.TIMEOUT,
-            null));
+            null,
+            Set.of()));
   }
 
   @Test

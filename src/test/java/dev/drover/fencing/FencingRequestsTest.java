@@ -11,6 +11,7 @@ import dev.drover.fencing.agent.FenceAgentAction;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -33,8 +34,10 @@ class FencingRequestsTest {
                 FenceAgentAction.REBOOT,
                 "admin",
                 Duration.ZERO,
+                Duration.ZERO,
                 FencingTestSetup.TIMEOUT,
-                null));
+                null,
+                Set.of()));
     setup.timer.advanceOneHour();
     assertEquals(firstResult.join(), secondResult.join());
     assertEquals(List.of("0 fence_a reboot n1"), setup.fenceAgents.calls());
@@ -164,6 +167,13 @@ class FencingRequestsTest {
 
   private static FencingRequest requestFor(String name) {
     return new FencingRequest(
-        name, FenceAgentAction.OFF, "scheduler", Duration.ZERO, FencingTestSetup.TIMEOUT, null);
+        name,
+        FenceAgentAction.OFF,
+        "scheduler",
+        Duration.ZERO,
+        Duration.ZERO,
+        FencingTestSetup.TIMEOUT,
+        null,
+        Set.of());
   }
 }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
@@ -78,7 +79,8 @@ public final class FencingTestSetup {
   }
 
   private static FencingRequest createRequest(FenceAgentAction action, List<List<String>> levels) {
-    return new FencingRequest("n1", action, "scheduler", Duration.ZERO, TIMEOUT, levels);
+    return new FencingRequest(
+        "n1", action, "scheduler", Duration.ZERO, Duration.ZERO, TIMEOUT, levels, Set.of());
   }
 
   /** Sends a request for n1 and advances the time until it has ended. */

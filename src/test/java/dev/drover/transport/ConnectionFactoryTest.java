@@ -237,7 +237,7 @@ class ConnectionFactoryTest {
       throws IOException {
     return aliceFactory.listen(
         new InetSocketAddress(InetAddress.getByName("127.0.0.1"), port),
-        Admission.forRoles(TestCertificates.CLUSTER, Set.of(PeerRole.MEMBER)),
+        TestCertificates.admitting(TestCertificates.CLUSTER, Set.of(PeerRole.MEMBER)),
         connectionListener);
   }
 

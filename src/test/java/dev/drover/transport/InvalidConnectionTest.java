@@ -76,7 +76,7 @@ class InvalidConnectionTest {
     connectionAcceptor =
         aliceFactory.listen(
             new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0),
-            Admission.forRoles(TestCertificates.CLUSTER, Set.of(PeerRole.MEMBER)),
+            TestCertificates.admitting(TestCertificates.CLUSTER, Set.of(PeerRole.MEMBER)),
             serverListener);
     dial(bobFactory, "alice", validClientListener);
     validConnection = RecordingConnectionListener.awaitNext(validClientListener.opened);

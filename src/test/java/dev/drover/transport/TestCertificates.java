@@ -1,5 +1,6 @@
 package dev.drover.transport;
 
+import dev.drover.transport.Disconnection.DisconnectReason;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.Extension;
@@ -31,7 +33,7 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /** Issues valid certificates, and others that {@link CertificateIssuer} would not issue. */
-final class TestCertificates {
+public final class TestCertificates {
   static final String CLUSTER = "shop";
 
   private final CertificateIssuer issuer;
@@ -90,5 +92,16 @@ final class TestCertificates {
                 builder.build(
                     new JcaContentSignerBuilder("SHA256withECDSA").build(authority.key()))),
         keys.getPrivate());
+  }
+
+  /** Admits the peers of one cluster that have one of these roles. */
+  public static Admission admitting(String cluster, Set<PeerRole> roles) {
+    Set<PeerRole> admittedRoles = Set.copyOf(roles);
+    return peer -> {
+      if (!peer.cluster().equals(cluster)) {
+        return DisconnectReason.OTHER_CLUSTER;
+      }
+      return admittedRoles.contains(peer.role()) ? null : DisconnectReason.NOT_ADMITTED;
+    };
   }
 }

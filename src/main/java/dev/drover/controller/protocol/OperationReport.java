@@ -42,16 +42,6 @@ public record OperationReport(
     this(serial, isMonitorChange, assignment, result, null, null, null);
   }
 
-  /** Creates a report of a service that runs with the assigned agent and parameters. */
-  public OperationReport(
-      long serial,
-      boolean isMonitorChange,
-      OperationAssignment assignment,
-      OperationResult result,
-      @Nullable NonReloadableParameters reloadableParameters) {
-    this(serial, isMonitorChange, assignment, result, reloadableParameters, null, null);
-  }
-
   /**
    * Returns the operation as it is to be recorded, with the agent and parameters that were really
    * used.

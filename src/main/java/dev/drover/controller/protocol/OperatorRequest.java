@@ -125,9 +125,6 @@ public sealed interface OperatorRequest {
    *     apply
    */
   record ConfigurationFile(String name, String text, boolean isForced, boolean isRestored) {
-    public ConfigurationFile(String name, String text, boolean isForced) {
-      this(name, text, isForced, false);
-    }
 
     private CommandArguments arguments() {
       return NONE.with("name", name)

@@ -30,10 +30,6 @@ public record StatusPatch(
     List<NodePatch> nodes,
     List<TicketState> tickets,
     @Nullable RoundPatch notifications) {
-  /** Creates a patch after which no notification round is left. */
-  public StatusPatch(boolean quorate, List<NodePatch> nodes, List<TicketState> tickets) {
-    this(quorate, nodes, tickets, null);
-  }
 
   /**
    * The changes of the notification rounds.

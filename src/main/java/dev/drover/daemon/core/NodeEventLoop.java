@@ -1,6 +1,5 @@
 package dev.drover.daemon.core;
 
-import dev.drover.format.DaemonThreads;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -23,10 +22,6 @@ public final class NodeEventLoop implements Executor, AutoCloseable {
 
   private final ScheduledExecutorService executor;
   private final DaemonLogger daemonLogger;
-
-  public NodeEventLoop(String name, DaemonLogger daemonLogger) {
-    this(DaemonThreads.scheduler(name), daemonLogger);
-  }
 
   /** Creates a loop that owns a single thread. */
   public NodeEventLoop(ScheduledExecutorService thread, DaemonLogger daemonLogger) {

@@ -78,27 +78,6 @@ public final class OperationExecutor {
   /** The assignments with the latest token by their numbers. The leader may repeat them. */
   private final Map<Long, OperationAssignment> latestAssignments = new HashMap<>();
 
-  /** Creates an executor that knows of no earlier starts, and logs nothing. */
-  public OperationExecutor(
-      String node,
-      String daemonStartId,
-      ResourceAgent agents,
-      RecurringMonitors monitors,
-      ProcessWatch processes,
-      Executor eventLoop,
-      Consumer<OperationReport> resultListener) {
-    this(
-        node,
-        daemonStartId,
-        agents,
-        new StartRecords(StartRecordStore.NONE),
-        monitors,
-        processes,
-        eventLoop,
-        resultListener,
-        OperationLog.NONE);
-  }
-
   /**
    * Creates an executor without operations.
    *

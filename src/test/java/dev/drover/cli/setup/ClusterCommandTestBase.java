@@ -3,7 +3,6 @@ package dev.drover.cli.setup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.cli.Drover;
-import dev.drover.transport.Admission;
 import dev.drover.transport.Backoff;
 import dev.drover.transport.Connection;
 import dev.drover.transport.Connection.ConnectionListener;
@@ -14,6 +13,7 @@ import dev.drover.transport.ConnectionLimits;
 import dev.drover.transport.Dialer;
 import dev.drover.transport.Disconnection;
 import dev.drover.transport.Frame;
+import dev.drover.transport.TestCertificates;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -88,7 +88,7 @@ abstract class ClusterCommandTestBase {
                     networkThreads)
                 .listen(
                     new InetSocketAddress("127.0.0.1", 0),
-                    Admission.forRoles("shop", Set.of(PeerRole.values())),
+                    TestCertificates.admitting("shop", Set.of(PeerRole.values())),
                     acceptedPeer);
         Dialer dialer =
             new ConnectionFactory(

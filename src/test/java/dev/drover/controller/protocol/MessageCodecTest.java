@@ -73,7 +73,9 @@ class MessageCodecTest {
             false,
             ASSIGNMENT,
             OperationResult.exited(0),
-            new NonReloadableParameters(List.of("ip", "nic")));
+            new NonReloadableParameters(List.of("ip", "nic")),
+            null,
+            null);
     FencingAssignment fencing =
         new FencingAssignment(TOKEN, 4, "dock", "off", 1500, 2, 60_000, null);
     return Stream.of(
@@ -237,7 +239,9 @@ class MessageCodecTest {
                 false,
                 ASSIGNMENT,
                 OperationResult.exited(0),
-                new NonReloadableParameters(List.of("ip"))));
+                new NonReloadableParameters(List.of("ip")),
+                null,
+                null));
     String text = new String(MessageCodec.encode(original), StandardCharsets.UTF_8);
     assertTrue(text.contains("[\"ip\"]"), text);
     for (String names : List.of("[\"two words\"]", "[null]", "null")) {

@@ -94,7 +94,7 @@ class OperatorRequestTest {
 
   @Test
   void requestsKeepTheNamesThatOlderLeadersRead() {
-    ConfigurationFile file = new ConfigurationFile("c.yaml", "t", true);
+    ConfigurationFile file = new ConfigurationFile("c.yaml", "t", true, false);
     assertSent(
         "status {as=json, check=yes, full=yes}",
         new ShowStatus(true, true, true, null),
@@ -151,7 +151,7 @@ class OperatorRequestTest {
     assertSent(
         "config-plan-without {0.kind=PLACE, 0.name=a, 0.role=Promoted, 0.subject=db, 0.value=-INFINITY, name=c.yaml, removed=PLACE\tdb\ta, text=t}",
         new PreviewConfiguration(
-            new ConfigurationFile("c.yaml", "t", false), List.of(ban.removal(), ban), false),
+            new ConfigurationFile("c.yaml", "t", false, false), List.of(ban.removal(), ban), false),
         PreviewConfiguration::read);
   }
 

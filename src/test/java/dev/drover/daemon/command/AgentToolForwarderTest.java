@@ -10,6 +10,7 @@ import dev.drover.daemon.core.LocalMachine;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.executor.tools.AgentTools;
+import dev.drover.format.DaemonThreads;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.PrintWriter;
@@ -36,7 +37,7 @@ class AgentToolForwarderTest {
   private String runTool(AgentToolForwarder.LeaderClient leader) throws Exception {
     DaemonLogger daemonLogger = new DaemonLogger(new PrintWriter(log));
     TestCluster cluster = new TestCluster(folder, "a");
-    try (NodeEventLoop loop = new NodeEventLoop("a", daemonLogger);
+    try (NodeEventLoop loop = new NodeEventLoop(DaemonThreads.scheduler("a"), daemonLogger);
         AutoCloseable unused =
             serve(cluster.site("a", PeerRole.MEMBER), loop, daemonLogger, leader)) {
       Path tool = folder.resolve("data-a/agents/bin/crm_attribute");
@@ -85,7 +86,7 @@ class AgentToolForwarderTest {
             answer.accept(new CommandResponse(0, CommandResponse.UNAVAILABLE, "no leader"));
           }
         };
-    try (NodeEventLoop loop = new NodeEventLoop("a", daemonLogger);
+    try (NodeEventLoop loop = new NodeEventLoop(DaemonThreads.scheduler("a"), daemonLogger);
         AutoCloseable unused =
             serve(cluster.site("a", PeerRole.MEMBER), loop, daemonLogger, leader)) {
       String tool = folder.resolve("data-a/agents/bin/crm_master").toString();
@@ -115,7 +116,7 @@ class AgentToolForwarderTest {
     DaemonLogger daemonLogger = new DaemonLogger(new PrintWriter(log));
     TestCluster cluster = new TestCluster(folder, "a");
     Files.writeString(folder.resolve("data-a"), "a file in the way");
-    try (NodeEventLoop loop = new NodeEventLoop("a", daemonLogger);
+    try (NodeEventLoop loop = new NodeEventLoop(DaemonThreads.scheduler("a"), daemonLogger);
         AutoCloseable unused =
             serve(cluster.site("a", PeerRole.MEMBER), loop, daemonLogger, (words, answer) -> {})) {
       assertEquals(1, log.toString().lines().count(), log.toString());

@@ -69,7 +69,7 @@ class CommandPermissionsTest {
 
   @Test
   void rejectionNamesTheRoleThatTheChangeNeeds() {
-    ConfigurationFile file = new ConfigurationFile("c.yaml", "nodes: [a]", false);
+    ConfigurationFile file = new ConfigurationFile("c.yaml", "nodes: [a]", false, false);
 
     assertEquals("administer", roleNamedTo(OperatorRole.READ, new ApplyConfiguration(file, -1)));
     assertEquals(

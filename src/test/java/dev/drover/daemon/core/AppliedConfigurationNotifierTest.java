@@ -54,7 +54,8 @@ class AppliedConfigurationNotifierTest {
   @Test
   void statusChangeCausesNoUpdate() {
     configurationNotifier.entryApplied(
-        new LogEntry.StatusChange(new StatusPatch(true, List.of(), List.of()), List.of("news"), 0));
+        new LogEntry.StatusChange(
+            new StatusPatch(true, List.of(), List.of(), null), List.of("news"), 0));
     runLoop();
     assertEquals(List.of(), updates);
   }

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.format.DaemonThreads;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.time.Duration;
@@ -20,7 +21,9 @@ class DecisionWarmUpTest {
       new DecisionWarmUp.Schedule(3, SHORT_INTERVAL, Duration.ofHours(1), Duration.ofMillis(250));
 
   private final NodeEventLoop loop =
-      new NodeEventLoop("rehearsal", new DaemonLogger(new PrintWriter(Writer.nullWriter())));
+      new NodeEventLoop(
+          DaemonThreads.scheduler("rehearsal"),
+          new DaemonLogger(new PrintWriter(Writer.nullWriter())));
   private final AtomicInteger decisions = new AtomicInteger();
   private volatile boolean isBusy;
   private volatile Instant now = Instant.EPOCH;

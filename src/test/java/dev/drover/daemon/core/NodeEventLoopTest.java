@@ -2,6 +2,7 @@ package dev.drover.daemon.core;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.format.DaemonThreads;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.concurrent.CountDownLatch;
@@ -15,7 +16,8 @@ class NodeEventLoopTest {
     StringWriter log = new StringWriter();
     CountDownLatch next = new CountDownLatch(1);
     try (NodeEventLoop loop =
-        new NodeEventLoop("test", new DaemonLogger(new PrintWriter(log, true)))) {
+        new NodeEventLoop(
+            DaemonThreads.scheduler("test"), new DaemonLogger(new PrintWriter(log, true)))) {
       loop.execute(
           () -> {
             throw new NoClassDefFoundError("dev/drover/Gone");

@@ -13,6 +13,7 @@ import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.fencing.agent.FenceAgentProgram;
+import dev.drover.format.DaemonThreads;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.ClusterState;
 import java.io.PrintWriter;
@@ -32,7 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 class FencingServiceTest {
   @AutoClose
   private final NodeEventLoop loop =
-      new NodeEventLoop("test", new DaemonLogger(new PrintWriter(Writer.nullWriter())));
+      new NodeEventLoop(
+          DaemonThreads.scheduler("test"), new DaemonLogger(new PrintWriter(Writer.nullWriter())));
 
   @AutoClose
   private final LocalProgramRunner programs = new LocalProgramRunner(ProcessLimits.defaults(2));

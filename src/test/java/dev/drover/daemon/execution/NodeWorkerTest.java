@@ -23,6 +23,7 @@ import dev.drover.daemon.noquorum.LocalController;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.format.DaemonThreads;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.AgentId;
 import dev.drover.model.plan.PlannedAgentCall;
@@ -138,7 +139,7 @@ class NodeWorkerTest {
   @Test
   void ignoresConfirmationForAnEarlierDaemon() throws Exception {
     try (TestCluster cluster = new TestCluster(folder, "a", "b");
-        NodeEventLoop loop = new NodeEventLoop("events", daemonLogger);
+        NodeEventLoop loop = new NodeEventLoop(DaemonThreads.scheduler("events"), daemonLogger);
         NodeWorker worker = newWorker(cluster, loop)) {
       loop.execute(
           () -> worker.handleMessage("b", new ClusterMessage.ShutdownConfirmation("a", false)));
@@ -151,7 +152,7 @@ class NodeWorkerTest {
   @Test
   void shutdownWaitsForRunningStop() throws Exception {
     try (TestCluster cluster = new TestCluster(folder, "a", "b");
-        NodeEventLoop loop = new NodeEventLoop("events", daemonLogger);
+        NodeEventLoop loop = new NodeEventLoop(DaemonThreads.scheduler("events"), daemonLogger);
         NodeWorker worker = newWorker(cluster, loop)) {
       var unused = worker.requestShutdown();
       loop.execute(
@@ -173,7 +174,7 @@ class NodeWorkerTest {
   void outdatedOperationIsAnsweredWithReport() throws Exception {
     LeaderToken later = LEADER.next();
     try (TestCluster cluster = new TestCluster(folder, "a", "b");
-        NodeEventLoop loop = new NodeEventLoop("events", daemonLogger);
+        NodeEventLoop loop = new NodeEventLoop(DaemonThreads.scheduler("events"), daemonLogger);
         NodeWorker worker = newWorker(cluster, loop)) {
       loop.execute(() -> worker.handleMessage("a", new ClusterMessage.LeaderAnnouncement(later)));
       drain(loop);
@@ -206,7 +207,7 @@ class NodeWorkerTest {
     ClusterState state = ClusterFileReader.read(CLUSTER, "cluster.yaml");
     InstantSource clock = InstantSource.fixed(Instant.parse("2026-05-04T10:00:00Z"));
     try (TestCluster cluster = new TestCluster(folder, "a", "b");
-        NodeEventLoop loop = new NodeEventLoop("events", daemonLogger);
+        NodeEventLoop loop = new NodeEventLoop(DaemonThreads.scheduler("events"), daemonLogger);
         NodeWorker worker = newWorker(cluster, loop)) {
       SiteConfiguration site = cluster.site("a", PeerRole.MEMBER);
       loop.execute(

@@ -28,7 +28,7 @@ class OperationExecutorTest {
   private final ManualTimerThread clock = new ManualTimerThread();
   private final List<OperationReport> reports = new ArrayList<>();
   private final OperationExecutor operationExecutor =
-      new OperationExecutor(
+      TestExecutors.create(
           "a",
           "boot",
           agents,
@@ -99,7 +99,7 @@ class OperationExecutorTest {
     NonReloadableParameters port = new NonReloadableParameters(List.of("port"));
     operationExecutor.startOperation(FakeResourceAgent.createAssignment("start", "web"));
     agents.endOperation(
-        "start web", new AgentResult(OperationResult.exited(0), "", Duration.ZERO, port));
+        "start web", new AgentResult(OperationResult.exited(0), "", "", Duration.ZERO, port, null));
     operationExecutor.startOperation(FakeResourceAgent.createAssignment("promote", "web"));
     agents.endOperation("promote web", 0);
     assertEquals(port, reports.get(0).nonReloadable());

@@ -27,7 +27,7 @@ class ProcessExitTriggerTest {
   private final FakeResourceAgent agents = new FakeResourceAgent();
   private final List<OperationReport> reports = new ArrayList<>();
   private final OperationExecutor operationExecutor =
-      new OperationExecutor(
+      TestExecutors.create(
           "a",
           "boot",
           agents,

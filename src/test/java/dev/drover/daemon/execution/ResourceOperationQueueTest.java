@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class ResourceOperationQueueTest {
   private final FakeResourceAgent agents = new FakeResourceAgent();
   private final OperationRunner runner =
-      new OperationRunner(agents, new StartRecords(StartRecordStore.NONE));
+      new OperationRunner(agents, new StartRecords(TestExecutors.NO_STORE));
   private final List<String> results = new ArrayList<>();
   private final ResourceOperationQueue queue =
       new ResourceOperationQueue(

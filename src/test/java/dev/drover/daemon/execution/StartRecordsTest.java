@@ -29,7 +29,7 @@ class StartRecordsTest {
   /** The agent {@code pgsql} demotes and stops only an instance of a promotable clone. */
   @Test
   void removedResourceIsStoppedWithOptionsOfItsStart() {
-    StartRecords records = new StartRecords(StartRecordStore.NONE);
+    StartRecords records = new StartRecords(TestExecutors.NO_STORE);
     records.operationStarting(
         assignment(
             "start", Map.of("port", "80"), Map.of("master-max", "1", "notify_type", "none")));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeEventLoop;
+import dev.drover.format.DaemonThreads;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -31,7 +32,7 @@ class FailureDetectorTest {
     StringWriter log = new StringWriter();
     DaemonLogger daemonLogger = new DaemonLogger(new PrintWriter(log));
     CountDownLatch losses = new CountDownLatch(1);
-    try (NodeEventLoop loop = new NodeEventLoop("a", daemonLogger)) {
+    try (NodeEventLoop loop = new NodeEventLoop(DaemonThreads.scheduler("a"), daemonLogger)) {
       FailureDetector detector =
           new FailureDetector(
               site(),

@@ -15,6 +15,7 @@ import dev.drover.daemon.diagnosis.ClusterObservation;
 import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.diagnosis.ReplicationState;
+import dev.drover.format.DaemonThreads;
 import dev.drover.format.InputException;
 import dev.drover.format.report.ClusterStatusData.LinkState;
 import dev.drover.format.report.ClusterStatusData.Votes;
@@ -68,7 +69,7 @@ final class SampleMetrics implements AutoCloseable {
   SampleMetrics() throws InputException {
     DaemonLogger logger = new DaemonLogger(new PrintWriter(new StringWriter()));
     InstantSource clock = InstantSource.fixed(NOW);
-    loop = new NodeEventLoop("test", logger);
+    loop = new NodeEventLoop(DaemonThreads.scheduler("test"), logger);
     context =
         new NodeContext(
             SiteFileReader.read(SITE, "site.yaml", Path.of("/etc/drover")),

@@ -24,6 +24,7 @@ import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.daemon.execution.OperationLog;
 import dev.drover.daemon.execution.StartRecords;
 import dev.drover.daemon.messaging.MessageSender;
+import dev.drover.format.DaemonThreads;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationResult;
@@ -143,7 +144,7 @@ class LocalControllerTest {
     DaemonLogger daemonLogger = new DaemonLogger(new PrintWriter(log, true));
     List<String> calls = new ArrayList<>();
     try (TestCluster cluster = new TestCluster(folder, "a", "b");
-        NodeEventLoop loop = new NodeEventLoop("retreat", daemonLogger);
+        NodeEventLoop loop = new NodeEventLoop(DaemonThreads.scheduler("retreat"), daemonLogger);
         NodeWorker work =
             new NodeWorker(
                 new NodeContext(

@@ -60,7 +60,9 @@ class ResponseCompatibilityTest {
 
   private PreviewConfiguration preview(ConfigurationOverride... changes) {
     return new PreviewConfiguration(
-        new ConfigurationFile("c.yaml", cluster.configuration(), false), List.of(changes), false);
+        new ConfigurationFile("c.yaml", cluster.configuration(), false, false),
+        List.of(changes),
+        false);
   }
 
   private static void assertMatches(String pattern, CommandResponse response) {

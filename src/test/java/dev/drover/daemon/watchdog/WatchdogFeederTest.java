@@ -8,6 +8,7 @@ import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.execution.OperationExecutor;
+import dev.drover.daemon.execution.TestExecutors;
 import dev.drover.daemon.watchdog.WatchdogLease.LeaseRequirement;
 import dev.drover.executor.FakeProcessTable;
 import dev.drover.executor.ProcessWatch;
@@ -62,7 +63,7 @@ class WatchdogFeederTest {
 
   private WatchdogLeaseRequester leaseRequester() {
     OperationExecutor operationExecutor =
-        new OperationExecutor(
+        TestExecutors.create(
             "a",
             "a-1",
             (call, ended) -> () -> {},

@@ -3,7 +3,6 @@ package dev.drover.daemon.command.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.transport.Admission;
 import dev.drover.transport.Backoff;
 import dev.drover.transport.Connection;
 import dev.drover.transport.Connection.ConnectionListener;
@@ -14,6 +13,7 @@ import dev.drover.transport.ConnectionLimits;
 import dev.drover.transport.Dialer;
 import dev.drover.transport.Disconnection;
 import dev.drover.transport.Frame;
+import dev.drover.transport.TestCertificates;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -74,7 +74,7 @@ class CommandClientConnectionsTest {
             new ConnectionFactory(here, brief, networkThreads)
                 .listen(
                     new InetSocketAddress("127.0.0.1", 0),
-                    Admission.forRoles("ring", Set.of(PeerRole.OPERATOR)),
+                    TestCertificates.admitting("ring", Set.of(PeerRole.OPERATOR)),
                     heartbeatSender);
         Dialer dialer =
             new ConnectionFactory(there, defaults, networkThreads)

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Reads the responses of releases that send no data. */
 class LegacyResponseAdapterTest {
   private static final PreviewConfiguration PREVIEW =
-      new PreviewConfiguration(new ConfigurationFile("c.yaml", "", false), List.of(), false);
+      new PreviewConfiguration(new ConfigurationFile("c.yaml", "", false, false), List.of(), false);
 
   private static CommandResponse adapt(OperatorRequest request, String text) throws IOException {
     return LegacyResponseAdapter.exchange(
