@@ -2,9 +2,9 @@ package dev.drover.scheduler.constraints;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.drover.format.cib.CibReader;
+import dev.drover.format.cib.ConformanceCases;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.status.ClusterState;
@@ -12,8 +12,6 @@ import dev.drover.model.status.NodeState;
 import dev.drover.scheduler.constraints.LocationFacts.LocationRuleContext;
 import dev.drover.scheduler.facts.NodeTable.NodeAttributeResolver;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -21,21 +19,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Expands all constraints of the conformance cases in the folder {@code drover.conformance}. */
+/** Expands all constraints of Pacemaker's scheduler cases. */
 class ConstraintConformanceTest {
   @TestFactory
   Stream<DynamicTest> expandsEveryCase() throws IOException {
-    String folder = System.getProperty("drover.conformance");
-    assumeTrue(
-        folder != null,
-        "skipped: the system property drover.conformance names no folder with cases");
-    try (Stream<Path> files = Files.list(Path.of(folder, "inputs"))) {
-      return files.filter(Files::isRegularFile).sorted().toList().stream()
-          .map(
-              file ->
-                  DynamicTest.dynamicTest(
-                      file.getFileName().toString(), () -> expand(CibReader.read(file))));
-    }
+    return ConformanceCases.inputs().stream()
+        .map(
+            file ->
+                DynamicTest.dynamicTest(
+                    file.getFileName().toString(), () -> expand(CibReader.read(file))));
   }
 
   private static void expand(ClusterState state) {
