@@ -1,6 +1,5 @@
 package dev.drover.format;
 
-import dev.drover.format.InputException.InputProblem;
 import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -53,8 +52,7 @@ public final class CompressedInput {
      */
     public InputException describe(String source) {
       return new InputException(
-          new InputProblem(
-              source, 0, 0, "damaged " + format + " data", "a complete " + format + " file", null));
+          source, "damaged " + format + " data", "a complete " + format + " file", null);
     }
   }
 

@@ -69,6 +69,11 @@ public final class InputException extends Exception {
         .toList();
   }
 
+  /** Reports a problem that has no line. The parameters are those of {@link InputProblem}. */
+  public InputException(String source, String found, String expected, @Nullable String suggestion) {
+    this(new InputProblem(source, 0, 0, found, expected, suggestion));
+  }
+
   public InputException(InputProblem problem) {
     this(List.of(problem));
   }

@@ -1,7 +1,6 @@
 package dev.drover.format;
 
 import dev.drover.format.CompressedInput.DamagedArchiveException;
-import dev.drover.format.InputException.InputProblem;
 import java.io.BufferedInputStream;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -52,13 +51,10 @@ public record InputFile(String name, InputStream content, boolean isXml) impleme
       String archive = archiveFormat(beginning);
       if (archive != null) {
         throw new InputException(
-            new InputProblem(
-                path.toString(),
-                0,
-                0,
-                archive,
-                "a cluster file, a scenario or a CIB",
-                "unpack it, and specify the resulting directory instead"));
+            path.toString(),
+            archive,
+            "a cluster file, a scenario or a CIB",
+            "unpack it, and specify the resulting directory instead");
       }
       return new InputFile(path.toString(), content, isXml(beginning));
     } catch (DamagedArchiveException damaged) {

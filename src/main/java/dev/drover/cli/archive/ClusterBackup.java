@@ -6,7 +6,6 @@ import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.format.InputException;
-import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
@@ -191,6 +190,6 @@ record ClusterBackup(
   }
 
   private static InputException problem(String source, String found, String expected) {
-    return new InputException(new InputProblem(source, 0, 0, found, expected, null));
+    return new InputException(source, found, expected, null);
   }
 }

@@ -1,7 +1,6 @@
 package dev.drover.cli.archive;
 
 import dev.drover.format.InputException;
-import dev.drover.format.InputException.InputProblem;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.EOFException;
@@ -130,6 +129,6 @@ final class TextArchive {
   }
 
   private static InputException problem(Path file, String found, String expected) {
-    return new InputException(new InputProblem(file.toString(), 0, 0, found, expected, null));
+    return new InputException(file.toString(), found, expected, null);
   }
 }

@@ -1,7 +1,6 @@
 package dev.drover.cli.common;
 
 import dev.drover.format.InputException;
-import dev.drover.format.InputException.InputProblem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +33,7 @@ public final class FolderSearch {
     for (Path path : paths) {
       List<Path> found = Files.isDirectory(path) ? findBelow(path, filter) : List.of(path);
       if (found.isEmpty()) {
-        throw new InputException(new InputProblem(path.toString(), 0, 0, missing, expected, null));
+        throw new InputException(path.toString(), missing, expected, null);
       }
       files.addAll(found);
     }

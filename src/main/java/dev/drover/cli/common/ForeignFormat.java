@@ -1,7 +1,6 @@
 package dev.drover.cli.common;
 
 import dev.drover.format.InputException;
-import dev.drover.format.InputException.InputProblem;
 import java.util.regex.Pattern;
 
 /** Recognizes texts about a cluster that other programs write, and that people take for its CIB. */
@@ -39,13 +38,7 @@ enum ForeignFormat {
     for (ForeignFormat format : values()) {
       if (format.mark.matcher(text).find()) {
         throw new InputException(
-            new InputProblem(
-                name,
-                0,
-                0,
-                format.description,
-                "a cluster file, a scenario or a CIB",
-                format.suggestion));
+            name, format.description, "a cluster file, a scenario or a CIB", format.suggestion);
       }
     }
   }

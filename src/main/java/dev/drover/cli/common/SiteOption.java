@@ -3,7 +3,6 @@ package dev.drover.cli.common;
 import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.daemon.command.socket.CommandSocket;
 import dev.drover.format.InputException;
-import dev.drover.format.InputException.InputProblem;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.peer.SiteFileReader;
@@ -99,13 +98,10 @@ public final class SiteOption {
 
   private static InputException wrongRole(Path file, PeerRole role, Path operatorFile) {
     return new InputException(
-        new InputProblem(
-            file.toString(),
-            0,
-            0,
-            role.text(),
-            "the role `operator`: only the node's daemon may use the certificate of a node",
-            "copy the directory `operator` that `drover cluster init` created to "
-                + operatorFile.resolveSibling("")));
+        file.toString(),
+        role.text(),
+        "the role `operator`: only the node's daemon may use the certificate of a node",
+        "copy the directory `operator` that `drover cluster init` created to "
+            + operatorFile.resolveSibling(""));
   }
 }

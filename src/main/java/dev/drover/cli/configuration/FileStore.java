@@ -6,7 +6,6 @@ import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
-import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.InputFile;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlTreeReader;
@@ -52,8 +51,7 @@ final class FileStore implements ConfigurationStore {
   public ConfigurationText read() throws IOException, InputException {
     text = readText();
     if (!InputFile.isXml(text) && ScenarioReader.isScenario(text, file.toString())) {
-      throw new InputException(
-          new InputProblem(file.toString(), 0, 0, "a scenario", "a cluster file or a CIB", null));
+      throw new InputException(file.toString(), "a scenario", "a cluster file or a CIB", null);
     }
     return new ConfigurationText(file.toString(), text);
   }

@@ -7,7 +7,6 @@ import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.state.OperatorRevocation;
 import dev.drover.format.InputException;
-import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerIdentity;
@@ -61,13 +60,10 @@ final class ClusterOperatorCommand extends CommandWithSubcommands {
       certificate = clusterFolder.addOperator(name, role, days.get());
     } catch (GeneralSecurityException unusable) {
       throw new InputException(
-          new InputProblem(
-              folderPath.toString(),
-              0,
-              0,
-              String.valueOf(unusable.getMessage()),
-              "the certificate and key of the cluster's authority",
-              null));
+          folderPath.toString(),
+          String.valueOf(unusable.getMessage()),
+          "the certificate and key of the cluster's authority",
+          null);
     } catch (IllegalArgumentException invalid) {
       throw new ParameterException(spec.commandLine(), invalid.getMessage(), invalid);
     }

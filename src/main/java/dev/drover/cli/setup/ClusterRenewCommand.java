@@ -4,7 +4,6 @@ import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.UnknownWordErrors;
 import dev.drover.cli.setup.CertificateRenewal.RenewedFolder;
 import dev.drover.format.InputException;
-import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.ShellCommand;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.PeerIdentity;
@@ -107,14 +106,11 @@ final class ClusterRenewCommand implements Callable<Integer> {
           .renew(names, addresses.stream().map(this::parseHost).toList());
     } catch (GeneralSecurityException unusable) {
       throw new InputException(
-          new InputProblem(
-              folderPath.toString(),
-              0,
-              0,
-              String.valueOf(unusable.getMessage()),
-              "a certificate of `%s`, and the authority that issued it"
-                  .formatted(String.join("`, `", names)),
-              null));
+          folderPath.toString(),
+          String.valueOf(unusable.getMessage()),
+          "a certificate of `%s`, and the authority that issued it"
+              .formatted(String.join("`, `", names)),
+          null);
     } catch (IllegalArgumentException invalid) {
       throw new ParameterException(spec.commandLine(), invalid.getMessage(), invalid);
     }

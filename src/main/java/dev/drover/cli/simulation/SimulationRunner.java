@@ -3,7 +3,6 @@ package dev.drover.cli.simulation;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.StatePositionReader;
 import dev.drover.format.InputException;
-import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.report.AssessmentReport;
 import dev.drover.format.report.DecisionJson;
@@ -131,8 +130,7 @@ final class SimulationRunner {
               outputOptions.carryOut);
     } catch (UnknownNameException error) {
       String suggestion = SpellingSuggestion.hint(error.name(), error.known());
-      throw new InputException(
-          new InputProblem(file.toString(), 0, 0, error.name(), error.expected(), suggestion));
+      throw new InputException(file.toString(), error.name(), error.expected(), suggestion);
     }
     return new Result(
         switch (outputOptions.format) {

@@ -79,12 +79,9 @@ final class TestFiles {
       return List.of(input.scenario());
     }
     throw new InputException(
-        new InputProblem(
-            file.toString(),
-            0,
-            0,
-            "a cluster",
-            "a scenario or a feature",
-            "use `drover simulate " + ShellCommand.quote(file.toString()) + "` to simulate it"));
+        file.toString(),
+        "a cluster",
+        "a scenario or a feature",
+        "use `drover simulate " + ShellCommand.quote(file.toString()) + "` to simulate it");
   }
 }

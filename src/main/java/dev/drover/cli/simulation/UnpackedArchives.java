@@ -104,7 +104,7 @@ final class UnpackedArchives implements AutoCloseable {
   }
 
   private static InputException problem(Path file, String found, String expected) {
-    return new InputException(new InputProblem(file.toString(), 0, 0, found, expected, null));
+    return new InputException(file.toString(), found, expected, null);
   }
 
   @Override

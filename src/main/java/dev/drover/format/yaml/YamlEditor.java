@@ -1,7 +1,6 @@
 package dev.drover.format.yaml;
 
 import dev.drover.format.InputException;
-import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.yaml.YamlNode.Entry;
 import dev.drover.format.yaml.YamlPartList.Part;
 import dev.drover.format.yaml.YamlSource.Extent;
@@ -65,13 +64,7 @@ public final class YamlEditor {
       return edit(new YamlEditor(source).expandAliases(), name, change);
     }
     throw new InputException(
-        new InputProblem(
-            name,
-            0,
-            0,
-            "YAML that this command cannot edit",
-            "plain YAML",
-            "change the file in an editor"));
+        name, "YAML that this command cannot edit", "plain YAML", "change the file in an editor");
   }
 
   private static boolean hasContent(String text, String name, YamlNode expected) {

@@ -2,7 +2,6 @@ package dev.drover.cli.configuration.edit;
 
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.InputException;
-import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.ProblemCollector;
@@ -198,6 +197,6 @@ public final class ClusterDocument {
   }
 
   public InputException problem(String found, String expected, @Nullable String suggestion) {
-    return new InputException(new InputProblem(name, 0, 0, found, expected, suggestion));
+    return new InputException(name, found, expected, suggestion);
   }
 }
