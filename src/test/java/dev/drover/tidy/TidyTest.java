@@ -37,6 +37,14 @@ class TidyTest {
               MAIN + "(?!cli|rules/RulePrecompiler|daemon).*",
               "System\\.(out|err)\\b",
               "return it; cli prints"),
+          new Ban(
+              "src/main/.*",
+              "Maybe |\\b(is|was) meant\\b",
+              "write `hint:` and an imperative, or use SpellingSuggestion"),
+          new Ban(
+              "src/main/.*",
+              "(\"|\\\\n|%n)(Warning|Hint|drover): [^%]",
+              "write `warning:` or `hint:`; Diagnostics adds `error:`"),
           new Ban(MAIN + ".*", "printStackTrace\\(\\)", "throw it, or say it to people"),
           new Ban(
               MAIN + ".*",

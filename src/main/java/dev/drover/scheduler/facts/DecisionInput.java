@@ -314,7 +314,7 @@ public final class DecisionInput {
 
   /**
    * Returns whether a name refers to exactly one resource. A cloned one cannot be a guest node or
-   * connect to one, because it would be unclear which instance is meant.
+   * connect to one, because the instance would be ambiguous.
    */
   private boolean isSingleResource(String name) {
     PrimitiveDefinition primitive = definitions.primitives().get(name);

@@ -196,7 +196,7 @@ function explain(explanation, nodeName) {
   return [
     element('p', {class: 'sentence'}, explanation.sentence),
     changes.length > 0
-      && element('h3', {}, `${changes.length === 1 ? 'This' : 'Each of these'} lets it ${effect}`),
+      && element('h3', {}, `It would ${effect}${changes.length === 1 ? '' : ' in any of these cases'}`),
     changes.length > 0 && list(changes.map((change) => [
       change.parts.map(withPosition).join(', and '),
       ...new Set(change.parts.map((part) => part.command).filter((command) => command)),
