@@ -35,7 +35,8 @@ final class SimulatedCluster implements AutoCloseable {
       Path.of(System.getProperty("drover.home", ".")).resolve("rules");
   private static final Scheduler SCHEDULER = SchedulerLoader.create(RULES);
   private static final Pattern INTERNAL_ERROR =
-      Pattern.compile("internal error|transition: deadlocked|planning: stopped|did not end within");
+      Pattern.compile(
+          "internal error|transition: deadlocked|planning: stopped|did not stop within");
   private static final Pattern FENCING =
       Pattern.compile("fence (\\w+): |(\\w+): fencing requested");
 

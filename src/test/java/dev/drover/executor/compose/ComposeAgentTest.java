@@ -378,7 +378,7 @@ class ComposeAgentTest {
 
   @Test
   void reportsMissingEngineAsNotInstalled() {
-    String reason = "the program `podman` is missing in `" + folder + "`";
+    String reason = "the program `podman` is not in `" + folder + "`";
     parameters.put("runtime", "podman");
     assertEquals(new OperationResult(7, 5, reason), runTask("monitor"));
   }
