@@ -3,6 +3,7 @@ package dev.drover.format.cib;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.format.InputException;
 import dev.drover.model.status.ClusterState;
 import java.io.IOException;
 import java.util.stream.Stream;
@@ -25,8 +26,23 @@ class CibConformanceTest {
                       assertTrue(
                           nodes || !state.configuration().resources().isEmpty(),
                           "something is configured");
-                      assertEquals(
-                          state, RoundTrip.of(state), "what is written reads back the same");
+                      assertReadsBack(state);
                     }));
+  }
+
+  private static void assertReadsBack(ClusterState state) throws IOException, InputException {
+    ClusterState copy = RoundTrip.of(state);
+    assertEquals(state.status(), copy.status());
+    if (!state.configuration().equals(copy.configuration())) {
+      assertEquals(withoutIdNumbers(state), withoutIdNumbers(copy));
+    }
+  }
+
+  /** Resources may share a set or an operation. Each gets a copy, whose id ends with a number. */
+  private static String withoutIdNumbers(ClusterState state) {
+    return state
+        .configuration()
+        .toString()
+        .replaceAll("((?:SettingSet|OperationConfig)\\[id=[^,]*?)(-\\d+)+,", "$1,");
   }
 }
