@@ -86,8 +86,8 @@ class MissingAgentsTest {
         MissingAgents.compare(
             NEW_AGENTS, List.of("a", "b"), Map.of("a", MISSING_ON_NODE, "b", MISSING_ON_NODE));
     assertEquals(
-        "`ocf:test:wbe` of `shop`, `web` is installed on no node: expected an agent that a node"
-            + " has\n"
+        "`ocf:test:wbe` of `shop`, `web` is not installed on any node"
+            + "\n"
             + "hint: did you mean `ocf:test:web`?\nhint: use `--force` if you will install it later",
         missing.error());
     assertEquals(List.of(), missing.warnings());
