@@ -6,7 +6,7 @@
 
   <groupId>dev.drover</groupId>
   <artifactId>drover</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.3.0-SNAPSHOT</version>
   <packaging>jar</packaging>
   <name>Drover</name>
   <description>A cluster resource manager whose decisions are rules</description>
