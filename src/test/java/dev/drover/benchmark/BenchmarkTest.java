@@ -1,5 +1,6 @@
 package dev.drover.benchmark;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -175,8 +176,8 @@ class BenchmarkTest {
     assertTrue(targets.contains("- met" + target + "16 nodes, settled: 12.0"), targets::toString);
     assertTrue(
         targets.contains("- **missed**" + target + "100 nodes, settled: 16.0"), targets::toString);
-    assertTrue(
-        GeneratedClusterReport.growth(all, "Pacemaker").contains("| settled | 16 | 12.0 | – |"));
+    assertThat(GeneratedClusterReport.growth(all, "Pacemaker"))
+        .contains("| settled | 16 | 12.0 | – |");
   }
 
   private static Measurement settled(int primitives, int nodes, double seconds) {

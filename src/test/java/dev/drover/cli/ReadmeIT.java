@@ -1,5 +1,6 @@
 package dev.drover.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -89,7 +90,7 @@ final class ReadmeIT {
     List<String> firstScreen = Files.readAllLines(README).subList(0, 25);
     assertTrue(firstScreen.stream().anyMatch(line -> line.startsWith("./drover simulate ")));
     assertTrue(firstScreen.stream().anyMatch(line -> line.startsWith(TEST_COMMAND)));
-    assertTrue(Files.readAllLines(Path.of(".ci/run")).contains(TEST_COMMAND));
+    assertThat(Files.readAllLines(Path.of(".ci/run"))).contains(TEST_COMMAND);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.drover.controller;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -255,7 +256,7 @@ class ClusterControllerTest {
     ControllerFixture fixture = startedCluster();
     fixture.controller.nodeReported(
         new NodeReport("pcmk2", "another", List.of(), List.of()), ControllerFixture.NOW);
-    assertTrue(fixture.pendingOperationNames().contains("monitor ctzservice pcmk2"));
+    assertThat(fixture.pendingOperationNames()).contains("monitor ctzservice pcmk2");
     indexOfEvent(fixture, "pcmk2: joined the cluster (daemon started)");
     fixture.finishOperations();
     indexOfEvent(fixture, "ctzservice on pcmk2: start succeeded");

@@ -1,5 +1,6 @@
 package dev.drover.controller;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -103,7 +104,7 @@ class LostOperationTest {
     assertEquals(
         List.of("a"),
         fixture.pendingFencings.values().stream().map(FencingAssignment::target).toList());
-    assertFalse(fixture.pendingOperationNames().contains("start web b"));
+    assertThat(fixture.pendingOperationNames()).doesNotContain("start web b");
   }
 
   @Test

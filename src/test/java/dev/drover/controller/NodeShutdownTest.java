@@ -1,5 +1,6 @@
 package dev.drover.controller;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -86,7 +87,7 @@ class NodeShutdownTest {
         new ControllerFixture(old.replicatedState, new LeaderToken(1, 2, 0));
     successor.controller.start(ControllerFixture.NOW);
     requestShutdown(successor);
-    assertTrue(successor.pendingOperationNames().contains("monitor peerservice pcmk1"));
+    assertThat(successor.pendingOperationNames()).contains("monitor peerservice pcmk1");
     successor.finishOperationsExcept("monitor peerservice pcmk1");
     assertEquals(List.of(), successor.confirmedShutdowns);
   }

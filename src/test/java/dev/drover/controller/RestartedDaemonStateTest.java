@@ -1,7 +1,7 @@
 package dev.drover.controller;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.controller.protocol.NodeReport;
 import java.util.List;
@@ -70,7 +70,7 @@ class RestartedDaemonStateTest {
     running.controller.nodeReported(
         new NodeReport("pcmk1", "second", List.of(), List.of(), "boot", null, null),
         ControllerFixture.NOW);
-    assertTrue(running.pendingOperationNames().contains("monitor peerservice pcmk1"));
+    assertThat(running.pendingOperationNames()).contains("monitor peerservice pcmk1");
     running.finishOperations();
     assertEquals(
         List.of(),

@@ -1,5 +1,6 @@
 package dev.drover.daemon;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -204,9 +205,9 @@ class AgentToolsTest {
             runTool("a", "crm_resource -W -r web")
                 .text
                 .equals("resource web is running on: agent1"));
-    assertTrue(
-        runTool("a", "crm_mon -1 --output-as=xml").text.contains("<resource id=\"web\" "),
-        "crm_mon knows the resource");
+    assertThat(runTool("a", "crm_mon -1 --output-as=xml").text)
+        .as("crm_mon knows the resource")
+        .contains("<resource id=\"web\" ");
     String operations = runTool("a", "crm_resource --list-operations -N agent1").text;
     assertTrue(operations.contains("web_start_0 (node=agent1"), operations);
     String plan = runTool("agent1", "crm_simulate -LS").text;
@@ -234,7 +235,7 @@ class AgentToolsTest {
     cluster.waitUntil("web runs", () -> cluster.isRunning("web", "agent1"));
     assertEquals(0, runTool("agent1", "crm_resource -r web -z -p memory -v 12").exit);
     assertEquals("12", runTool("agent1", "crm_resource -r web -z -g memory").text);
-    assertTrue(cluster.status("full").contains("the utilization `memory` of web is `12`"));
+    assertThat(cluster.status("full")).contains("the utilization `memory` of web is `12`");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.drover.raft;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -367,7 +368,7 @@ class RaftContractTest {
 
     result(leader.replica().remove(removed.name()));
 
-    assertFalse(leader.replica().members().contains(removed.member));
+    assertThat(leader.replica().members()).doesNotContain(removed.member);
     assertTrue(leader.replica().isTwoMemberCluster());
     leader.appendAndWait("one");
   }

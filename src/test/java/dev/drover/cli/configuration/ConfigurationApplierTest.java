@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -115,7 +116,7 @@ class ConfigurationApplierTest {
     assertTrue(applied.contains("~ constraints / web a / score: 50 -> 60"), applied);
 
     Path file = folder.resolve("c.yaml");
-    assertTrue(Files.readString(file).contains("# state " + show().mark()), "the mark is new");
+    assertThat(Files.readString(file)).as("the mark is new").contains("# state " + show().mark());
     assertTrue(apply(file, NORMAL).startsWith("0 The configuration does not change."));
 
     String other = marked.replace("monitor: 1s", "monitor: 2s");

@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -284,8 +285,8 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
         "  - {locate: web, id: x, rules: [{where: {attribute: a, is: 1}, score: 1}, {where: {attribute: b, is: 2}, score: 2}]}\n";
     writeFile(PAIR + rules);
     assertEquals(0, run("constraint rule remove x-rule"), out::toString);
-    assertTrue(
-        Files.readString(file).contains("rules: [{where: {attribute: b, is: 2}, score: 2}]"));
+    assertThat(Files.readString(file))
+        .contains("rules: [{where: {attribute: b, is: 2}, score: 2}]");
     assertEquals(0, run("constraint rule remove x-rule"), out::toString);
     assertEquals(PAIR, Files.readString(file));
   }
@@ -305,7 +306,7 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
     assertEquals(0, run("resource defaults"), out::toString);
     assertTrue(out.toString().contains("(id:resource-defaults)"), out::toString);
     assertEquals(0, run("resource defaults set update night meta priority=4"), out::toString);
-    assertTrue(Files.readString(file).contains("priority: 4"));
+    assertThat(Files.readString(file)).contains("priority: 4");
     assertEquals(0, run("resource defaults set delete night"), out::toString);
     assertEquals(
         before.replace(
@@ -335,7 +336,7 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
 
     assertEquals(0, run("node attribute n2 standby=on --safe"), out::toString);
     assertEquals(0, run("resource disable web --safe"), out::toString);
-    assertTrue(Files.readString(file).contains("target-role: Stopped"));
+    assertThat(Files.readString(file)).contains("target-role: Stopped");
   }
 
   @Test
@@ -455,7 +456,7 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
     assertEquals(0, run("resource disable " + resource), out::toString);
     ClusterState after = CibReader.read(cib);
     assertEquals(before.status(), after.status());
-    assertTrue(Files.readString(cib).contains("name=\"target-role\" value=\"Stopped\""));
+    assertThat(Files.readString(cib)).contains("name=\"target-role\" value=\"Stopped\"");
     assertEquals(0, run("resource enable " + resource), out::toString);
     assertEquals(
         before.configuration().resources().size(),
@@ -469,7 +470,7 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
         0,
         Drover.run(writer, writer, "-f", file.toString(), "resource", "disable", "web"),
         out::toString);
-    assertTrue(Files.readString(file).contains("target-role: Stopped"));
+    assertThat(Files.readString(file)).contains("target-role: Stopped");
   }
 
   @Test

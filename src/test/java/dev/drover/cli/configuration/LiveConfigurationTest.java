@@ -1,7 +1,7 @@
 package dev.drover.cli.configuration;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.cli.Drover;
@@ -91,7 +91,7 @@ class LiveConfigurationTest {
     assertOutput(65, "hint: did you mean `VIP1`?", "resource update VIP3 ip=192.168.0.1");
     assertOutput(0, "done", "resource ban VIP2 a");
     assertOutput(0, "applied", "resource delete VIP2");
-    assertFalse(run("config show").contains("VIP2"));
+    assertThat(run("config show")).doesNotContain("VIP2");
     assertOutput(0, "removed the constraint `VIP1-then-peerservice`", "resource delete VIP1");
   }
 

@@ -1,7 +1,7 @@
 package dev.drover.cli.configuration;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.cli.Drover;
@@ -78,26 +78,26 @@ class LiveSwitchoverTest {
       cluster.start("a", "b", "c").applyConfiguration(CONFIGURATION);
       cluster.waitUntil("db is promoted", () -> cluster.isLogged("db on a: promote succeeded"));
 
-      assertTrue(run(0, "resource move db-clone b --promoted --simulate").contains("Demote"));
-      assertFalse(run(0, "config show").contains("is moved"));
+      assertThat(run(0, "resource move db-clone b --promoted --simulate")).contains("Demote");
+      assertThat(run(0, "config show")).doesNotContain("is moved");
 
       String output = run(0, "resource move db-clone b --promoted --wait=1min");
       assertTrue(output.contains("runs on b (Promoted)"), output);
       assertPromotedOn("b", "a");
       run(0, "resource move db-clone a --master --for 1h --wait=1min");
       assertPromotedOn("a", "b");
-      assertFalse(run(0, "config show").contains("is moved to b"));
+      assertThat(run(0, "config show")).doesNotContain("is moved to b");
 
       run(0, "resource move db-clone --promoted --wait=1min");
       assertPromotedOn("b", "a");
-      assertTrue(run(0, "config show").contains("db-clone (Promoted) is banned from a"));
+      assertThat(run(0, "config show")).contains("db-clone (Promoted) is banned from a");
       run(0, "resource clear db-clone b --wait=1min");
       assertPromotedOn("b", "a");
       run(0, "resource clear db-clone --promoted --wait=1min");
       assertPromotedOn("a", "b");
 
-      assertTrue(
-          run(1, "resource move db-clone c --promoted --wait=1min").contains("does not move"));
+      assertThat(run(1, "resource move db-clone c --promoted --wait=1min"))
+          .contains("does not move");
       assertEquals(List.of(), cluster.unexpectedErrors());
     }
   }

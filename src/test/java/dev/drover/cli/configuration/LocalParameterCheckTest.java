@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -74,7 +75,7 @@ class LocalParameterCheckTest {
         "changed %s%nwarning: `ocf:test:other` is not installed here: its parameters were not checked"
             .formatted(file),
         result.message());
-    assertTrue(Files.readString(file).contains("ocf:test:other"));
+    assertThat(Files.readString(file)).contains("ocf:test:other");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.drover.cli.setup;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -42,7 +43,7 @@ class ClusterOperatorCommandTest extends ClusterCommandTestBase {
   /** Otherwise an old member would let everyone do everything. */
   @Test
   void firstReleaseRejectsLimitedRoles() {
-    assertTrue(FIRST_RELEASE_ROLES.contains(PeerRole.OPERATOR.text()));
+    assertThat(FIRST_RELEASE_ROLES).contains(PeerRole.OPERATOR.text());
     for (PeerRole role : List.of(PeerRole.READER, PeerRole.LIMITED_OPERATOR)) {
       assertTrue(!FIRST_RELEASE_ROLES.contains(role.text()), role::text);
     }

@@ -1,5 +1,6 @@
 package dev.drover.daemon.metrics;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -70,7 +71,7 @@ class NodeMetricsTest {
 
   @Test
   void reportsMaintenanceMode() throws Exception {
-    assertTrue(sample.scrape().contains("\nha_cluster_pacemaker_maintenance_mode_enabled 0.0\n"));
+    assertThat(sample.scrape()).contains("\nha_cluster_pacemaker_maintenance_mode_enabled 0.0\n");
     sample.beginMaintenance();
     assertValues("ha_cluster_pacemaker_maintenance_mode_enabled", " 1.0\n");
   }
@@ -84,11 +85,9 @@ class NodeMetricsTest {
         {agent="ocf:acme:web",clone="",group="shop",managed="true",node="a",resource="web",role="started",status="active"} 1.0
         {agent="systemd:logger",clone="log",group="",managed="true",node="a",resource="logger",role="started",status="active"} 1.0
         """);
-    assertTrue(
-        sample
-            .scrape()
-            .contains("node=\"\",resource=\"logger\",role=\"stopped\",status=\"active\"} 0.0"),
-        "an instance that may not run on b");
+    assertThat(sample.scrape())
+        .as("an instance that may not run on b")
+        .contains("node=\"\",resource=\"logger\",role=\"stopped\",status=\"active\"} 0.0");
   }
 
   @Test

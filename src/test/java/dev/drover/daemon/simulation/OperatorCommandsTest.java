@@ -1,5 +1,6 @@
 package dev.drover.daemon.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -105,7 +106,7 @@ class OperatorCommandsTest {
       Map<String, String> full = Map.of("full", "");
       cluster.machine("n1").services.kill("web");
       cluster.awaitRunning("web", "n1");
-      assertTrue(cluster.succeed("status", full).contains("fail-count=1"));
+      assertThat(cluster.succeed("status", full)).contains("fail-count=1");
 
       assertRefused(
           CommandResponse.INVALID,
@@ -114,7 +115,7 @@ class OperatorCommandsTest {
       cluster.succeed("cleanup", Map.of("resource", "web"));
       cluster.awaitIdle();
 
-      assertFalse(cluster.succeed("status", full).contains("fail-count"));
+      assertThat(cluster.succeed("status", full)).doesNotContain("fail-count");
       String events = cluster.events();
       int failed = events.indexOf("web on n1: monitor failed (exit 7, not running)");
       assertTrue(failed > 0, events);

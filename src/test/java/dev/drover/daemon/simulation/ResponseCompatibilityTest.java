@@ -1,5 +1,6 @@
 package dev.drover.daemon.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -82,7 +83,7 @@ class ResponseCompatibilityTest {
     assertMatches("(?s)Transition Summary:\n(.*\n)?  \\* Stop +web +\\( +n1 \\).*", send(disable));
     assertEquals(
         new ChangePreview(false, List.of(), List.of()), send(preview()).result().preview());
-    assertTrue(send(disable).result().preview().disturbed().contains("web"));
+    assertThat(send(disable).result().preview().disturbed()).contains("web");
     for (OperatorRequest request :
         List.of(
             preview(),

@@ -1,5 +1,6 @@
 package dev.drover.daemon.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -97,7 +98,7 @@ class RestartedDaemonTest {
 
       String attributes = cluster.succeed("attribute-show", Map.of("node", "n1"));
       assertTrue(attributes.contains("rack=4 (transient)"), attributes);
-      assertTrue(cluster.succeed("status", Map.of("full", "")).contains("fail-count=1"));
+      assertThat(cluster.succeed("status", Map.of("full", ""))).contains("fail-count=1");
       cluster.assertFenced();
     }
   }

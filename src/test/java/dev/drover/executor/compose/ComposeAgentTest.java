@@ -1,8 +1,8 @@
 package dev.drover.executor.compose;
 
 import static dev.drover.executor.compose.FakeDocker.describeContainer;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.executor.AgentCall;
@@ -140,7 +140,7 @@ class ComposeAgentTest {
             .endsWith(
                 "docker update --restart=no a` failed with exit code 125: Error: unknown flag: --restart: the engine would restart the containers even after this machine was fenced; set `restart: \"no\"` for the services"),
         result.reason());
-    assertFalse(changes().contains("--detach"));
+    assertThat(changes()).doesNotContain("--detach");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.drover.fencing.agent;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -114,9 +115,8 @@ class FenceAgentMetadataTest {
   @Test
   void rejectsTooLongText() {
     String name = "x".repeat(70_000);
-    assertTrue(
-        readProblem("<resource-agent name=\"" + name + "\"/>")
-            .contains("expected a document within the limits"));
+    assertThat(readProblem("<resource-agent name=\"" + name + "\"/>"))
+        .contains("expected a document within the limits");
   }
 
   private static FenceAgentMetadata read(String text) throws InvalidMetadataException {

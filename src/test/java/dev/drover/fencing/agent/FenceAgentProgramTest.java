@@ -1,5 +1,6 @@
 package dev.drover.fencing.agent;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -134,7 +135,7 @@ class FenceAgentProgramTest {
         "a (fence_test)",
         new FencingDevice("a", "fence_test", secret, DeviceOptions.DEFAULT).toString());
     installAgent("cat");
-    assertFalse(runOff(secret).toString().contains("s3cret"));
+    assertThat(runOff(secret).toString()).doesNotContain("s3cret");
   }
 
   private void installAgent(String script) {

@@ -1,7 +1,7 @@
 package dev.drover.fencing.device;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -129,7 +129,7 @@ class FencingDeviceReaderTest {
   void hidesPasswordsInProblems() {
     FencingDeviceReader.ParsedDevice parsedDevice =
         readDevice(Map.of("password", "s3cret", "pcmk_delay_max", "soon"));
-    assertFalse(parsedDevice.problems().toString().contains("s3cret"));
+    assertThat(parsedDevice.problems().toString()).doesNotContain("s3cret");
   }
 
   private static FencingDeviceReader.ParsedDevice readDevice(Map<String, String> parameters) {

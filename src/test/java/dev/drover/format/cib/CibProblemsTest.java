@@ -1,5 +1,6 @@
 package dev.drover.format.cib;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -94,11 +95,11 @@ class CibProblemsTest {
 
   @Test
   void reportsReferenceToMissingElement() {
-    assertTrue(
-        problem(
+    assertThat(
+            problem(
                 "<cib><configuration><rsc_defaults><meta_attributes id-ref='gone'/></rsc_defaults>"
-                    + "</configuration></cib>")
-            .contains("found `gone`, expected the id of a <meta_attributes> element"));
+                    + "</configuration></cib>"))
+        .contains("found `gone`, expected the id of a <meta_attributes> element");
   }
 
   @Test
@@ -109,8 +110,8 @@ class CibProblemsTest {
     assertEquals(
         "c.xml:2:20: found `Unexpected close tag </cib>; expected </configuration>.`, expected well-formed XML",
         problem("<cib>\n<configuration></cib>"));
-    assertTrue(problem("").contains("expected well-formed XML"));
-    assertTrue(problem("cluster: yaml").contains("expected well-formed XML"));
+    assertThat(problem("")).contains("expected well-formed XML");
+    assertThat(problem("cluster: yaml")).contains("expected well-formed XML");
   }
 
   @Test
@@ -118,16 +119,15 @@ class CibProblemsTest {
     assertEquals(
         "c.xml:1:1: found `<!DOCTYPE`, expected no document type",
         problem("<!DOCTYPE cib [<!ENTITY e SYSTEM 'file:///etc/hostname'>]><cib dc-uuid='&e;'/>"));
-    assertTrue(problem("<cib dc-uuid='&e;'/>").contains("expected well-formed XML"));
+    assertThat(problem("<cib dc-uuid='&e;'/>")).contains("expected well-formed XML");
   }
 
   @Test
   void rejectsInputAboveTheLimits() throws Exception {
-    assertTrue(
-        problem("<cib>" + "<x/>".repeat(200) + "</cib>")
-            .contains("expected a document within the limits"));
-    assertTrue(problem("<cib>" + "<x>".repeat(20)).contains("within the limits"));
-    assertTrue(problem("<cib a='" + "x".repeat(200) + "'/>").contains("within the limits"));
+    assertThat(problem("<cib>" + "<x/>".repeat(200) + "</cib>"))
+        .contains("expected a document within the limits");
+    assertThat(problem("<cib>" + "<x>".repeat(20))).contains("within the limits");
+    assertThat(problem("<cib a='" + "x".repeat(200) + "'/>")).contains("within the limits");
     ByteArrayOutputStream bomb = new ByteArrayOutputStream();
     try (GZIPOutputStream out = new GZIPOutputStream(bomb)) {
       out.write("<cib>".getBytes(StandardCharsets.UTF_8));
@@ -135,7 +135,7 @@ class CibProblemsTest {
         out.write(" ".repeat(10_000).getBytes(StandardCharsets.UTF_8));
       }
     }
-    assertTrue(problems(bomb.toByteArray()).get(0).expected().contains("within the limits"));
+    assertThat(problems(bomb.toByteArray()).get(0).expected()).contains("within the limits");
   }
 
   @Test

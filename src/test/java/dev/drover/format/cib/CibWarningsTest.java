@@ -1,5 +1,6 @@
 package dev.drover.format.cib;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -125,7 +126,7 @@ class CibWarningsTest {
             + "</constraints>");
     assertEquals(2, warnings.size(), warnings::toString);
     assertTrue(warnings.get(0).startsWith("c:4:1: found the order `web → db → web`"));
-    assertTrue(warnings.get(1).contains("found `2026-02-30`, expected a valid date"));
+    assertThat(warnings.get(1)).contains("found `2026-02-30`, expected a valid date");
   }
 
   @Test

@@ -5,6 +5,7 @@ import static dev.drover.model.plan.ResourceAssessmentBuilder.bundle;
 import static dev.drover.model.plan.ResourceAssessmentBuilder.cloneOf;
 import static dev.drover.model.plan.ResourceAssessmentBuilder.group;
 import static dev.drover.model.plan.ResourceAssessmentBuilder.primitive;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -59,14 +60,12 @@ class AssessmentReportTest {
     assertNode("OFFLINE (maintenance)", node("a").maintenance().offline());
     assertNode("online (health is RED)", node("a").health("red"));
     assertNode("online (health is YELLOW)", node("a").health("yellow"));
-    assertTrue(
-        statusWithNodes(node("b").standby())
-            .contains("* Node b: standby (with active resources)\n"));
-    assertTrue(
-        statusWithNodes(node("a").remote().maintenance())
-            .contains("* RemoteNode a: maintenance\n"));
-    assertTrue(
-        statusWithNodes(node("a").guestOf("box").pending()).contains("* GuestNode a: pending\n"));
+    assertThat(statusWithNodes(node("b").standby()))
+        .contains("* Node b: standby (with active resources)\n");
+    assertThat(statusWithNodes(node("a").remote().maintenance()))
+        .contains("* RemoteNode a: maintenance\n");
+    assertThat(statusWithNodes(node("a").guestOf("box").pending()))
+        .contains("* GuestNode a: pending\n");
   }
 
   @Test
@@ -77,12 +76,12 @@ class AssessmentReportTest {
             node("lost").remote().offline(),
             node("box1").guestOf("vm1"),
             node("box2").guestOf("vm2").offline());
-    assertTrue(
-        text.contains(
+    assertThat(text)
+        .contains(
             "    * RemoteOnline: [ far ]\n"
                 + "    * RemoteOFFLINE: [ lost ]\n"
-                + "    * GuestOnline: [ box1 ]\n"));
-    assertFalse(text.contains("box2"));
+                + "    * GuestOnline: [ box1 ]\n");
+    assertThat(text).doesNotContain("box2");
   }
 
   @Test
@@ -115,8 +114,8 @@ class AssessmentReportTest {
   @Test
   void omitsPendingOperationsFromRevisedStatus() {
     cluster.nodes(node("a")).resource(primitive("p").activeOn("a").pending(Task.STOP, "a"));
-    assertTrue(AssessmentReport.currentStatus(cluster.assessment()).contains("\t Stopping a\n"));
-    assertTrue(AssessmentReport.revisedStatus(cluster.assessment()).contains("\t Started a\n"));
+    assertThat(AssessmentReport.currentStatus(cluster.assessment())).contains("\t Stopping a\n");
+    assertThat(AssessmentReport.revisedStatus(cluster.assessment())).contains("\t Started a\n");
   }
 
   @Test
@@ -285,8 +284,9 @@ class AssessmentReportTest {
     cluster.resource(primitive("vm").activeOn("a")).resource(primitive("box").activeOn("a"));
     cluster.nodes(node("old").guestOf("vm")).resource(primitive("old").activeOn("a").removed());
     assertFalse(currentStatus().contains("* box\t"), currentStatus());
-    assertTrue(
-        currentStatus().contains("* old\t"), "reports show every removed resource that is active");
+    assertThat(currentStatus())
+        .as("reports show every removed resource that is active")
+        .contains("* old\t");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.drover.raft.log;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -86,7 +87,7 @@ class LogIdentityTest {
       node.stop();
       IOException again =
           assertThrows(IOException.class, () -> node.join(LogIdentity.initial("other")));
-      assertTrue(again.getMessage().contains("already has a log of epoch `1`"));
+      assertThat(again.getMessage()).contains("already has a log of epoch `1`");
       node.open();
       node.awaitEntries(List.of("one"));
     }

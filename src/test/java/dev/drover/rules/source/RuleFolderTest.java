@@ -1,5 +1,6 @@
 package dev.drover.rules.source;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -60,7 +61,7 @@ class RuleFolderTest {
 
   @Test
   void reportsEmptyFolder() {
-    assertTrue(problem(temp).contains("found `no rule files`"));
+    assertThat(problem(temp)).contains("found `no rule files`");
   }
 
   @Test

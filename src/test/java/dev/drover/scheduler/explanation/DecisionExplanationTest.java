@@ -1,7 +1,7 @@
 package dev.drover.scheduler.explanation;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.InputException;
@@ -381,8 +381,8 @@ class DecisionExplanationTest {
   void missingTicket() {
     Story story = new Story().constraint("{ticket: site-1, resource: web}");
     story.assertWhy("web", "web does not run: the ticket `site-1` is not granted.");
-    assertTrue(
-        story.explain("web").changes().contains(List.of(reference(Kind.TICKET, "", "site-1"))));
+    assertThat(story.explain("web").changes())
+        .contains(List.of(reference(Kind.TICKET, "", "site-1")));
   }
 
   @Test

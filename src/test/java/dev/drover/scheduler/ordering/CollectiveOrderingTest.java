@@ -1,6 +1,7 @@
 package dev.drover.scheduler.ordering;
 
 import static dev.drover.model.fact.CloneOptionsBuilder.instances;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -102,8 +103,8 @@ class CollectiveOrderingTest {
         DependencyType.FIRST_REQUIRES_THEN,
         DependencyType.FIRST_MUST_RUN);
     Set<String> edges = OrderingFixture.dependencies(cluster.transitionGraph());
-    assertTrue(edges.contains("g_running_0 -> web_start_0 n1"));
-    assertFalse(edges.contains("g_start_0 -> web_start_0 n1"));
+    assertThat(edges).contains("g_running_0 -> web_start_0 n1");
+    assertThat(edges).doesNotContain("g_start_0 -> web_start_0 n1");
   }
 
   @Test
@@ -187,8 +188,8 @@ class CollectiveOrderingTest {
     OrderedActions ordered = cluster.orderActions();
     assertFalse(startWithoutPartner.runnable);
     assertNull(ordered.placements().get("disk0:1").node());
-    assertTrue(
-        OrderingFixture.executedActions(ordered.transitionGraph()).contains("disk0:0_start_0 n1"));
+    assertThat(OrderingFixture.executedActions(ordered.transitionGraph()))
+        .contains("disk0:0_start_0 n1");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.drover.scheduler.ordering;
 
 import static dev.drover.scheduler.resources.PrimitiveStateBuilder.activeOn;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -267,9 +268,8 @@ class DependencyTypeTest {
               anyOf,
               Set.of(DependencyType.ANY_N_OF, DependencyType.FIRST_INCLUDES_THEN)));
     }
-    assertTrue(
-        OrderingFixture.dependencies(cluster.transitionGraph())
-            .contains("web_start_0 n2 -> enough"));
+    assertThat(OrderingFixture.dependencies(cluster.transitionGraph()))
+        .contains("web_start_0 n2 -> enough");
     assertTrue(anyOf.runnable && anyOf.alwaysInGraph);
     secondStart.runnable = false;
     cluster.transitionGraph();

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command.socket;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -118,8 +119,8 @@ class CommandSocketTest {
   void roleAndRemovalOfTheOperatorApply() throws Exception {
     cluster.addOperator("rita", OperatorRole.READ);
 
-    assertTrue(send("ann", "config-show").text().contains("secret-word"));
-    assertTrue(send("rita", "config-show").text().contains("db_password: '***'"));
+    assertThat(send("ann", "config-show").text()).contains("secret-word");
+    assertThat(send("rita", "config-show").text()).contains("db_password: '***'");
     assertTrue(send("rita", "config-apply").text().startsWith("this command requires the role"));
 
     Path site =

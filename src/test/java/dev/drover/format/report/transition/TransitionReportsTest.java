@@ -3,6 +3,7 @@ package dev.drover.format.report.transition;
 import static dev.drover.model.plan.NodeAssessmentBuilder.node;
 import static dev.drover.model.plan.ResourceAssessmentBuilder.cloneOf;
 import static dev.drover.model.plan.ResourceAssessmentBuilder.primitive;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -126,9 +127,9 @@ class TransitionReportsTest {
   void listsRemoteNodeAsDownUnlessItsConnectionMigrates() {
     decision.nodes(node("far").remote()).resource(primitive("far").activeOn("a"));
     decision.neededAction("far", "stop", "a", null).neededAction("far", "migrate_from", "b", null);
-    assertTrue(TransitionGraphXml.of(decision.build()).contains("<node id=\"id-far\"/>"));
+    assertThat(TransitionGraphXml.of(decision.build())).contains("<node id=\"id-far\"/>");
     decision.dependency(2, 1, true);
-    assertFalse(TransitionGraphXml.of(decision.build()).contains("<downed>"));
+    assertThat(TransitionGraphXml.of(decision.build())).doesNotContain("<downed>");
   }
 
   @Test
