@@ -171,7 +171,7 @@ public final class FeatureSentences {
         position,
         text,
         "a step that `drover test --steps` lists",
-        SpellingSuggestion.didYouMean(examples.get(closest)));
+        SpellingSuggestion.didYouMean(Objects.requireNonNull(examples.get(closest))));
   }
 
   /** Returns whether a text is a known sentence. Its parameters may be invalid. */
