@@ -51,7 +51,7 @@ public final class FencingMessageHandler {
             assignmentHandler.fencingAssigned(from.name(), message.assignment()));
     handlers.register(
         ClusterMessage.FencingCancellation.class,
-        (from, connection, message) -> cancel(message.assignment()));
+        (from, connection, message) -> cancel(from.name(), message.assignment()));
   }
 
   /** Cancels the fencing of earlier leaders, and reports which nodes were fenced from here. */
@@ -124,10 +124,11 @@ public final class FencingMessageHandler {
                     }));
   }
 
-  private void cancel(FencingAssignment assignment) {
+  private void cancel(String leader, FencingAssignment assignment) {
     if (nodeWorker.latestLeaderToken().isSameTerm(assignment.token())) {
       fencingService.cancelFencing(assignment.target(), "the leader no longer requests it");
     }
+    assignmentHandler.fencingCancelled(leader, assignment);
   }
 
   /**
@@ -222,6 +223,17 @@ public final class FencingMessageHandler {
                 fencingFinished(
                     new ClusterMessage.FencingResultMessage(
                         assignment, succeeded, reason, succeeded ? targetStartId : null)));
+      }
+    }
+
+    /** Answers the cancellation of an assignment that has ended, or that this daemon never got. */
+    void fencingCancelled(String leader, FencingAssignment assignment) {
+      if (results.containsKey(assignment)) {
+        send.accept(leader, results.get(assignment));
+      } else if (running.putIfAbsent(assignment, leader) == null) {
+        fencingFinished(
+            new ClusterMessage.FencingResultMessage(
+                assignment, false, "the leader no longer requests it"));
       }
     }
 

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ final class FencingDispatcher {
   private final Supplier<FencingDeviceAccess> deviceAccess;
   private final BiPredicate<String, ClusterMessage> send;
   private final Map<FencingAssignment, String> assignedMembers = new LinkedHashMap<>();
+  private final Set<FencingAssignment> cancelled = new HashSet<>();
 
   /**
    * Creates a dispatcher without assignments.
@@ -83,6 +85,7 @@ final class FencingDispatcher {
   void cancel(FencingAssignment assignment) {
     String member = assignedMembers.get(assignment);
     if (member != null) {
+      cancelled.add(assignment);
       // An unreachable member continues to fence, as if its device had already been asked.
       var unused = send.test(member, new ClusterMessage.FencingCancellation(assignment));
     }
@@ -104,12 +107,17 @@ final class FencingDispatcher {
     return candidates.isEmpty() ? List.of(node) : candidates;
   }
 
-  /** Sends the assignments of a member again, because a message may be lost. */
+  /** Repeats the last message about each assignment of a member, because it may be lost. */
   void resendAssignments(String member) {
     assignedMembers.forEach(
         (assignment, assignedTo) -> {
           if (assignedTo.equals(member)) {
-            var unused = send.test(member, new ClusterMessage.FencingAssignmentMessage(assignment));
+            var unused =
+                send.test(
+                    member,
+                    cancelled.contains(assignment)
+                        ? new ClusterMessage.FencingCancellation(assignment)
+                        : new ClusterMessage.FencingAssignmentMessage(assignment));
           }
         });
   }
@@ -139,6 +147,7 @@ final class FencingDispatcher {
 
   void remove(FencingAssignment assignment) {
     assignedMembers.remove(assignment);
+    cancelled.remove(assignment);
   }
 
   /** Removes and returns the assignments of a lost member, which will send no result. */
@@ -149,7 +158,7 @@ final class FencingDispatcher {
             .map(Map.Entry::getKey)
             .sorted(Comparator.comparingLong(FencingAssignment::number))
             .toList();
-    assignments.forEach(assignedMembers::remove);
+    assignments.forEach(this::remove);
     return assignments;
   }
 }
