@@ -87,7 +87,7 @@ final class TwoMemberFencing {
       context
           .logger()
           .warn(
-              "`%s` is lost and the rules do not fence it: nothing is started here%nhint: check that a fencing device is configured for it"
+              "`%s` is lost and the rules do not fence it: nothing is started here%nhint: nodes are fenced only with a device, and while a resource is managed; if it is off, run `drover fence confirm --it-is-off %1$s`"
                   .formatted(peer));
       context.loop().schedule(MAX_RETRY_INTERVAL, this::start);
       return;

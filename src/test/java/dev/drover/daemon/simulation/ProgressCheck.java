@@ -5,6 +5,7 @@ import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.format.report.FailedOperation;
+import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
@@ -12,6 +13,7 @@ import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.virtual.VirtualTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -228,10 +230,26 @@ final class ProgressCheck {
       SimulatedMachine first = members.get(0);
       return members.size() == 2
           || (cluster.raft.hasLatestLog(first.name)
-              && Objects.equals(bootsWithContact.get(first.name), first.boot));
+              && Objects.equals(bootsWithContact.get(first.name), first.boot)
+              && !isAllInMaintenance(first));
     }
     return cluster.raft.isMajority(namesOf(group))
         && (group.size() > 1 || setup.voterNames().size() == 1);
+  }
+
+  /** Whether a member knows of no resource that is managed, so that it fences nobody. */
+  private static boolean isAllInMaintenance(SimulatedMachine machine) {
+    return machine
+        .member()
+        .map(member -> member.replicatedState().current().state())
+        .filter(
+            state ->
+                SimulatedCluster.SCHEDULER
+                    .decide(state, Instant.EPOCH)
+                    .assessment()
+                    .primitives()
+                    .allMatch(ResourceAssessment::maintenance))
+        .isPresent();
   }
 
   /** In a pair, only a member with a log fences the other one. */

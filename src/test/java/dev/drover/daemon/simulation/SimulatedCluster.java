@@ -33,7 +33,7 @@ import java.util.regex.Pattern;
 final class SimulatedCluster implements AutoCloseable {
   private static final Path RULES =
       Path.of(System.getProperty("drover.home", ".")).resolve("rules");
-  private static final Scheduler SCHEDULER = SchedulerLoader.create(RULES);
+  static final Scheduler SCHEDULER = SchedulerLoader.create(RULES);
   private static final Pattern INTERNAL_ERROR =
       Pattern.compile(
           "internal error|transition: deadlocked|planning: stopped|did not stop within");

@@ -305,4 +305,21 @@ class TwoMemberFailoverTest {
       assertTrue(rejection.contains("`n1` is reachable, so it is not down"), rejection);
     }
   }
+
+  @Test
+  void pairWithEveryResourceInMaintenanceWaitsForAConfirmation() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      for (String node : List.of("n1", "n2")) {
+        cluster.succeed("amend", Operator.nodeAttribute(node, "maintenance", "true"));
+      }
+      cluster.awaitIdle();
+
+      cluster.cutPower("n2");
+      cluster.assertFenced();
+      cluster.awaitStatus("drover fence confirm --it-is-off n2");
+      cluster.succeed("fence-confirm", SECOND);
+
+      assertEquals("n1", cluster.awaitLeader());
+    }
+  }
 }
