@@ -10,6 +10,7 @@ import dev.drover.model.plan.PlannedChange;
 import dev.drover.model.plan.PlannedChange.NodeChange;
 import dev.drover.model.plan.PlannedChange.NodeChangeKind;
 import dev.drover.model.plan.PlannedChange.ResourceChange;
+import dev.drover.model.plan.PlannedChange.ResourceChangeKind;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,7 @@ public record ResponseData(
   /**
    * Describes what a change would cause.
    *
-   * @param hasActions whether any resource or node would change
+   * @param hasActions whether any resource or node would change; a blocked start does not count
    * @param disturbed the resources that would stop, restart, move or be demoted, and the nodes that
    *     would be fenced
    * @param warnings for people
@@ -61,9 +62,15 @@ public record ResponseData(
     public static ChangePreview of(Decision decision, List<String> otherWarnings) {
       List<PlannedChange> changes = ChangeSummary.of(decision);
       return new ChangePreview(
-          !changes.isEmpty(),
+          !changes.stream().allMatch(ChangePreview::isBlockedStart),
           changes.stream().flatMap(ChangePreview::disturbedBy).distinct().toList(),
           Stream.concat(ChangeReport.warnings(decision), otherWarnings.stream()).toList());
+    }
+
+    private static boolean isBlockedStart(PlannedChange change) {
+      return change instanceof ResourceChange resource
+          && resource.blocked()
+          && resource.kind() == ResourceChangeKind.START;
     }
 
     private static Stream<String> disturbedBy(PlannedChange change) {

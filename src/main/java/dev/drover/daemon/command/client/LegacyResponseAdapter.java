@@ -40,6 +40,8 @@ public final class LegacyResponseAdapter {
   private static final String SUMMARY = "Transition Summary:";
   private static final Pattern HARMLESS_ACTION =
       Pattern.compile(" +\\* (?:Start|Reload|Promote|Shutdown) .*");
+  private static final Pattern BLOCKED_START =
+      Pattern.compile(" +\\* Start .*(?:  blocked|\\(blocked\\))");
   private static final Pattern DISTURBING_ACTION =
       Pattern.compile(
           " +\\* (?:Fence \\(\\S+\\)|Stop|Move|Migrate|Recover|Restart|Demote|Re-promote) +(\\S+) .*");
@@ -122,8 +124,10 @@ public final class LegacyResponseAdapter {
     List<String> disturbed = new ArrayList<>();
     List<String> warnings = new ArrayList<>();
     boolean isInSummary = true;
+    boolean hasActions = false;
     for (String line : lines.subList(1, lines.size())) {
       isInSummary &= line.startsWith(" ");
+      hasActions |= isInSummary && !BLOCKED_START.matcher(line).matches();
       Matcher disturbing = DISTURBING_ACTION.matcher(line);
       if (!isInSummary) {
         warnings.add(line);
@@ -134,8 +138,7 @@ public final class LegacyResponseAdapter {
       }
     }
     warnings.removeIf(String::isBlank);
-    return new ChangePreview(
-            lines.get(0).equals(SUMMARY), disturbed.stream().distinct().toList(), warnings)
+    return new ChangePreview(hasActions, disturbed.stream().distinct().toList(), warnings)
         .toResponse(response.text());
   }
 
