@@ -120,7 +120,7 @@ class CommandSocketTest {
     cluster.addOperator("rita", OperatorRole.READ);
 
     assertThat(send("ann", "config-show").text()).contains("secret-word");
-    assertThat(send("rita", "config-show").text()).contains("db_password: '***'");
+    assertThat(send("rita", "config-show").text()).contains("db_password: \"***\"");
     assertTrue(send("rita", "config-apply").text().startsWith("this command requires the role"));
 
     Path site =
