@@ -57,6 +57,11 @@ public final class LeadershipTransfer {
         && !successors().isEmpty()) {
       // Otherwise this node would confirm its own shutdown before another member leads.
       leader.clusterController().pausePlanning();
+    } else if (isUnused(leader.clusterController().state())) {
+      // The rules know no node yet, so they would never allow the shutdown.
+      leader.confirmShutdown(node);
+      markShuttingDown(leader, node);
+      return;
     }
     // The next leader must know that it cannot transfer leadership back to this node.
     if (!nodesShuttingDown(leader.clusterController().state()).contains(node)) {
@@ -65,6 +70,12 @@ public final class LeadershipTransfer {
     if (isLeaderItself) {
       transferOnceCommitted(leader);
     }
+  }
+
+  /** Whether the cluster has no configuration, and has never run a resource. */
+  private static boolean isUnused(ClusterState state) {
+    return state.configuration().nodes().isEmpty()
+        && state.status().nodes().stream().allMatch(node -> node.history().isEmpty());
   }
 
   /** Has the resources of a node moved elsewhere. */

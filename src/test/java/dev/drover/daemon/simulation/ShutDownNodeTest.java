@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Shuts members down: their resources move elsewhere, and no node is fenced. */
 class ShutDownNodeTest {
@@ -76,6 +78,25 @@ class ShutDownNodeTest {
 
       cluster.shutDown(follower);
 
+      cluster.assertFenced();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, true", "2, true", "2, false", "3, true", "3, false"})
+  void memberShutsDownBeforeTheFirstConfiguration(int members, boolean isLeader) {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(members, 0))) {
+      cluster.boot(cluster.simulation.setup.machineNames().toArray(String[]::new));
+      cluster.runFor(Duration.ofSeconds(30));
+      String leaving = isLeader ? cluster.awaitLeader() : cluster.awaitFollower();
+
+      cluster.shutDown(leaving);
+
+      cluster.boot(leaving);
+      cluster.runFor(Duration.ofSeconds(30));
+      cluster.apply(cluster.configuration());
+      cluster.awaitRunning("web", "n1");
+      cluster.awaitAllOnline();
       cluster.assertFenced();
     }
   }
