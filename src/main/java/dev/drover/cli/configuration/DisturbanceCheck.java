@@ -177,7 +177,7 @@ record DisturbanceCheck(Set<String> subjects) {
         ? Optional.empty()
         : Optional.of(
             CommandResponse.rejected(
-                "nothing was changed, because `%s` would stop or move"
+                "nothing was changed, because `%s` would stop or move%nhint: omit `--safe` to accept that"
                     .formatted(String.join("`, `", others))));
   }
 

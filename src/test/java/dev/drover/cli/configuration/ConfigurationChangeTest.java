@@ -125,7 +125,9 @@ class ConfigurationChangeTest {
     assertEquals(0, setName(new Mode(true, false, true)).exitCode());
     Result unsafe = setName(new Mode(false, true, true));
     assertEquals(1, unsafe.exitCode());
-    assertEquals("nothing was changed, because `web` would stop or move", unsafe.message());
+    assertEquals(
+        "nothing was changed, because `web` would stop or move\nhint: omit `--safe` to accept that",
+        unsafe.message());
     assertEquals(before, store.text);
   }
 
@@ -163,7 +165,9 @@ class ConfigurationChangeTest {
     Result result =
         new ConfigurationChange(store, new Mode(false, true, true))
             .run(document -> document.replaceOverride(Kind.CLUSTER_OPTION, "", "batch-limit"));
-    assertEquals("nothing was changed, because `web` would stop or move", result.message());
+    assertEquals(
+        "nothing was changed, because `web` would stop or move\nhint: omit `--safe` to accept that",
+        result.message());
     assertEquals(List.of(), store.removedOverrides);
   }
 

@@ -10,6 +10,7 @@ import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.daemon.command.client.LegacyResponseAdapter;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.scheduler.Scheduler;
+import dev.drover.simulator.scenario.InitialStatus;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +36,9 @@ class ChangePreviewTest {
             .formatted(role);
     CommandResponse response =
         ChangePreview.responseFor(
-            SCHEDULER.decide(ClusterFileReader.read(cluster, "c.yaml"), Instant.EPOCH), List.of());
+            SCHEDULER.decide(
+                InitialStatus.allOnline(ClusterFileReader.read(cluster, "c.yaml")), Instant.EPOCH),
+            List.of());
     CommandResponse ofOlderLeader =
         LegacyResponseAdapter.exchange(
             new PreviewConfiguration(
