@@ -81,6 +81,7 @@ public enum FuzzTarget {
   private static void use(ClusterState cluster) {
     ClusterFileWriter.write(cluster.configuration());
     CibQuery.all(cluster);
-    ChangeReport.withWarnings(BuiltInRules.SCHEDULER.decide(cluster, Instant.EPOCH));
+    ChangeReport.withWarnings(
+        BuiltInRules.SCHEDULER.decide(cluster, Instant.parse("2026-01-01T00:00:00Z")));
   }
 }

@@ -104,7 +104,7 @@ public final class ClusterCommand extends CommandWithSubcommands {
 
     @Option(
         names = "--data",
-        paramLabel = "FOLDER",
+        paramLabel = "DIR",
         description =
             "The directory in which nodes store their persistent data (default: /var/lib/drover). A relative path is resolved against the directory of site.yaml.")
     private Path dataFolder = SiteConfiguration.DEFAULT_DATA_FOLDER;

@@ -37,7 +37,8 @@ class ChangePreviewTest {
     CommandResponse response =
         ChangePreview.responseFor(
             SCHEDULER.decide(
-                InitialStatus.allOnline(ClusterFileReader.read(cluster, "c.yaml")), Instant.EPOCH),
+                InitialStatus.allOnline(ClusterFileReader.read(cluster, "c.yaml")),
+                Instant.parse("2026-01-01T00:00:00Z")),
             List.of());
     CommandResponse ofOlderLeader =
         LegacyResponseAdapter.exchange(

@@ -245,7 +245,7 @@ final class ProgressCheck {
         .filter(
             state ->
                 SimulatedCluster.SCHEDULER
-                    .decide(state, Instant.EPOCH)
+                    .decide(state, Instant.parse("2026-01-01T00:00:00Z"))
                     .assessment()
                     .primitives()
                     .allMatch(ResourceAssessment::maintenance))
