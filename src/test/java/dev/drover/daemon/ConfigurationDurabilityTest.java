@@ -137,7 +137,7 @@ class ConfigurationDurabilityTest {
 
   private static boolean areAllMembersReachable(CommandSession observer) {
     try {
-      String status = observer.sendRaw("status", Map.of("as", "json")).text();
+      String status = observer.sendRaw("status", Map.of()).text();
       return !status.contains(": unreachable") && status.contains(": leader");
     } catch (IOException noMember) {
       return false;

@@ -181,7 +181,7 @@ class ScenarioSimulatorTest {
         check(step, new Expectation.Runs("shop", List.of("quay"), null)).actual());
     assertEquals("shop runs on dock", check(step, new Expectation.Stopped("shop")).actual());
     assertEquals(
-        "the cluster did start shop on dock, monitor shop on dock",
+        "actions performed: start shop on dock, monitor shop on dock",
         check(step, new Expectation.NoAction()).actual());
     assertEquals(
         "it did start shop on dock",

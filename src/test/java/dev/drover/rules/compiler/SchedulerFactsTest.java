@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 class SchedulerFactsTest {
   private static final Path SCHEDULER = Path.of("src/main/java/dev/drover/scheduler");
   private static final Pattern READ =
-      Pattern.compile("(?:session\\s*\\.facts|firstReasonByResource)\\(\\s*(\\w+)\\.class");
+      Pattern.compile(
+          "(?:session\\s*\\.(?:facts|values|index)|firstReasonByResource)\\(\\s*(\\w+)\\.class");
 
   /** The last stage before which a class reads facts; all others do so at the end. */
   private static final Map<String, String> STAGES =
@@ -53,6 +54,7 @@ class SchedulerFactsTest {
   void listsEachFactWithTheLastStageThatCanConcludeIt() throws IOException {
     Map<String, String> lastReads = findLastReads();
     Set<String> concluded = new TreeSet<>(findFacts("\\bnew\\s+(\\w+)\\s*\\("));
+    concluded.addAll(findFacts("insertLogical\\(\\s*([A-Z]\\w+)\\."));
     concluded.addAll(FOR_OPERATORS);
     Set<String> readByRules = findFacts("(?<!new )(?<![\\w.$])([A-Z]\\w+)\\s*\\(");
     Map<String, Set<String>> expected = new TreeMap<>();
