@@ -58,9 +58,7 @@ public final class LeadershipTransfer {
       // Otherwise this node would confirm its own shutdown before another member leads.
       leader.clusterController().pausePlanning();
     } else if (isUnused(leader.clusterController().state())) {
-      // The rules know no node yet, so they would never allow the shutdown.
-      leader.confirmShutdown(node);
-      markShuttingDown(leader, node);
+      allowShutdownOfUnusedNode(leader, node);
       return;
     }
     // The next leader must know that it cannot transfer leadership back to this node.
@@ -70,6 +68,17 @@ public final class LeadershipTransfer {
     if (isLeaderItself) {
       transferOnceCommitted(leader);
     }
+  }
+
+  /** Allows a shutdown that the rules never would, because they know no node yet. */
+  private void allowShutdownOfUnusedNode(ActiveLeader leader, String node) {
+    leader.confirmShutdown(node);
+    leader
+        .clusterController()
+        .changeStatus(
+            status -> status.node(node).markShutDown(Set.of()),
+            node + ": shutdown allowed (the cluster has no configuration)",
+            context.clock().instant());
   }
 
   /** Whether the cluster has no configuration, and has never run a resource. */
@@ -156,6 +165,10 @@ public final class LeadershipTransfer {
   private void resumeDeciding(ActiveLeader leader) {
     if (leadershipManager.activeLeader() == leader) {
       leader.clusterController().start(context.clock().instant());
+      ClusterState state = leader.clusterController().state();
+      if (isUnused(state) && nodesShuttingDown(state).contains(context.node())) {
+        allowShutdownOfUnusedNode(leader, context.node());
+      }
     }
   }
 

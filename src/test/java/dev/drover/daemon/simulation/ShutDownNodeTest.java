@@ -9,6 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shuts members down: their resources move elsewhere, and no node is fenced. */
 class ShutDownNodeTest {
@@ -97,6 +98,36 @@ class ShutDownNodeTest {
       cluster.apply(cluster.configuration());
       cluster.awaitRunning("web", "n1");
       cluster.awaitAllOnline();
+      cluster.assertFenced();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void allMembersShutDownTogetherBeforeTheFirstConfiguration(int members) {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(members, 0))) {
+      String[] names = cluster.simulation.setup.machineNames().toArray(String[]::new);
+      cluster.boot(names);
+      cluster.runFor(Duration.ofSeconds(30));
+
+      cluster.shutDown(names);
+
+      cluster.start(cluster.configuration()).assertFenced();
+    }
+  }
+
+  @Test
+  void firstConfigurationDoesNotFenceAMemberThatHasJustShutDown() {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(3, 0))) {
+      cluster.boot("n1", "n2", "n3");
+      cluster.runFor(Duration.ofSeconds(30));
+      SimulatedMachine leaving = cluster.machine(cluster.awaitFollower());
+      leaving.shutDown();
+      cluster.await("its daemon has exited", () -> leaving.process() == null);
+
+      cluster.apply(cluster.configuration());
+
+      cluster.awaitRunningElsewhere("web", leaving.name);
       cluster.assertFenced();
     }
   }
