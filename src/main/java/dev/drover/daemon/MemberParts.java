@@ -86,7 +86,12 @@ final class MemberParts {
     StartupLogSelection log = membership.log();
     failureDetector =
         new FailureDetector(
-            site, context.loop(), environment.hostProbe(), context.logger(), member::nodeLost);
+            site,
+            context.loop(),
+            context.monotonicClock(),
+            environment.hostProbe(),
+            context.logger(),
+            member::nodeLost);
 
     nodeWorker = runtime.createWorker(sender, member::operationEnded);
     // A leader that was deposed while this member was down may announce itself first.

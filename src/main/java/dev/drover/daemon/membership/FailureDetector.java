@@ -7,6 +7,8 @@ import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -34,8 +36,11 @@ public final class FailureDetector {
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
   private static final int MAX_HOSTS = 4;
 
+  private record Probe(Instant start, CompletableFuture<Result> result) {}
+
   private final SiteConfiguration site;
   private final NodeEventLoop loop;
+  private final InstantSource monotonicClock;
   private final HostProbe hostProbe;
   private final DaemonLogger daemonLogger;
   private final Consumer<PeerIdentity> onLost;
@@ -45,7 +50,7 @@ public final class FailureDetector {
   /** The addresses from which worker nodes connected, the newest last. */
   private final Map<PeerIdentity, Set<String>> lastHosts = new HashMap<>();
 
-  private final Map<PeerIdentity, CompletableFuture<Result>> probes = new HashMap<>();
+  private final Map<PeerIdentity, Probe> probes = new HashMap<>();
 
   /** How often each node was unreachable, so that the wait of an earlier absence ends. */
   private final Map<PeerIdentity, Integer> absences = new HashMap<>();
@@ -66,11 +71,13 @@ public final class FailureDetector {
   public FailureDetector(
       SiteConfiguration site,
       NodeEventLoop loop,
+      InstantSource monotonicClock,
       HostProbe hostProbe,
       DaemonLogger daemonLogger,
       Consumer<PeerIdentity> onLost) {
     this.site = site;
     this.loop = loop;
+    this.monotonicClock = monotonicClock;
     this.hostProbe = hostProbe;
     this.daemonLogger = daemonLogger;
     this.onLost = onLost;
@@ -139,16 +146,37 @@ public final class FailureDetector {
     if (isClosed) {
       return;
     }
+    whenProbed(peer, true, result -> handleProbeResult(peer, absence, result, waited, previous));
+  }
+
+  /**
+   * Passes on the result of a probe. A result from before a pause of this daemon says nothing about
+   * the present, so that probe is repeated.
+   */
+  private void whenProbed(PeerIdentity peer, boolean mayRepeat, Consumer<Result> handler) {
+    Probe probe = probe(peer);
+    Consumer<Result> handleIfRecent =
+        result -> {
+          if (mayRepeat
+              && !isClosed
+              && monotonicClock
+                  .instant()
+                  .isAfter(probe.start().plus(heartbeatTimeout.multipliedBy(2)))) {
+            probes.remove(peer, probe);
+            whenProbed(peer, false, handler);
+          } else {
+            handler.accept(result);
+          }
+        };
     var unused =
-        probe(peer)
+        probe
+            .result()
             .exceptionally(
                 error -> {
                   daemonLogger.logInternalError(error);
                   return Result.NO_ANSWER;
                 })
-            .thenAccept(
-                result ->
-                    loop.execute(() -> handleProbeResult(peer, absence, result, waited, previous)));
+            .thenAccept(result -> loop.execute(() -> handleIfRecent.accept(result)));
   }
 
   private void handleProbeResult(
@@ -193,12 +221,14 @@ public final class FailureDetector {
   }
 
   /** Returns the probe that started since the last heartbeat, or starts one. */
-  private CompletableFuture<Result> probe(PeerIdentity peer) {
+  private Probe probe(PeerIdentity peer) {
     return probes.computeIfAbsent(
         peer,
         ignored ->
-            hostProbe.probeAll(
-                probeAddresses(peer), heartbeatTimeout.multipliedBy(2).dividedBy(5)));
+            new Probe(
+                monotonicClock.instant(),
+                hostProbe.probeAll(
+                    probeAddresses(peer), heartbeatTimeout.multipliedBy(2).dividedBy(5))));
   }
 
   /** Returns the addresses at which a member listens, or from which a worker node connected. */

@@ -13,6 +13,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +39,7 @@ class FailureDetectorTest {
           new FailureDetector(
               site(),
               loop,
+              InstantSource.fixed(Instant.EPOCH),
               (address, timeout) -> CompletableFuture.completedFuture(HostProbe.Result.REFUSED),
               daemonLogger,
               peer -> losses.countDown());

@@ -40,6 +40,7 @@ final class FencingCheck {
   private final SimulatedCluster cluster;
   private final VirtualTime time;
   private final Map<String, Long> lastCauses = new HashMap<>();
+  private final Map<String, Long> lastBreakages = new HashMap<>();
   private final Map<String, Long> lastDisturbances = new HashMap<>();
   private final Map<String, List<Absence>> absences = new HashMap<>();
   private final Set<String> runningMachines = new HashSet<>();
@@ -59,6 +60,9 @@ final class FencingCheck {
               || machine.services.hasFailedToStop
               || isCutOff(machine)
               || lacksLog(machine);
+      if (isBroken) {
+        lastBreakages.put(machine.name, time.millis());
+      }
       if (isBroken || !machine.isRunning()) {
         lastDisturbances.put(machine.name, time.millis());
       }
@@ -122,6 +126,9 @@ final class FencingCheck {
     boolean isOnlyFault =
         cluster.network.replicationBlocks.isEmpty()
             && time.millis() - machine.bootMillis > CALM_MILLIS
+            // A node that was lost must report to be spared, which needs its daemon.
+            && absence.sinceMillis - lastBreakages.getOrDefault(machine.name, -RETURN_MILLIS)
+                >= RETURN_MILLIS
             && lastDisturbances.entrySet().stream()
                 .allMatch(
                     other ->
