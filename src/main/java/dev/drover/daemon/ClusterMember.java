@@ -303,6 +303,7 @@ public final class ClusterMember
   }
 
   private void checkLeadership() {
+    parts.fencingMessages.checkForPause();
     parts.leadershipManager.checkLeaderWithoutVote(parts.membership.reachableNodes());
     parts.failover.check();
   }

@@ -2,6 +2,7 @@ package dev.drover.daemon.leader;
 
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 import java.util.TreeSet;
@@ -101,7 +102,19 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
   private void scheduleCheck() {
     if (!isCheckScheduled && !isClosed && !isComplete()) {
       isCheckScheduled = true;
+      Instant due = now().plus(dependencies.heartbeatTimeout());
+      dependencies.loop().schedule(dependencies.heartbeatTimeout(), () -> checkUnlessLate(due));
+    }
+  }
+
+  /** After a pause of this daemon, the signs of life that arrived meanwhile are handled first. */
+  private void checkUnlessLate(Instant due) {
+    Duration delay = Duration.between(due, now());
+    if (delay.compareTo(dependencies.heartbeatTimeout()) > 0) {
+      deadlines.postpone(delay.plus(dependencies.heartbeatTimeout()));
       dependencies.loop().schedule(dependencies.heartbeatTimeout(), this::check);
+    } else {
+      check();
     }
   }
 

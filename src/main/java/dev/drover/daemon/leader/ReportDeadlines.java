@@ -114,6 +114,11 @@ final class ReportDeadlines {
     }
   }
 
+  /** Gives every node more time, because the leader could not ask for reports. */
+  void postpone(Duration time) {
+    deadlines.values().forEach(deadline -> deadline.end = deadline.end.plus(time));
+  }
+
   /** Handles a node's report. */
   void reported(String node) {
     deadlines.remove(node);
