@@ -51,6 +51,9 @@ public final class PowerOffConfirmation {
    */
   public ClusterMessage.@Nullable CommandResponse confirm(
       String node, String by, boolean isLossAccepted) {
+    if (failover.isContinuingWithout(node)) {
+      return null; // this member records it as soon as it leads
+    }
     if (failover.confirmMemberOff(node, by)) {
       return CommandResponse.ok("");
     }

@@ -440,7 +440,7 @@ public final class TwoMemberFailover {
   /**
    * Handles an operator's confirmation that the other member is off.
    *
-   * @return false if this member neither fences that member nor knows already that it is off
+   * @return false if this member does not fence that member
    */
   boolean confirmMemberOff(String node, String by) {
     if (state instanceof PairState.Fencing fencing && fencing.loss().member().equals(node)) {
@@ -448,6 +448,11 @@ public final class TwoMemberFailover {
       fencing.fencing().confirmedByOperator(by);
       return true;
     }
+    return false;
+  }
+
+  /** Whether this member knows that another one is off, and is about to lead. */
+  boolean isContinuingWithout(String node) {
     return state instanceof PairState.SwitchingLog switching
         && switching.loss().member().equals(node);
   }
