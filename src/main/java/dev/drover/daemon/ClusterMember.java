@@ -303,7 +303,7 @@ public final class ClusterMember
   }
 
   private void checkLeadership() {
-    parts.fencingMessages.checkForPause();
+    runtime.fencingService.checkForPause();
     parts.leadershipManager.checkLeaderWithoutVote(parts.membership.reachableNodes());
     parts.failover.check();
   }

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,7 @@ final class DeviceAttemptRunner {
   private static final String KDUMP_AGENT = "fence_kdump";
 
   private final FencingRequest request;
+  private final BooleanSupplier isOutdated;
   private final DeviceRunner runner;
   private final TaskTimer timer;
   private final RandomGenerator random;
@@ -58,13 +60,19 @@ final class DeviceAttemptRunner {
   private boolean isDelayDone;
   private boolean isCancelled;
   private boolean hasStarted;
+  private boolean wasOutdated;
   private volatile boolean isUnwanted;
   private volatile boolean isDelayShortened;
   private volatile List<FencingDevice> level = List.of();
 
   DeviceAttemptRunner(
-      FencingRequest request, DeviceRunner runner, TaskTimer timer, RandomGenerator random) {
+      FencingRequest request,
+      BooleanSupplier isOutdated,
+      DeviceRunner runner,
+      TaskTimer timer,
+      RandomGenerator random) {
     this.request = request;
+    this.isOutdated = isOutdated;
     this.runner = runner;
     this.timer = timer;
     this.random = random;
@@ -235,7 +243,16 @@ final class DeviceAttemptRunner {
     return !isCancelled;
   }
 
+  /** Returns whether no device was called, because the request was outdated. */
+  synchronized boolean wasOutdated() {
+    return wasOutdated;
+  }
+
   private synchronized boolean startUnlessCancelled() {
+    if (isWaiting() && isOutdated.getAsBoolean()) {
+      wasOutdated = true;
+      isCancelled = true;
+    }
     hasStarted |= !isCancelled;
     return !isCancelled;
   }

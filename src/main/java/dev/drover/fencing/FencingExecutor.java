@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,9 @@ public final class FencingExecutor {
       return devices.stream().filter(device -> device.id().equals(id)).findFirst();
     }
   }
+
+  /** The reason why an outdated request has failed. */
+  public static final String OUTDATED = "the daemon was paused, so the request may be outdated";
 
   /** The maximum number of requests at a time. */
   static final int MAX_REQUESTS = 200;
@@ -102,6 +106,16 @@ public final class FencingExecutor {
    * the caller may cancel it without affecting others.
    */
   public CompletableFuture<FencingResult> fence(FencingRequest request) {
+    return fence(request, () -> false);
+  }
+
+  /**
+   * Carries out a request like {@link #fence(FencingRequest)}, unless it is outdated by then.
+   *
+   * @param isOutdated asked just before the first device is called, on any thread
+   */
+  public CompletableFuture<FencingResult> fence(
+      FencingRequest request, BooleanSupplier isOutdated) {
     FencingProcedure procedure;
     RunningRequest runningRequest;
     synchronized (this) {
@@ -118,7 +132,8 @@ public final class FencingExecutor {
                 Duration.ZERO,
                 MAX_REQUESTS + " requests are already running"));
       }
-      DeviceAttemptRunner attempts = new DeviceAttemptRunner(request, runner, timer, random);
+      DeviceAttemptRunner attempts =
+          new DeviceAttemptRunner(request, isOutdated, runner, timer, random);
       runningRequest =
           new RunningRequest(
               attempts, history.requestStarted(request), timer.now(), new CompletableFuture<>());
@@ -236,6 +251,9 @@ public final class FencingExecutor {
     }
     if (failure != null) {
       return createResult(runningRequest, Certainty.FAILED, DeviceRunner.describeFailure(failure));
+    }
+    if (runningRequest.attempts().wasOutdated()) {
+      return createResult(runningRequest, Certainty.FAILED, OUTDATED);
     }
     String reasons = FencingResult.describeFailures(runningRequest.attempts().attempts());
     return createResult(

@@ -49,6 +49,24 @@ class FencingRequestsTest {
   }
 
   @Test
+  void requestThatIsOutdatedAfterWaitingCallsNoDevice() {
+    setup.addPowerSwitch("a", "pcmk_delay_base", "10s").addPowerSwitch("b");
+    Duration pause = setup.timer.now().plusSeconds(5);
+
+    CompletableFuture<FencingResult> result =
+        setup
+            .createExecutor()
+            .fence(
+                FencingTestSetup.createRequest(FenceAgentAction.OFF),
+                () -> setup.timer.now().compareTo(pause) > 0);
+    setup.timer.advanceOneHour();
+
+    assertEquals(Certainty.FAILED, result.join().certainty());
+    assertEquals(FencingExecutor.OUTDATED, result.join().reason());
+    assertEquals(List.of(), setup.fenceAgents.calls());
+  }
+
+  @Test
   void cancelledResultDoesNotAffectOtherCallers() {
     setup.addPowerSwitch("a");
     setup.fenceAgents.setAnswers("fence_a reboot", FakeFenceAgents.successAfter(10));

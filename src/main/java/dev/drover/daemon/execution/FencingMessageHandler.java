@@ -10,8 +10,6 @@ import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.messaging.MessageHandlers;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.fencing.FencingResult.Certainty;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -24,11 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Carries out the fencing that a leader assigns to this member. On the event loop only. */
 public final class FencingMessageHandler {
-  /** After a longer pause of this daemon, an assignment may have been cancelled long ago. */
-  private static final Duration MAX_PAUSE = Duration.ofSeconds(4);
-
-  /** The time in which the messages of a pause have been handled. */
-  private static final Duration CATCH_UP_TIME = Duration.ofSeconds(1);
 
   private final NodeContext context;
   private final ReplicatedState replicatedState;
@@ -36,8 +29,6 @@ public final class FencingMessageHandler {
   private final FencingService fencingService;
   private final FencingAssignmentHandler assignmentHandler;
   private final Set<FencingAssignment> cancelled = new HashSet<>();
-  private @Nullable Instant lastRun;
-  private Instant caughtUp = Instant.MIN;
 
   public FencingMessageHandler(
       NodeContext context,
@@ -91,15 +82,6 @@ public final class FencingMessageHandler {
         });
   }
 
-  /** Notices whether this daemon was paused since the last call. Must be called every second. */
-  public void checkForPause() {
-    Instant now = context.monotonicClock().instant();
-    if (lastRun != null && now.isAfter(lastRun.plus(MAX_PAUSE))) {
-      caughtUp = now.plus(CATCH_UP_TIME);
-    }
-    lastRun = now;
-  }
-
   /** Whether this member is fencing a node at present. */
   public boolean isFencing() {
     return assignmentHandler.isFencing();
@@ -117,12 +99,6 @@ public final class FencingMessageHandler {
 
   private void fence(
       FencingAssignment assignment, String by, BiConsumer<Boolean, String> whenEnded) {
-    checkForPause();
-    if (context.monotonicClock().instant().isBefore(caughtUp)) {
-      whenEnded.accept(
-          false, "the daemon of " + context.node() + " was paused, so the request may be outdated");
-      return;
-    }
     String subject = EventLine.subject(assignment);
     String decision = assignment.token().logText();
     context.logger().log("%s starts here, for %s %s".formatted(subject, by, decision));

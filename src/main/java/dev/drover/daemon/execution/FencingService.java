@@ -64,12 +64,16 @@ public final class FencingService implements AutoCloseable {
   private final FencingExecutor fencingExecutor;
   private final InstantSource clock;
   private final DaemonLogger daemonLogger;
+  private final InstantSource monotonicClock;
+  private final PauseDetector pauses;
 
   public FencingService(FenceAgent agents, NodeContext context) {
     Machine machine = context.machine();
     this.clock = machine.clock();
     this.timer = machine.newTimer("fence-timer");
     this.daemonLogger = context.logger();
+    this.monotonicClock = machine.monotonicClock();
+    this.pauses = new PauseDetector(monotonicClock);
     history = new FencingHistory(MAX_HISTORY, clock);
     TaskTimer waits = new StallAwareTimer(context, timer);
     runner =
@@ -125,9 +129,19 @@ public final class FencingService implements AutoCloseable {
         .device();
   }
 
+  /** Notices whether this daemon was paused since the last call. Must be called every second. */
+  public void checkForPause() {
+    pauses.tick();
+  }
+
   /** Fences a node with the devices that are configured for it. */
   public void startFencing(
       FencingAssignment assignment, ClusterState state, String requester, ResultListener listener) {
+    Instant arrival = monotonicClock.instant();
+    if (pauses.rejects(arrival)) {
+      listener.fencingFinished(FencingResult.Certainty.FAILED, FencingExecutor.OUTDATED);
+      return;
+    }
     // fencing levels may depend on node attributes, which can change at any time
     useConfiguration(state);
     FenceAgentAction action = FenceAgentAction.of(assignment.action()).orElse(FenceAgentAction.OFF);
@@ -143,7 +157,7 @@ public final class FencingService implements AutoCloseable {
             excludedDevices(assignment));
     var unused =
         fencingExecutor
-            .fence(request)
+            .fence(request, () -> pauses.rejectsCall(arrival))
             .thenAccept(
                 result ->
                     listener.fencingFinished(

@@ -28,6 +28,9 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
     void handleQueuedEvents();
   }
 
+  /** An overloaded leader is always late, and must still declare nodes lost. */
+  private static final int MAX_POSTPONEMENTS = 3;
+
   private final ActiveLeader.Dependencies dependencies;
   private final Leader leader;
   private final ReportDeadlines deadlines;
@@ -102,17 +105,23 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
   private void scheduleCheck() {
     if (!isCheckScheduled && !isClosed && !isComplete()) {
       isCheckScheduled = true;
-      Instant due = now().plus(dependencies.heartbeatTimeout());
-      dependencies.loop().schedule(dependencies.heartbeatTimeout(), () -> checkUnlessLate(due));
+      checkLater(0);
     }
   }
 
+  private void checkLater(int postponements) {
+    Instant due = now().plus(dependencies.heartbeatTimeout());
+    dependencies
+        .loop()
+        .schedule(dependencies.heartbeatTimeout(), () -> checkUnlessLate(due, postponements));
+  }
+
   /** After a pause of this daemon, the signs of life that arrived meanwhile are handled first. */
-  private void checkUnlessLate(Instant due) {
+  private void checkUnlessLate(Instant due, int postponements) {
     Duration delay = Duration.between(due, now());
-    if (delay.compareTo(dependencies.heartbeatTimeout()) > 0) {
+    if (delay.compareTo(dependencies.heartbeatTimeout()) > 0 && postponements < MAX_POSTPONEMENTS) {
       deadlines.postpone(delay.plus(dependencies.heartbeatTimeout()));
-      dependencies.loop().schedule(dependencies.heartbeatTimeout(), this::check);
+      checkLater(postponements + 1);
     } else {
       check();
     }

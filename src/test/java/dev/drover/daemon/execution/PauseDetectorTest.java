@@ -1,0 +1,58 @@
+package dev.drover.daemon.execution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+
+/** Tests which fencing requests a pause of the daemon makes outdated. */
+class PauseDetectorTest {
+
+  private Instant now = Instant.EPOCH;
+  private final PauseDetector pauses = new PauseDetector(() -> now);
+
+  @Test
+  void requestWithoutPauseIsCarriedOut() {
+    Instant arrival = now;
+    runFor(30);
+    assertThat(pauses.rejectsCall(arrival)).isFalse();
+  }
+
+  @Test
+  void pauseDuringDelayRejectsTheRequestBeforeAndAfterTheEventLoopResumes() {
+    runFor(1);
+    Instant arrival = now;
+    now = now.plusSeconds(5);
+    assertThat(pauses.rejectsCall(arrival)).isTrue();
+    runFor(10);
+    assertThat(pauses.rejectsCall(arrival)).isTrue();
+    assertThat(pauses.rejectsCall(now)).isFalse();
+  }
+
+  @Test
+  void overloadedDaemonStillFences() {
+    runFor(1);
+    for (int round = 0; round < 2; round++) {
+      for (int i = 0; i < PauseDetector.MAX_REJECTIONS_IN_A_ROW; i++) {
+        assertThat(isRejectedDuringOverload()).isTrue();
+      }
+      assertThat(isRejectedDuringOverload()).isFalse();
+    }
+  }
+
+  private boolean isRejectedDuringOverload() {
+    runFor(2);
+    Instant arrival = now;
+    assertThat(pauses.rejects(arrival)).isFalse();
+    now = now.plusSeconds(5);
+    pauses.tick();
+    return pauses.rejectsCall(arrival);
+  }
+
+  private void runFor(int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      now = now.plusSeconds(1);
+      pauses.tick();
+    }
+  }
+}
