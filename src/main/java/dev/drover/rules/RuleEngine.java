@@ -30,6 +30,8 @@ public final class RuleEngine {
   /** Allows one compilation at a time. A second caller then finds the same rules in the cache. */
   private static final Lock COMPILE_LOCK = new ReentrantLock();
 
+  private final RuleModels models;
+  private final @Nullable RuleCoverage coverage;
   private final KieBase knowledgeBase;
   private final RuleFolder folder;
   private final List<String> stages;
@@ -39,13 +41,18 @@ public final class RuleEngine {
   private final AtomicInteger openedSessions = new AtomicInteger();
   private volatile @Nullable KieSessionsPool sessionPool;
   private volatile @Nullable RuleCatalogue catalogue;
+  private @Nullable RuleEngine checks;
 
   private RuleEngine(
+      RuleModels models,
+      @Nullable RuleCoverage coverage,
       KieBase knowledgeBase,
       RuleFolder folder,
       RuleSession.SessionSettings settings,
       List<String> renamingNotices,
       boolean isPackaged) {
+    this.models = models;
+    this.coverage = coverage;
     this.knowledgeBase = knowledgeBase;
     this.folder = folder;
     this.stages = folder.stages();
@@ -82,12 +89,7 @@ public final class RuleEngine {
       return fromCompiledRules(RuleCompiler.compile(folder), null, folder, coverage);
     }
     if (packaged.rulesHash().equals(folder.hash(packaged.compatibilityHash()))) {
-      return new RuleEngine(
-          RuleModels.precompiled(packaged).build(coverage),
-          folder,
-          settings(coverage),
-          List.of(),
-          true);
+      return forDecisions(RuleModels.precompiled(packaged), coverage, folder, List.of(), true);
     }
     CompiledRules edited =
         findOrCompile(
@@ -217,7 +219,8 @@ public final class RuleEngine {
    * Returns the same rules with other settings, for tests of single rules and of insertion order.
    */
   RuleEngine withSettings(RuleSession.SessionSettings settings) {
-    return new RuleEngine(knowledgeBase, folder, settings, renamingNotices, isPackaged);
+    return new RuleEngine(
+        models, coverage, knowledgeBase, folder, settings, renamingNotices, isPackaged);
   }
 
   private static RuleEngine fromCompiledRules(
@@ -226,12 +229,47 @@ public final class RuleEngine {
       RuleFolder folder,
       @Nullable RuleCoverage coverage) {
     RuleModels models = RuleModels.compiled(rules);
-    return new RuleEngine(
-        (packaged == null ? models : models.withUnchangedFiles(folder, packaged)).build(coverage),
+    return forDecisions(
+        packaged == null ? models : models.withUnchangedFiles(folder, packaged),
+        coverage,
         folder,
-        settings(coverage),
         rules.renamingNotices(),
         false);
+  }
+
+  private static RuleEngine forDecisions(
+      RuleModels models,
+      @Nullable RuleCoverage coverage,
+      RuleFolder folder,
+      List<String> renamingNotices,
+      boolean isPackaged) {
+    return new RuleEngine(
+        models,
+        coverage,
+        models.select(false).build(coverage),
+        folder,
+        settings(coverage),
+        renamingNotices,
+        isPackaged);
+  }
+
+  /**
+   * Returns the engine for the checks of {@code cluster verify}. They have a network of their own,
+   * so that they do not slow down decisions.
+   */
+  public synchronized RuleEngine checks() {
+    if (checks == null) {
+      checks =
+          new RuleEngine(
+              models,
+              coverage,
+              models.select(true).build(coverage),
+              folder,
+              settings,
+              renamingNotices,
+              isPackaged);
+    }
+    return checks;
   }
 
   private static RuleSession.SessionSettings settings(@Nullable RuleCoverage coverage) {

@@ -6,6 +6,7 @@ import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleFolder.RuleFile;
+import dev.drover.rules.source.StageNames;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -84,6 +85,18 @@ record RuleModels(List<Rule> rules, ClassLoader loader) {
             .sorted(
                 Comparator.comparing(
                     rule -> positions.getOrDefault(rule.getName(), positions.size())))
+            .toList(),
+        loader);
+  }
+
+  /** Returns only the checks of {@code cluster verify}, or only the other rules. */
+  RuleModels select(boolean checks) {
+    return new RuleModels(
+        rules.stream()
+            .filter(
+                rule ->
+                    StageNames.VERIFY.equals(rule.getAttribute(Rule.Attribute.AGENDA_GROUP))
+                        == checks)
             .toList(),
         loader);
   }

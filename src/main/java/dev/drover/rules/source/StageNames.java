@@ -15,5 +15,8 @@ public final class StageNames {
   /** All stages, in the order in which their rules run. Rules in other directories never run. */
   public static final List<String> ALL = List.of(ASSESS, FENCE, SCORE, PLACE, ACT, ORDER, EXECUTE);
 
+  /** The checks of {@code cluster verify}, which are no part of a decision. */
+  public static final String VERIFY = "8-verify";
+
   private StageNames() {}
 }
