@@ -27,12 +27,19 @@ import org.jspecify.annotations.Nullable;
 /** Checks the expectations of a step against its report. */
 final class ExpectationChecker {
   private final StepReport step;
+  private final List<PerformedAction> earlierActions;
   private final Configuration configuration;
   private final PerformedActionLog actionLog;
   private final SharedNodeChecks sharedNodeChecks;
 
   ExpectationChecker(StepReport step) {
+    this(step, List.of());
+  }
+
+  /** Creates a checker that can also measure the time since actions of earlier steps. */
+  ExpectationChecker(StepReport step, List<PerformedAction> earlierActions) {
     this.step = step;
+    this.earlierActions = earlierActions;
     configuration = step.configuration();
     actionLog = new PerformedActionLog(step);
     sharedNodeChecks =
@@ -50,6 +57,12 @@ final class ExpectationChecker {
   private Optional<String> findMismatch(Expectation expectation) {
     if (expectation instanceof Expectation.Runs runs) {
       return checkRuns(runs);
+    } else if (expectation instanceof Expectation.DoesNotRun absent) {
+      return checkDoesNotRun(absent);
+    } else if (expectation instanceof Expectation.ActionDoneInTime timed) {
+      return new TimingChecks(step, earlierActions).check(timed);
+    } else if (expectation instanceof Expectation.ActionNotDoneWithin timed) {
+      return new TimingChecks(step, earlierActions).check(timed);
     } else if (expectation instanceof Expectation.Stopped stopped) {
       List<String> services = services(stopped.resource());
       boolean stops =
@@ -139,6 +152,20 @@ final class ExpectationChecker {
               .map(Map.Entry::getKey)
               .collect(Collectors.toSet());
       if (!nodes.equals(new HashSet<>(runs.nodes()))) {
+        return Optional.of(SimulatedMachines.describe(service, rolesByMachine));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> checkDoesNotRun(Expectation.DoesNotRun absent) {
+    Role role = absent.role();
+    for (String service : services(absent.resource())) {
+      Map<String, Role> rolesByMachine =
+          SimulatedMachines.rolesByMachine(step.servicesAfter(), service);
+      if (rolesByMachine.entrySet().stream()
+          .filter(place -> absent.nodes().contains(place.getKey()))
+          .anyMatch(place -> role == null || matchesRole(place.getValue(), role))) {
         return Optional.of(SimulatedMachines.describe(service, rolesByMachine));
       }
     }

@@ -22,9 +22,13 @@ final class PerformedActionLog {
   private final List<PerformedAction> actions;
 
   PerformedActionLog(StepReport step) {
-    configuration = step.configuration();
+    this(step.configuration(), step.performedActions());
+  }
+
+  PerformedActionLog(Configuration configuration, List<PerformedAction> performedActions) {
+    this.configuration = configuration;
     actions =
-        step.performedActions().stream()
+        performedActions.stream()
             .filter(performed -> isReal(performed.executed().action()))
             .toList();
   }

@@ -14,6 +14,7 @@ import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.StepReport.ExpectationResult;
 import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.cluster.Partition;
+import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.cluster.SimulatedMachines;
 import dev.drover.simulator.cluster.SimulatedMachines.StateChange;
 import dev.drover.simulator.cluster.SimulatedWorld;
@@ -40,6 +41,7 @@ public final class ScenarioSimulator {
   private final SimulatedMachines machines;
   private final SimulatedWorld world;
   private final EventApplier eventApplier;
+  private final List<PerformedAction> earlierActions = new ArrayList<>();
 
   /**
    * Creates a simulated cluster in which all services run that the cluster state reports as
@@ -105,11 +107,12 @@ public final class ScenarioSimulator {
     Map<String, Map<String, Role>> servicesBefore = machines.runningServices();
     List<AppliedEvent> appliedEvents = eventApplier.runStep(step.events());
     StepReport unchecked = createReport(step, startTime, appliedEvents, servicesBefore);
-    ExpectationChecker checker = new ExpectationChecker(unchecked);
+    ExpectationChecker checker = new ExpectationChecker(unchecked, earlierActions);
     List<ExpectationResult> expectationResults =
         Stream.concat(step.expectations().stream(), additionalExpectations.stream())
             .map(checker::check)
             .toList();
+    earlierActions.addAll(unchecked.performedActions());
     return new StepReport(
         step,
         startTime,

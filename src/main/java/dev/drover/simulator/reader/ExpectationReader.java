@@ -5,18 +5,21 @@ import dev.drover.format.yaml.MapReader;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNode.TextPosition;
+import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Expectation.ActionPattern;
 import dev.drover.simulator.scenario.Expectation.NodeCondition;
 import dev.drover.simulator.scenario.Expectation.ResourceCondition;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the expectations of a scenario step. One key of each map names the type of the expectation.
@@ -26,13 +29,14 @@ final class ExpectationReader {
   static final Map<String, List<String>> EXPECTATION_KEYS =
       Map.ofEntries(
           Map.entry("runs", List.of("on", "role")),
+          Map.entry("does-not-run", List.of("on", "role")),
           Map.entry("stopped", List.of()),
           Map.entry("node", List.of("is", "seen-by")),
           Map.entry("resource", List.of("is")),
           Map.entry("failures", List.of("on", "count")),
-          Map.entry("happens", List.of()),
+          Map.entry("happens", List.of("after", "at-least", "within")),
           Map.entry("in-order", List.of()),
-          Map.entry("never", List.of()),
+          Map.entry("never", List.of("after", "within")),
           Map.entry("never-active-twice", List.of()),
           Map.entry("never-together", List.of("by")),
           Map.entry("at-most", List.of("of", "on")),
@@ -79,7 +83,7 @@ final class ExpectationReader {
 
   private List<Expectation> read(MapReader mapReader, String type) {
     return switch (type) {
-      case "runs" -> readRuns(mapReader);
+      case "runs", "does-not-run" -> readRuns(mapReader, type);
       case "stopped" -> readForEachResource(mapReader, type, Expectation.Stopped::new);
       case "never-active-twice" ->
           readForEachResource(mapReader, type, Expectation.NeverActiveTwice::new);
@@ -89,10 +93,7 @@ final class ExpectationReader {
       case "happens" -> readActions(mapReader);
       case "in-order" ->
           List.of(new Expectation.ActionsInOrder(actionReader.read(mapReader.texts(type))));
-      case "never" ->
-          actionReader.read(mapReader.texts(type)).stream()
-              .<Expectation>map(Expectation.ActionNotDone::new)
-              .toList();
+      case "never" -> readForbiddenActions(mapReader);
       case "never-together" -> readNeverTogether(mapReader);
       case "at-most" -> readLimit(mapReader);
       case "because" -> readReason(mapReader);
@@ -111,14 +112,22 @@ final class ExpectationReader {
     return texts.stream().map(each -> factory.apply(each.value())).toList();
   }
 
-  private List<Expectation> readRuns(MapReader mapReader) {
+  private List<Expectation> readRuns(MapReader mapReader, String type) {
     List<YamlNode.Scalar> nodes = mapReader.texts("on");
     if (nodes.isEmpty()) {
       mapReader.addMissing("on");
     }
     nodes.forEach(each -> names.checkNode(each.value(), each.position()));
     List<String> on = nodes.stream().map(YamlNode.Scalar::value).toList();
-    var role = mapReader.role("role");
+    Role role = mapReader.role("role");
+    if (type.equals("does-not-run")) {
+      if (role == Role.STOPPED) {
+        problemCollector.add(
+            mapReader.requiredNode("role"), "one of Started, Promoted, Unpromoted");
+      }
+      return readForEachResource(
+          mapReader, type, resource -> new Expectation.DoesNotRun(resource, on, role));
+    }
     return readForEachResource(
         mapReader, "runs", resource -> new Expectation.Runs(resource, on, role));
   }
@@ -165,13 +174,49 @@ final class ExpectationReader {
   }
 
   private List<Expectation> readActions(MapReader mapReader) {
-    if (mapReader.node("happens") instanceof YamlNode.Scalar text
+    boolean isTimed = mapReader.entries().size() > 1;
+    if (!isTimed
+        && mapReader.node("happens") instanceof YamlNode.Scalar text
         && text.value().equals("nothing")) {
       return List.of(new Expectation.NoAction());
     }
+    ActionPattern after = readOrigin(mapReader);
+    Duration atLeast = mapReader.duration("at-least");
+    Duration within = mapReader.duration("within");
+    if (atLeast != null && within != null && atLeast.compareTo(within) > 0) {
+      problemCollector.add(
+          mapReader.requiredNode("within"), "a time that is not shorter than `at-least`");
+    }
     return actionReader.read(mapReader.texts("happens")).stream()
-        .<Expectation>map(Expectation.ActionDone::new)
+        .<Expectation>map(
+            action ->
+                isTimed
+                    ? new Expectation.ActionDoneInTime(action, after, atLeast, within)
+                    : new Expectation.ActionDone(action))
         .toList();
+  }
+
+  private List<Expectation> readForbiddenActions(MapReader mapReader) {
+    ActionPattern after = readOrigin(mapReader);
+    Duration within = mapReader.duration("within");
+    if (mapReader.hasKey("after") && !mapReader.hasKey("within")) {
+      mapReader.addMissing("within");
+    }
+    return actionReader.read(mapReader.texts("never")).stream()
+        .<Expectation>map(
+            action ->
+                within == null
+                    ? new Expectation.ActionNotDone(action)
+                    : new Expectation.ActionNotDoneWithin(action, after, within))
+        .toList();
+  }
+
+  /** Reads the action from whose end a time counts. */
+  private @Nullable ActionPattern readOrigin(MapReader mapReader) {
+    String text = mapReader.text("after");
+    return text == null
+        ? null
+        : actionReader.read(new YamlNode.Scalar(text, mapReader.valuePosition("after")));
   }
 
   private List<Expectation> readNeverTogether(MapReader mapReader) {

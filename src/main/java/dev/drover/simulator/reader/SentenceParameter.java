@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The types of parameters in the sentences of features, in addition to those of Cucumber. Each
@@ -49,6 +50,11 @@ enum SentenceParameter {
               "probed",
               "probe")
           ::get),
+  /** An action that has happened, such as {@code node "a" was fenced}. */
+  PAST_ACTION(
+      "node %1$s was fenced|%1$s was (?:%2$s)(?: on %1$s)?|%1$s was migrated(?: to %1$s)?"
+          .formatted(SentenceParameter.NAME, ACTION.pattern),
+      SentenceParameter::translatePastAction),
   /** Several actions as scenario files write them. */
   ACTIONS(".+", text -> text) {
     @Override
@@ -99,6 +105,22 @@ enum SentenceParameter {
   SentenceParameter(String pattern, UnaryOperator<String> translation) {
     this.pattern = pattern;
     this.translation = translation;
+  }
+
+  /** Returns the action as scenario files write it. */
+  private static String translatePastAction(String text) {
+    String names =
+        QUOTED_NAME
+            .matcher(text)
+            .results()
+            .map(name -> name.group().substring(1, name.group().length() - 1))
+            .collect(Collectors.joining(" on "));
+    String verb = QUOTED_NAME.matcher(text).replaceAll("").replaceFirst(".*was (\\w+).*", "$1");
+    return switch (verb) {
+      case "fenced" -> "fence " + names;
+      case "migrated" -> "migrate " + names;
+      default -> ACTION.translation.apply(verb) + " " + names;
+    };
   }
 
   private static String withoutIn(String text) {

@@ -5,6 +5,7 @@ import dev.drover.format.report.transition.ChangeReport;
 import dev.drover.format.report.transition.ExecutionReport;
 import dev.drover.format.report.transition.ExplanationReport;
 import dev.drover.model.plan.Action.ExecutedAction;
+import dev.drover.simulator.ElapsedTimes;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.StepReport.ExpectationResult;
@@ -78,6 +79,7 @@ public final class ScenarioReport {
       }
       text.append(AssessmentReport.revisedStatus(view.assessment())).append('\n');
     }
+    ElapsedTimes.describe(step).forEach(this::writeLine);
     writeExpectationResults(step);
   }
 

@@ -1,6 +1,8 @@
 package dev.drover.simulator.scenario;
 
+import dev.drover.format.DurationFormat;
 import dev.drover.model.Role;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -26,6 +28,21 @@ public sealed interface Expectation {
       return resource
           + (role == null ? " runs on " : " is " + role.label() + " on ")
           + String.join(" and ", nodes);
+    }
+  }
+
+  /**
+   * No part of a resource runs on any of these nodes.
+   *
+   * @param role the role that it must not have there; null for any active role
+   */
+  record DoesNotRun(String resource, List<String> nodes, @Nullable Role role)
+      implements Expectation {
+    @Override
+    public String description() {
+      return resource
+          + (role == null ? " does not run on " : " is not " + role.label() + " on ")
+          + String.join(" or ", nodes);
     }
   }
 
@@ -98,6 +115,53 @@ public sealed interface Expectation {
     public String description() {
       return "the cluster does " + action.description();
     }
+  }
+
+  /**
+   * An action succeeded in this step, and began neither too early nor too late.
+   *
+   * @param after the action from whose end the time counts, which may belong to an earlier step;
+   *     null for the start of this step
+   * @param atLeast the time before which no attempt began
+   * @param within the time by which a successful attempt began
+   */
+  record ActionDoneInTime(
+      ActionPattern action,
+      @Nullable ActionPattern after,
+      @Nullable Duration atLeast,
+      @Nullable Duration within)
+      implements Expectation {
+    @Override
+    public String description() {
+      return "the cluster does "
+          + action.description()
+          + (atLeast == null ? "" : " at least " + DurationFormat.format(atLeast))
+          + (atLeast == null || within == null ? "" : " and")
+          + (within == null ? "" : " within " + DurationFormat.format(within))
+          + describeOrigin(after);
+    }
+  }
+
+  /**
+   * An action was not started in this step before some time had passed.
+   *
+   * @param after the action from whose end the time counts, which may belong to an earlier step;
+   *     null for the start of this step
+   */
+  record ActionNotDoneWithin(ActionPattern action, @Nullable ActionPattern after, Duration within)
+      implements Expectation {
+    @Override
+    public String description() {
+      return "the cluster does not "
+          + action.description()
+          + " within "
+          + DurationFormat.format(within)
+          + describeOrigin(after);
+    }
+  }
+
+  private static String describeOrigin(@Nullable ActionPattern after) {
+    return " after " + (after == null ? "the start of the step" : after.description());
   }
 
   /** These actions succeeded in this step, and each ended before the next one started. */

@@ -230,6 +230,12 @@
 - expectation: {runs: $1, on: $2, role: Unpromoted}
   sentence: "{names} is/are unpromoted on {names}"
   example: '"db" is unpromoted on "node2" and "node3"'
+- expectation: {does-not-run: $1, on: $2}
+  sentence: "{names} does/do not run on {names}"
+  example: '"web" does not run on "node1"'
+- expectation: {does-not-run: $1, on: $2, role: Promoted}
+  sentence: "{names} is/are not promoted on {names}"
+  example: '"db" is not promoted on "node1"'
 - expectation: {stopped: $1}
   sentence: "{names} run(s) nowhere"
   example: '"web" runs nowhere'
@@ -300,6 +306,24 @@
 - expectation: {in-order: $1}
   sentence: "in this order: {actions}"
   example: 'in this order: fence node1, start db on node2, start web on node2'
+- expectation: {happens: $1, at-least: $2, after: $3}
+  sentence: "{past-action} at least {duration} after {past-action}"
+  example: '"web" was started on "node2" at least 2 minutes after node "node1" was fenced'
+- expectation: {happens: $1, within: $2, after: $3}
+  sentence: "{past-action} within {duration} after/of {past-action}"
+  example: '"web" was started within 30 seconds after "db" was promoted on "node2"'
+- expectation: {happens: $1, at-least: $2}
+  sentence: "{past-action} after at least {duration}"
+  example: '"web" was stopped after at least 10 minutes'
+- expectation: {happens: $1, within: $2}
+  sentence: "{past-action} within {duration}"
+  example: 'node "node1" was fenced within 1 minute'
+- expectation: {never: $2 $1, within: $3, after: $4}
+  sentence: "{string} was not {action} within {duration} after/of {past-action}"
+  example: '"web" was not started within 2 minutes after node "node1" was fenced'
+- expectation: {never: $2 $1 on $3, within: $4, after: $5}
+  sentence: "{string} was not {action} on {string} within {duration} after/of {past-action}"
+  example: '"web" was not started on "node1" within 1 hour after "web" was stopped on "node1"'
 - expectation: {because: $1, says: $2}
   sentence: the reason for {string} contains {string}
   example: the reason for "fence node1" contains "no longer part of the cluster"

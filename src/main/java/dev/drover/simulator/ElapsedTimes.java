@@ -1,0 +1,59 @@
+package dev.drover.simulator;
+
+import dev.drover.simulator.cluster.PerformedAction;
+import dev.drover.simulator.scenario.Expectation;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+
+/** Lists when the actions of a step began and ended, if the step expects something of the time. */
+public final class ElapsedTimes {
+  private static final int MAX_ACTIONS = 40;
+
+  private ElapsedTimes() {}
+
+  /** Returns the lines of the list; none if no expectation of the step is about the time. */
+  public static List<String> describe(StepReport step) {
+    boolean isTimed =
+        step.expectationResults().stream()
+            .map(StepReport.ExpectationResult::expectation)
+            .anyMatch(
+                each ->
+                    each instanceof Expectation.ActionDoneInTime
+                        || each instanceof Expectation.ActionNotDoneWithin);
+    List<PerformedAction> actions = new PerformedActionLog(step).actions();
+    if (!isTimed || actions.isEmpty()) {
+      return List.of();
+    }
+    List<String> lines = new ArrayList<>(List.of("Elapsed time in this step:"));
+    actions.stream()
+        .sorted(Comparator.comparing(PerformedAction::startTime))
+        .limit(MAX_ACTIONS)
+        .forEach(
+            action ->
+                lines.add(
+                    "  %s to %s  %s"
+                        .formatted(
+                            elapsed(step, action.startTime()),
+                            elapsed(step, action.endTime()),
+                            PerformedActionLog.describe(action))));
+    if (actions.size() > MAX_ACTIONS) {
+      lines.add("  and " + (actions.size() - MAX_ACTIONS) + " more");
+    }
+    lines.add("");
+    return lines;
+  }
+
+  private static String elapsed(StepReport step, Instant time) {
+    Duration elapsed = Duration.between(step.startTime(), time);
+    return String.format(
+        Locale.ROOT,
+        "%d:%02d:%02d",
+        elapsed.toHours(),
+        elapsed.toMinutesPart(),
+        elapsed.toSecondsPart());
+  }
+}
