@@ -133,7 +133,7 @@ public final class RuleEngine {
     try {
       return load(rulesDir, cache);
     } catch (InvalidRulesException rejected) {
-      RuleFolder folder = RuleFolder.read(rulesDir);
+      RuleFolder folder = RuleFolder.readAccepted(rulesDir);
       PrecompiledRules packaged = PrecompiledRules.find();
       CompiledRules compiled =
           packaged == null
@@ -187,7 +187,7 @@ public final class RuleEngine {
     int linesBefore =
         (int) description.text().substring(0, offset).chars().filter(c -> c == '\n').count();
     return new RuleProblem(
-        folder.path().resolve(description.file()).toString(),
+        folder.displayPath(description.file()),
         description.line() + linesBefore,
         0,
         rule,

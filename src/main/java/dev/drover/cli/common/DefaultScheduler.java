@@ -5,6 +5,7 @@ import dev.drover.format.OptionDefinition;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.OptionDefinition.OptionType;
 import dev.drover.rules.RuleEngine;
+import dev.drover.rules.source.BuiltInRules;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.scheduler.facts.OptionDefaults;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ public final class DefaultScheduler {
 
   /** Returns the directory in which Drover is installed. The launcher script sets it. */
   public static Path installationFolder() {
-    return Path.of(System.getProperty("drover.home", "."));
+    return BuiltInRules.installationFolder();
   }
 
   /** Creates a scheduler with the built-in rules. */

@@ -1,6 +1,7 @@
 package dev.drover.cli.common;
 
 import dev.drover.format.InputException;
+import dev.drover.rules.source.PolicyManifest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ public final class FolderSearch {
 
   /**
    * Replaces each directory by the accepted files below it, sorted by path. Other paths are kept.
+   * The manifest of a policy is never among the files of a directory.
    *
    * @param missing what a directory without accepted files lacks, such as {@code no test}
    * @param expected the directory that was expected instead
@@ -45,7 +47,7 @@ public final class FolderSearch {
     // The dot makes a link to a directory count as that directory.
     try (Stream<Path> files = Files.walk(folder.resolve("."))) {
       for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-        if (filter.accepts(file)) {
+        if (PolicyManifest.read(file).isEmpty() && filter.accepts(file)) {
           found.add(file.normalize());
         }
       }

@@ -8,6 +8,7 @@ import dev.drover.cli.common.UnknownWordErrors;
 import dev.drover.rules.RuleEngine;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
+import dev.drover.rules.source.RuleFolder;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -122,7 +123,8 @@ public final class RulesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-      RuleCatalogue catalogue = RuleCatalogue.read(parent.folder());
+      RuleFolder folder = RuleFolder.read(parent.folder());
+      RuleCatalogue catalogue = RuleCatalogue.of(folder);
       List<RuleDescription> found =
           catalogue.find(name).map(List::of).orElseGet(() -> containingName(catalogue));
       if (found.isEmpty()) {
@@ -132,7 +134,7 @@ public final class RulesCommand implements Callable<Integer> {
       PrintWriter out = spec.commandLine().getOut();
       String separator = "";
       for (RuleDescription rule : found) {
-        out.println(separator + parent.folder().resolve(rule.file()) + ":" + rule.line());
+        out.println(separator + folder.displayPath(rule.file()) + ":" + rule.line());
         out.println(rule.text());
         separator = System.lineSeparator();
       }

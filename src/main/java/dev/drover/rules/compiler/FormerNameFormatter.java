@@ -1,15 +1,10 @@
 package dev.drover.rules.compiler;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.drover.rules.source.FormerRuleNames;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,15 +14,13 @@ import java.util.regex.Pattern;
  * Scenarios may still quote those names.
  */
 public final class FormerNameFormatter {
-  /** Lists each renamed rule on a line: its former name, a tab, its current name. */
-  private static final String RULE_NAMES = "/dev/drover/rules/former-rule-names.tsv";
 
   private static final Pattern NAME_OR_END = Pattern.compile("(\\w+)(\\[|=)|]");
 
   private final FactVocabulary vocabulary = FactVocabulary.ofModel();
 
   /** The former name of each renamed rule by its current one. */
-  private final Map<String, String> formerRuleNames = readRuleNames();
+  private final Map<String, String> formerRuleNames = FormerRuleNames.formerByCurrent();
 
   /**
    * Replaces the names of facts and their components, and the name of the rule at the end.
@@ -70,22 +63,6 @@ public final class FormerNameFormatter {
 
   /** Returns the names that built-in rules had in earlier releases. */
   static Collection<String> formerRuleNames() {
-    return readRuleNames().values();
-  }
-
-  private static Map<String, String> readRuleNames() {
-    try (InputStream names =
-        Objects.requireNonNull(FormerNameFormatter.class.getResourceAsStream(RULE_NAMES))) {
-      Map<String, String> formerByCurrent = new HashMap<>();
-      for (String line : new String(names.readAllBytes(), StandardCharsets.UTF_8).split("\n", -1)) {
-        String[] formerAndCurrent = line.split("\t", -1);
-        if (formerAndCurrent.length == 2) {
-          formerByCurrent.put(formerAndCurrent[1], formerAndCurrent[0]);
-        }
-      }
-      return formerByCurrent;
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    return FormerRuleNames.formerByCurrent().values();
   }
 }

@@ -195,7 +195,7 @@ final class RuleLint {
       if (first != null) {
         problems.add(
             new RuleProblem(
-                folder.path().resolve(rule.file()).toString(),
+                folder.displayPath(rule.file()),
                 rule.line(),
                 0,
                 null,

@@ -129,7 +129,7 @@ public final class SuspiciousRuleFinder {
               folder.path().toString(),
               String.join("`, `", folder.stages()),
               "rules for each stage: `" + String.join("`, `", StageNames.ALL) + "`",
-              "copy the built-in rules, and add yours to the copy"));
+              "to add these rules to the built-in ones, create an empty file `policy.yaml` in the directory"));
     }
     return problems;
   }

@@ -3,9 +3,12 @@ package dev.drover.rules.source;
 import dev.drover.rules.source.RuleFolder.RuleFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,26 +37,45 @@ public record RuleCatalogue(List<String> stages, List<RuleDescription> rules) {
 
   public static RuleCatalogue of(RuleFolder folder) {
     List<RuleDescription> rules = new ArrayList<>();
-    for (RuleFile file : folder.files()) {
-      RuleSourceText source = new RuleSourceText(file.text());
-      String header = readHeader(file.text());
-      Matcher keyword = KEYWORD.matcher(source.code());
-      Matcher name = NAME.matcher(file.text());
-      while (keyword.find()) {
-        if (name.region(keyword.end(), file.text().length()).lookingAt()) {
-          String found =
-              Stream.of(name.group(1), name.group(2), name.group(3))
-                  .filter(Objects::nonNull)
-                  .findFirst()
-                  .orElseThrow();
-          int line = source.line(name.end());
-          String text =
-              file.text().substring(keyword.start(1), source.endOfRule(name.end())).strip();
-          rules.add(new RuleDescription(file.stage(), file.name(), line, found, header, text));
-        }
+    folder.files().forEach(file -> rules.addAll(rulesByOffset(file).values()));
+    return new RuleCatalogue(folder.stages(), List.copyOf(rules));
+  }
+
+  /** Returns the text of a file with what a function returns in place of each rule. */
+  static String editRules(RuleFile file, Function<RuleDescription, String> edit) {
+    StringBuilder text = new StringBuilder();
+    int copied = 0;
+    for (Map.Entry<Integer, RuleDescription> rule : rulesByOffset(file).entrySet()) {
+      // A rule without an end contains the next one.
+      if (rule.getKey() >= copied) {
+        text.append(file.text(), copied, rule.getKey()).append(edit.apply(rule.getValue()));
+        copied = rule.getKey() + rule.getValue().text().length();
       }
     }
-    return new RuleCatalogue(folder.stages(), List.copyOf(rules));
+    return text.append(file.text().substring(copied)).toString();
+  }
+
+  private static Map<Integer, RuleDescription> rulesByOffset(RuleFile file) {
+    Map<Integer, RuleDescription> rules = new LinkedHashMap<>();
+    RuleSourceText source = new RuleSourceText(file.text());
+    String header = readHeader(file.text());
+    Matcher keyword = KEYWORD.matcher(source.code());
+    Matcher name = NAME.matcher(file.text());
+    while (keyword.find()) {
+      if (name.region(keyword.end(), file.text().length()).lookingAt()) {
+        String found =
+            Stream.of(name.group(1), name.group(2), name.group(3))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElseThrow();
+        int line = source.line(name.end());
+        String text = file.text().substring(keyword.start(1), source.endOfRule(name.end())).strip();
+        rules.put(
+            keyword.start(1),
+            new RuleDescription(file.stage(), file.name(), line, found, header, text));
+      }
+    }
+    return rules;
   }
 
   /** Finds a rule by its name. */
@@ -82,5 +104,15 @@ public record RuleCatalogue(List<String> stages, List<RuleDescription> rules) {
    * @param text the text of the rule from {@code rule} to {@code end}
    */
   public record RuleDescription(
-      String stage, String file, int line, String name, String header, String text) {}
+      String stage, String file, int line, String name, String header, String text) {
+    /** Returns whether the rule is a policy's own, among the built-in rules. */
+    public boolean isFromPolicy() {
+      return file.startsWith(Policy.FILE_PREFIX);
+    }
+
+    /** Returns the name that a built-in rule of this name has today. */
+    public String currentName() {
+      return FormerRuleNames.currentName(name);
+    }
+  }
 }

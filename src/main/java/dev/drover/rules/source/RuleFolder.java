@@ -1,6 +1,7 @@
 package dev.drover.rules.source;
 
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
+import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -11,8 +12,12 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -23,15 +28,66 @@ public record RuleFolder(Path path, List<RuleFile> files) {
   private static final long MAX_BYTES = 16 << 20;
 
   private static final Pattern STAGE_NAME = Pattern.compile("[1-9][0-9]?-[a-z]+");
+  private static final List<String> MISSPELT_MANIFESTS =
+      List.of("policy.yml", "Policy.yaml", "Policy.yml");
   private static final String PATH_FORM =
       "`<number>-<word>/<concern>.drl`, such as `3-score/location.drl`";
 
   /**
-   * Reads a rules directory.
+   * Reads the rules that decide if a user names a directory. For a {@link Policy}, these include
+   * the built-in rules.
    *
    * @throws InvalidRulesException if the directory or a file in it cannot be used
    */
   public static RuleFolder read(Path folder) {
+    List<RuleProblem> problems = new ArrayList<>();
+    RuleFolder rules = read(folder, problems::add);
+    if (!problems.isEmpty()) {
+      throw new InvalidRulesException(problems);
+    }
+    return rules;
+  }
+
+  /**
+   * Reads rules that a cluster has accepted before, although its policy may not fit the built-in
+   * rules of this release.
+   *
+   * @throws InvalidRulesException if the directory or a file in it cannot be read
+   */
+  public static RuleFolder readAccepted(Path folder) {
+    return read(folder, tolerated -> {});
+  }
+
+  private static RuleFolder read(Path folder, Consumer<RuleProblem> problems) {
+    return Policy.read(folder)
+        .map(policy -> policy.extend(BuiltInRules.read(), problems))
+        .orElseGet(() -> readWholeCopy(folder));
+  }
+
+  /** Reads a directory that has no manifest, and therefore contains all rules. */
+  static RuleFolder readWholeCopy(Path folder) {
+    RuleFolder rules = readFiles(folder);
+    if (!rules.hasAllStages()) {
+      for (String name : MISSPELT_MANIFESTS) {
+        if (Files.exists(folder.resolve(name))) {
+          throw new InvalidRulesException(
+              RuleProblem.of(
+                  folder.toString(),
+                  name,
+                  "a manifest named `" + PolicyManifest.FILE_NAME + "`",
+                  "rename the file"));
+        }
+      }
+    }
+    if (rules.files().isEmpty()) {
+      throw new InvalidRulesException(
+          RuleProblem.of(folder.toString(), "no rule files", PATH_FORM, null));
+    }
+    return rules;
+  }
+
+  /** Reads only the rule files in a directory; there may be none. */
+  static RuleFolder readFiles(Path folder) {
     if (!Files.isDirectory(folder)) {
       String found = Files.exists(folder) ? "a file" : "nothing";
       throw new InvalidRulesException(
@@ -51,13 +107,24 @@ public record RuleFolder(Path path, List<RuleFile> files) {
       problems.add(
           RuleProblem.of(folder.toString(), size + " characters", "at most " + MAX_BYTES, null));
     }
-    if (files.isEmpty() && problems.isEmpty()) {
-      problems.add(RuleProblem.of(folder.toString(), "no rule files", PATH_FORM, null));
-    }
     if (!problems.isEmpty()) {
       throw new InvalidRulesException(problems);
     }
     return new RuleFolder(folder, List.copyOf(files));
+  }
+
+  /** Returns whether each stage of a decision has rules. */
+  public boolean hasAllStages() {
+    return stages().containsAll(StageNames.ALL);
+  }
+
+  /** Returns the path of a file for messages, by its {@link RuleFile#name}. */
+  public String displayPath(String name) {
+    return files.stream()
+        .filter(file -> file.name().equals(name))
+        .map(RuleFile::displayPath)
+        .findFirst()
+        .orElseGet(() -> path.resolve(name).toString());
   }
 
   /** Returns the stages that have rules, in order. */
@@ -122,7 +189,10 @@ public record RuleFolder(Path path, List<RuleFile> files) {
   }
 
   private static int stageNumber(Path file) {
-    String stage = file.getName(Math.max(0, file.getNameCount() - 2)).toString();
+    return stageNumber(file.getName(Math.max(0, file.getNameCount() - 2)).toString());
+  }
+
+  private static int stageNumber(String stage) {
     return STAGE_NAME.matcher(stage).matches()
         ? Integer.parseInt(stage.substring(0, stage.indexOf('-')))
         : 0;
@@ -153,9 +223,7 @@ public record RuleFolder(Path path, List<RuleFile> files) {
               .decode(ByteBuffer.wrap(Files.readAllBytes(file)))
               .toString();
       String name = relative.getName(0) + "/" + relative.getName(1);
-      files.add(
-          new RuleFile(
-              relative.getName(0).toString(), name, displayPath, text.replace("\r\n", "\n")));
+      files.add(RuleFile.of(name, displayPath, text));
     } catch (CharacterCodingException notText) {
       problems.add(RuleProblem.of(displayPath, "invalid UTF-8", "text in UTF-8", null));
     } catch (IOException unreadable) {
@@ -169,10 +237,32 @@ public record RuleFolder(Path path, List<RuleFile> files) {
    * Holds the text and the stage of one rule file.
    *
    * @param stage the name of its directory, which is its agenda group
-   * @param name its path below the rules directory, such as {@code 3-score/location.drl}
+   * @param name its path below the rules directory, such as {@code 3-score/location.drl}. Among the
+   *     built-in files, the name of a policy's file begins with {@code policy/}.
    * @param displayPath its path as the user wrote it, for messages
    */
   public record RuleFile(String stage, String name, String displayPath, String text) {
+    static final Comparator<RuleFile> BY_STAGE =
+        Comparator.comparingInt(file -> stageNumber(file.stage()));
+
+    /** Creates a file from its text as an editor saved it. */
+    static RuleFile of(String name, String displayPath, String text) {
+      String stage = name.substring(0, Math.max(0, name.indexOf('/')));
+      return new RuleFile(
+          stage, name, displayPath, text.replaceFirst("\\A\\x{FEFF}", "").replace("\r\n", "\n"));
+    }
+
+    /** Returns this file without the rules of some names. The other rules keep their lines. */
+    RuleFile withoutRules(Predicate<String> isRemoved) {
+      return withEditedRules(
+          rule -> isRemoved.test(rule.name()) ? rule.text().replaceAll("[^\\n]", "") : rule.text());
+    }
+
+    /** Returns this file with the text that a function returns for each rule. */
+    RuleFile withEditedRules(Function<RuleDescription, String> edit) {
+      return new RuleFile(stage, name, displayPath, RuleCatalogue.editRules(this, edit));
+    }
+
     /** Computes a hash of the name and the text. */
     public String hash() {
       return RuleFolder.hash("", List.of(this));

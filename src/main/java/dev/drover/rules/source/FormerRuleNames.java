@@ -1,0 +1,43 @@
+package dev.drover.rules.source;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/** Knows the names that built-in rules had in earlier releases. */
+public final class FormerRuleNames {
+  /** Lists each renamed rule on a line: its former name, a tab, its current name. */
+  private static final String RESOURCE = "/dev/drover/rules/former-rule-names.tsv";
+
+  private static final Map<String, String> CURRENT_BY_FORMER = read();
+
+  private FormerRuleNames() {}
+
+  /** Returns the current name of a rule; the same name if the rule was not renamed. */
+  public static String currentName(String name) {
+    return CURRENT_BY_FORMER.getOrDefault(name, name);
+  }
+
+  /** Returns the former name of each renamed rule by its current one. */
+  public static Map<String, String> formerByCurrent() {
+    return CURRENT_BY_FORMER.entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getValue, Map.Entry::getKey));
+  }
+
+  private static Map<String, String> read() {
+    try (InputStream names =
+        Objects.requireNonNull(FormerRuleNames.class.getResourceAsStream(RESOURCE))) {
+      return new String(names.readAllBytes(), StandardCharsets.UTF_8)
+          .lines()
+          .map(line -> line.split("\t", -1))
+          .filter(columns -> columns.length == 2)
+          .collect(Collectors.toUnmodifiableMap(columns -> columns[0], columns -> columns[1]));
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+}

@@ -1,0 +1,157 @@
+package dev.drover.rules.source;
+
+import dev.drover.format.ShellCommand;
+import dev.drover.format.SpellingSuggestion;
+import dev.drover.rules.source.InvalidRulesException.RuleProblem;
+import dev.drover.rules.source.PolicyManifest.Change;
+import dev.drover.rules.source.PolicyManifest.Entry;
+import dev.drover.rules.source.RuleCatalogue.RuleDescription;
+import dev.drover.rules.source.RuleFolder.RuleFile;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Holds a user's own rules, and the manifest that says which built-in rules they do without.
+ *
+ * @param ownRules the files of the policy's directory; there may be none
+ */
+public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
+  /** Begins the names of a policy's files among the built-in ones, which may have the same path. */
+  static final String FILE_PREFIX = "policy/";
+
+  /** Ends the name of a stored rule if a later release has given its name to a built-in rule. */
+  private static final String NAME_SUFFIX = " (policy)";
+
+  /** A directory with more rules of the same names is a copy of the built-in rules. */
+  private static final int MAX_REPORTED_CLASHES = 20;
+
+  /**
+   * Reads a directory if it has a manifest.
+   *
+   * @throws InvalidRulesException if a file in it cannot be read
+   */
+  public static Optional<Policy> read(Path folder) {
+    return PolicyManifest.read(folder.resolve(PolicyManifest.FILE_NAME))
+        .map(manifest -> new Policy(manifest, RuleFolder.readFiles(folder)));
+  }
+
+  /**
+   * Returns the rules that decide: the policy's own, and the built-in ones that its manifest does
+   * not name. Every rule keeps its line.
+   *
+   * @param problems receives the mistakes of the policy; the result is usable despite them
+   */
+  public RuleFolder extend(RuleFolder builtIn, Consumer<RuleProblem> problems) {
+    manifest.problems().forEach(problems);
+    Set<String> builtInNames =
+        RuleCatalogue.of(builtIn).rules().stream()
+            .map(RuleDescription::name)
+            .collect(Collectors.toSet());
+    List<RuleDescription> own = RuleCatalogue.of(ownRules).rules();
+    Map<String, Change> changes = findChanges(builtInNames, own, problems);
+    Set<String> activeNames = new HashSet<>(builtInNames);
+    activeNames.removeAll(changes.keySet());
+    reportClashes(own, builtInNames, changes, problems);
+
+    List<RuleFile> files = new ArrayList<>();
+    for (RuleFile file : builtIn.files()) {
+      files.add(changes.isEmpty() ? file : file.withoutRules(changes::containsKey));
+    }
+    for (RuleFile file : ownRules.files()) {
+      String text =
+          file.withEditedRules(
+                  rule -> activeNames.contains(rule.name()) ? renamed(rule) : rule.text())
+              .text();
+      files.add(new RuleFile(file.stage(), FILE_PREFIX + file.name(), file.displayPath(), text));
+    }
+    files.sort(RuleFile.BY_STAGE);
+    return new RuleFolder(ownRules.path(), List.copyOf(files));
+  }
+
+  /** Returns what the manifest does with each built-in rule, by the rule's current name. */
+  private Map<String, Change> findChanges(
+      Set<String> builtInNames, List<RuleDescription> own, Consumer<RuleProblem> problems) {
+    Set<String> ownNames =
+        own.stream().map(RuleDescription::currentName).collect(Collectors.toSet());
+    Map<String, Change> changes = new HashMap<>();
+    for (Entry entry : manifest.entries()) {
+      String name = entry.currentName();
+      if (!builtInNames.contains(name)) {
+        problems.accept(
+            manifest.problemAt(
+                entry, "the name of a built-in rule", suggestName(name, builtInNames)));
+      } else if (changes.containsKey(name)) {
+        problems.accept(manifest.problemAt(entry, "each rule once", "remove one of its entries"));
+      } else if (entry.change() == Change.REPLACE && !ownNames.contains(name)) {
+        problems.accept(
+            manifest.problemAt(
+                entry,
+                "a rule that the policy replaces by one of the same name",
+                "copy the output of `drover rules show %s` to a file of the policy, or list the name under `disable`"
+                    .formatted(ShellCommand.quote(name))));
+      } else {
+        changes.put(name, entry.change());
+      }
+    }
+    return changes;
+  }
+
+  private static String suggestName(String name, Set<String> builtInNames) {
+    List<String> longer = builtInNames.stream().filter(known -> known.contains(name)).toList();
+    return (longer.size() == 1
+            ? Optional.of(longer.get(0))
+            : SpellingSuggestion.closest(name, builtInNames))
+        .map(SpellingSuggestion::didYouMean)
+        .orElse("run `drover rules` to list the built-in rules, or remove the entry");
+  }
+
+  /** Reports own rules that have the name of a built-in rule without replacing it. */
+  private void reportClashes(
+      List<RuleDescription> own,
+      Set<String> builtInNames,
+      Map<String, Change> changes,
+      Consumer<RuleProblem> problems) {
+    List<RuleDescription> clashes =
+        own.stream()
+            .filter(rule -> builtInNames.contains(rule.currentName()))
+            .filter(rule -> changes.get(rule.currentName()) != Change.REPLACE)
+            .toList();
+    if (clashes.size() > MAX_REPORTED_CLASHES) {
+      String folder = ownRules.path().toString();
+      problems.accept(
+          RuleProblem.of(
+              folder,
+              clashes.size() + " rules with the names of built-in rules",
+              "only your own rules in a policy",
+              "to convert a copy of the built-in rules, remove `%s` and run `drover policy upgrade %s`"
+                  .formatted(PolicyManifest.FILE_NAME, ShellCommand.quote(folder))));
+      return;
+    }
+    for (RuleDescription rule : clashes) {
+      problems.accept(
+          new RuleProblem(
+              ownRules.displayPath(rule.file()),
+              rule.line(),
+              0,
+              null,
+              rule.name(),
+              "a name that no built-in rule has",
+              "to replace the built-in rule, list its name under `replace` in `%s`; otherwise rename your rule"
+                  .formatted(PolicyManifest.FILE_NAME)));
+    }
+  }
+
+  /** Returns the text of a rule with another name, so that the built-in rule runs as well. */
+  private static String renamed(RuleDescription rule) {
+    int end = rule.text().indexOf(rule.name(), "rule".length()) + rule.name().length();
+    return rule.text().substring(0, end) + NAME_SUFFIX + rule.text().substring(end);
+  }
+}

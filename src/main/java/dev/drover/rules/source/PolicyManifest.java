@@ -1,0 +1,145 @@
+package dev.drover.rules.source;
+
+import dev.drover.format.InputException;
+import dev.drover.format.InputException.InputProblem;
+import dev.drover.format.yaml.MapReader;
+import dev.drover.format.yaml.ProblemCollector;
+import dev.drover.format.yaml.YamlNode;
+import dev.drover.format.yaml.YamlNode.TextPosition;
+import dev.drover.format.yaml.YamlNodes;
+import dev.drover.format.yaml.YamlTreeReader;
+import dev.drover.rules.source.InvalidRulesException.RuleProblem;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the manifest of a policy, which names the built-in rules that the policy does not use.
+ *
+ * @param displayPath its path as the user wrote it, for messages
+ * @param entries the entries that could be read
+ * @param problems the mistakes in its text
+ */
+public record PolicyManifest(
+    String displayPath, String text, List<Entry> entries, List<RuleProblem> problems) {
+  public static final String FILE_NAME = "policy.yaml";
+
+  /** Finds a key of scenarios or cluster files, which may have the name of a manifest. */
+  private static final Pattern KEY_OF_OTHER_FILES =
+      Pattern.compile("(?m)^(scenario|steps|cluster|nodes|resources) *:");
+
+  private static final Pattern LINE_WITHOUT_CONTENT = Pattern.compile("\\s*(---\\s*)?(#.*)?");
+
+  /** What a policy does with a built-in rule. */
+  public enum Change {
+    DISABLE("disable"),
+    REPLACE("replace");
+
+    private final String key;
+
+    Change(String key) {
+      this.key = key;
+    }
+
+    /** Returns the key of the list in the manifest. */
+    public String key() {
+      return key;
+    }
+  }
+
+  /**
+   * Names one built-in rule.
+   *
+   * @param rule its name as it is written, which may be that of an earlier release
+   */
+  public record Entry(Change change, String rule, @Nullable String reason, TextPosition position) {
+    public String currentName() {
+      return FormerRuleNames.currentName(rule);
+    }
+  }
+
+  /**
+   * Reads a file if it is a manifest.
+   *
+   * @throws InvalidRulesException if it has the name of a manifest, but cannot be read
+   */
+  public static Optional<PolicyManifest> read(Path file) {
+    if (!file.endsWith(FILE_NAME) || !(Files.exists(file) || Files.isSymbolicLink(file))) {
+      return Optional.empty();
+    }
+    try {
+      String text = YamlTreeReader.load(file, new ProblemCollector(file.toString()));
+      return KEY_OF_OTHER_FILES.matcher(text).find()
+          ? Optional.empty()
+          : Optional.of(parse(text, file.toString()));
+    } catch (InputException unreadable) {
+      throw new InvalidRulesException(toRuleProblems(unreadable.problems()));
+    }
+  }
+
+  /** Parses the text of a manifest. Its mistakes become part of the result. */
+  public static PolicyManifest parse(String text, String displayPath) {
+    ProblemCollector problems = new ProblemCollector(displayPath);
+    List<Entry> entries = new ArrayList<>();
+    try {
+      if (!text.lines().allMatch(LINE_WITHOUT_CONTENT.asMatchPredicate())) {
+        readEntries(YamlTreeReader.parse(text, problems), entries, problems);
+      }
+    } catch (InputException invalid) {
+      return new PolicyManifest(displayPath, text, List.of(), toRuleProblems(invalid.problems()));
+    }
+    return new PolicyManifest(
+        displayPath, text, List.copyOf(entries), toRuleProblems(problems.problems()));
+  }
+
+  /** Creates a problem at an entry. */
+  public RuleProblem problemAt(Entry entry, String expected, @Nullable String suggestion) {
+    TextPosition position = entry.position();
+    return new RuleProblem(
+        displayPath, position.line(), position.column(), null, entry.rule(), expected, suggestion);
+  }
+
+  private static void readEntries(YamlNode root, List<Entry> entries, ProblemCollector problems) {
+    List<String> keys = List.of(Change.DISABLE.key(), Change.REPLACE.key());
+    MapReader manifest = MapReader.open(root, "the manifest of a policy", keys, problems);
+    for (Change change : Change.values()) {
+      for (YamlNode item : YamlNodes.items(manifest.node(change.key()))) {
+        readEntry(change, item, problems).ifPresent(entries::add);
+      }
+    }
+  }
+
+  private static Optional<Entry> readEntry(
+      Change change, YamlNode item, ProblemCollector problems) {
+    if (item instanceof YamlNode.Scalar name) {
+      return name.isMissing()
+          ? Optional.empty()
+          : Optional.of(new Entry(change, name.value().strip(), null, name.position()));
+    }
+    MapReader map = MapReader.open(item, "an entry", List.of("rule", "reason"), problems);
+    int knownProblems = problems.problems().size();
+    String name = map.requiredText("rule").strip();
+    return problems.problems().size() > knownProblems
+        ? Optional.empty()
+        : Optional.of(new Entry(change, name, map.text("reason"), map.valuePosition("rule")));
+  }
+
+  private static List<RuleProblem> toRuleProblems(List<InputProblem> problems) {
+    return problems.stream()
+        .map(
+            problem ->
+                new RuleProblem(
+                    problem.source(),
+                    problem.line(),
+                    problem.column(),
+                    null,
+                    problem.found(),
+                    problem.expected(),
+                    problem.suggestion()))
+        .toList();
+  }
+}

@@ -1,0 +1,147 @@
+package dev.drover.rules.source;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.drover.rules.RuleEngine;
+import dev.drover.rules.source.RuleCatalogue.RuleDescription;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A policy adds its rules to the built-in ones, without those that its manifest names. */
+class PolicyTest {
+  private static final String STOP_ALL = "With stop-all-resources on, nothing is placed";
+  private static final String RENAMED = "All failures on a suspect node are disregarded";
+  private static final String FORMER_NAME = "A suspect node is given up from the start";
+  private static final RuleFolder BUILT_IN = BuiltInRules.read();
+  private static final RuleCatalogue BUILT_IN_RULES = RuleCatalogue.of(BUILT_IN);
+
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "# nothing\n", "---\n", "{}", "disable:\nreplace: []\n"})
+  void emptyManifestMeansBuiltInRules(String manifest) throws IOException {
+    write("policy.yaml", manifest);
+    assertThat(RuleFolder.read(folder).files()).isEqualTo(BUILT_IN.files());
+  }
+
+  @Test
+  void ownFileDoesNotHideBuiltInFileOfSamePath() throws IOException {
+    write("policy.yaml", "");
+    write("4-place/holds.drl", rule("Mine"));
+    RuleFolder rules = RuleFolder.read(folder);
+    RuleCatalogue catalogue = RuleCatalogue.of(rules);
+    assertThat(catalogue.rules()).containsAll(BUILT_IN_RULES.rules());
+    assertThat(catalogue.rules())
+        .filteredOn(RuleDescription::isFromPolicy)
+        .extracting(rule -> rules.displayPath(rule.file()))
+        .containsExactly(folder.resolve("4-place/holds.drl").toString());
+    assertThat(rules.stages()).isEqualTo(BUILT_IN.stages());
+  }
+
+  @Test
+  void disabledRuleIsGoneAndOthersKeepTheirLines() throws IOException {
+    write("policy.yaml", "disable:\n  - rule: " + STOP_ALL + "\n    reason: never used\n");
+    assertThat(RuleEngine.load(folder).catalogue().rules())
+        .isEqualTo(
+            BUILT_IN_RULES.rules().stream().filter(rule -> !rule.name().equals(STOP_ALL)).toList());
+  }
+
+  @Test
+  void replacesRuleInFilesFromWindows() throws IOException {
+    write("policy.yaml", "\uFEFFreplace:\r\n  - " + STOP_ALL + "\r\n");
+    write("4-place/mine.drl", "\uFEFF" + rule(STOP_ALL).replace("\n", "\r\n"));
+    assertThat(rulesNamed(RuleFolder.read(folder), STOP_ALL))
+        .extracting(RuleDescription::file)
+        .containsExactly("policy/4-place/mine.drl");
+  }
+
+  @Test
+  void formerNameStillReplacesRule() throws IOException {
+    write("policy.yaml", "replace:\n  - " + FORMER_NAME);
+    write("1-assess/mine.drl", rule(FORMER_NAME));
+    assertThat(rulesNamed(BUILT_IN, RENAMED)).hasSize(1);
+    assertThat(rulesNamed(RuleFolder.read(folder), RENAMED)).isEmpty();
+  }
+
+  @Test
+  void unknownNameIsRejectedButOpensIfStored() throws IOException {
+    write("policy.yaml", "disable:\n  - With stop-all-resource on, nothing is placed\n");
+    assertRejected("policy.yaml:2:5: ", "did you mean `" + STOP_ALL + "`?");
+    assertThat(RuleFolder.readAccepted(folder).files()).isEqualTo(BUILT_IN.files());
+  }
+
+  @Test
+  void builtInNameIsRejectedButBothRulesRunIfStored() throws IOException {
+    write("policy.yaml", "");
+    write("4-place/mine.drl", rule(STOP_ALL));
+    assertRejected("mine.drl:1: ", "under `replace`");
+    assertThat(rulesNamed(RuleFolder.readAccepted(folder), STOP_ALL))
+        .extracting(RuleDescription::name)
+        .containsExactly(STOP_ALL, STOP_ALL + " (policy)");
+  }
+
+  @Test
+  void rejectsMistakesInManifest() throws IOException {
+    write("policy.yaml", "replace:\n  - " + STOP_ALL);
+    assertRejected("policy.yaml:2:5: ", "one of the same name");
+    write("policy.yaml", "disabled:\n  - " + STOP_ALL);
+    assertRejected("policy.yaml:1:1: ", "did you mean `disable`?");
+    write("policy.yaml", "disable:\n  - %s\n  - %s".formatted(RENAMED, FORMER_NAME));
+    assertRejected("policy.yaml:3:5: ", "each rule once");
+    write("policy.yaml", "disable:\n  - reason: none");
+    assertRejected("policy.yaml:2:", "rule");
+    write("policy.yaml", "disable: [");
+    assertRejected("policy.yaml:1:", "YAML");
+  }
+
+  @Test
+  void rejectsMisspeltManifest() throws IOException {
+    write("policy.yml", "");
+    write("4-place/mine.drl", rule("Mine"));
+    assertRejected("found `policy.yml`", "`policy.yaml`");
+  }
+
+  @Test
+  void rejectsWholeCopyWithManifestInOneMessage() throws IOException {
+    write("policy.yaml", "");
+    for (RuleFolder.RuleFile file : BUILT_IN.files()) {
+      write(file.name(), file.text());
+    }
+    assertRejected("only your own rules", "drover policy upgrade");
+  }
+
+  @Test
+  void scenarioWithNameOfManifestDoesNotMakePolicy() throws IOException {
+    write("policy.yaml", "scenario: policy\nsteps: []\n");
+    write("4-place/mine.drl", rule("Mine"));
+    assertThat(RuleFolder.read(folder).files()).hasSize(1);
+  }
+
+  private void assertRejected(String... parts) {
+    assertThatThrownBy(() -> RuleFolder.read(folder))
+        .isInstanceOf(InvalidRulesException.class)
+        .hasMessageContainingAll(parts);
+  }
+
+  private static List<RuleDescription> rulesNamed(RuleFolder rules, String beginning) {
+    return RuleCatalogue.of(rules).rules().stream()
+        .filter(rule -> rule.name().startsWith(beginning))
+        .toList();
+  }
+
+  private static String rule(String name) {
+    return "rule \"" + name + "\"\nwhen\n  Resource()\nthen\nend\n";
+  }
+
+  private void write(String name, String text) throws IOException {
+    Files.createDirectories(folder.resolve(name).getParent());
+    Files.writeString(folder.resolve(name), text);
+  }
+}
