@@ -3,7 +3,10 @@ package dev.drover.controller;
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.model.status.ClusterState;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Port: sends out the actions that a {@link ClusterController} decides on, and replicates its
@@ -43,4 +46,7 @@ public interface ActionDispatcher {
    * @param events what happened since the last call
    */
   void replicate(ClusterState state, List<EventLine> events);
+
+  /** Runs a task after a delay, with the time then, unless this leader has stopped deciding. */
+  default void schedule(Duration delay, Consumer<Instant> task) {}
 }

@@ -16,6 +16,7 @@ import dev.drover.controller.transition.UnfinishedOperation;
 import dev.drover.model.AgentId;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.NodeAssessment;
@@ -175,6 +176,11 @@ final class ActiveTransition {
   /** Returns the names of the nodes that the rules consider unclean. */
   Set<String> uncleanNodes() {
     return uncleanNodes;
+  }
+
+  /** Returns the decision that the transition carries out. */
+  Decision decision() {
+    return decision.decision();
   }
 
   /** Whether the transition fences a node, now or later. */

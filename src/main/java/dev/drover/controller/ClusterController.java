@@ -21,6 +21,7 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.ExecutionPolicy;
+import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationResult;
@@ -62,6 +63,8 @@ public final class ClusterController {
   private final SequelLimiter sequelLimiter = new SequelLimiter();
   private final WorkingState current;
   private final ActionStarter actionStarter;
+  private final MemoryRecorder memoryRecorder;
+  private final WaitTimer waitTimer;
   private TransitionPlanner transitionPlanner;
   private LeaderToken token;
   private @Nullable ActiveTransition activeTransition;
@@ -107,6 +110,8 @@ public final class ClusterController {
     this.token = token;
     this.current = new WorkingState(state);
     this.actionStarter = new ActionStarter(current, operationTracker, dispatcher, listener);
+    this.memoryRecorder = new MemoryRecorder(current);
+    this.waitTimer = new WaitTimer(dispatcher, this::replan);
   }
 
   /** Returns the current state, including changes that are not replicated yet. */
@@ -228,26 +233,39 @@ public final class ClusterController {
    */
   public void nodeConfirmedOff(
       String node, Consumer<StatusDraft> edit, EventLine reason, Instant now) {
-    recordFencingForNotifications(node, now);
+    recordFencing(node, null, reason.text(), now);
     operationTracker.removeOperationsOf(node);
     needsPlan = true;
     changeStatus(edit, reason, now);
   }
 
-  /** Begins the notification rounds of the demotions and stops that fencing a node implies. */
-  private void recordFencingForNotifications(String node, Instant now) {
+  /**
+   * Remembers that a node is off, and begins the notification rounds of the demotions and stops
+   * that this implies.
+   *
+   * @param reason why the node was fenced; null to ask the rules
+   * @param result how the node is known to be off
+   */
+  private void recordFencing(String node, @Nullable String reason, String result, Instant now) {
+    Decision decision;
     PlannedNotifications planned;
     if (latestTransition != null && latestTransition.uncleanNodes().contains(node)) {
+      decision = latestTransition.decision();
       planned = latestTransition.notifications;
     } else {
       StatusDraft lost = new StatusDraft(state());
       lost.node(node).markLost();
-      Decision decision = transitionPlanner.plan(lost.toState(), now).decision();
+      decision = transitionPlanner.plan(lost.toState(), now).decision();
       planned =
           new PlannedNotifications(
               decision, new RecordedResourceNames(decision.assessment()), token.logText() + node);
     }
     current.edit(status -> NotificationRecorder.recordFencing(status, planned, node));
+    String uncleanReason =
+        decision.assessment().findNode(node).map(NodeAssessment::uncleanReason).orElse("");
+    memoryRecorder.recordFencing(node, reason == null ? uncleanReason : reason, result, now);
+    // The transition was planned before the rules could see this fencing.
+    needsPlan |= decision.executionPolicy().timedWaits().readsFencings();
   }
 
   /** Changes and replicates a part of the status that no decision reads. */
@@ -419,7 +437,8 @@ public final class ClusterController {
         new EventLine(
             EventLine.fencingFinished(fencing, succeeded, reason), !succeeded, fencing.token()));
     if (succeeded && !fencing.action().equals("on")) {
-      recordFencingForNotifications(fencing.target(), now);
+      Action requested = pending.originalAction;
+      recordFencing(fencing.target(), requested == null ? null : requested.reason(), reason, now);
       // Actions may be held for the operations that fencing has completed.
       needsPlan |= operationTracker.hasOperationsOn(fencing.target());
     }
@@ -469,6 +488,9 @@ public final class ClusterController {
           }
           NotificationRecorder.recordResult(status, operation, assignment.call(), result);
         });
+    if (operation.isExpectedResult(result)) {
+      memoryRecorder.recordSuccess(operation, now);
+    }
     ActiveTransition latest = latestTransition;
     if (latest != null
         && operation.entry().task() == Task.STOP
@@ -500,6 +522,7 @@ public final class ClusterController {
    * Plans transitions and dispatches their actions until all that is left is to wait for results.
    */
   private void planAndDispatch(Instant now) {
+    memoryRecorder.recordAttributes(now);
     if (isBatching) {
       return;
     }
@@ -554,6 +577,7 @@ public final class ClusterController {
         break;
       }
     }
+    memoryRecorder.recordAttributes(now);
     current.replicate(dispatcher);
   }
 
@@ -563,7 +587,14 @@ public final class ClusterController {
   }
 
   private boolean mayContinueTransition(Instant now) {
-    return activeTransition == null || activeTransition.basis.givesSamePlan(transitionPlanner, now);
+    if (activeTransition == null) {
+      return true;
+    }
+    memoryRecorder.adjustToClock(now);
+    ExecutableDecision other =
+        activeTransition.basis.planAgain(transitionPlanner, state().status().memory(), now);
+    waitTimer.set(other.decision().executionPolicy().timedWaits().nextDecision(), now);
+    return activeTransition.basis.hasSamePlan(other);
   }
 
   private void giveUp(TransitionListener.Failure failure, String eventText) {
@@ -575,6 +606,8 @@ public final class ClusterController {
   private void plan(Instant now) {
     token = token.next();
     operationTracker.detachActions();
+    memoryRecorder.recordAttributes(now);
+    memoryRecorder.adjustToClock(now);
     ExecutableDecision decision = transitionPlanner.plan(state(), now);
     ClusterState withNotes =
         UnmanagedResourceRecorder.update(
@@ -585,6 +618,12 @@ public final class ClusterController {
       token = token.next();
       decision = transitionPlanner.plan(state(), now);
     }
+    if (memoryRecorder.recordDecision(decision, now)
+        && decision.decision().executionPolicy().timedWaits().readsLocations()) {
+      decision = transitionPlanner.plan(state(), now);
+      memoryRecorder.recordDecision(decision, now);
+    }
+    waitTimer.set(decision.decision().executionPolicy().timedWaits().nextDecision(), now);
     listener.transitionPlanned(decision, state());
     StatusDraft status = new StatusDraft(state());
     ActiveTransition transition =

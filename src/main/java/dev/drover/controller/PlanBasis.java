@@ -5,9 +5,12 @@ import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
+import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.PlannedAgentCall;
+import dev.drover.model.plan.TimedWaits;
 import dev.drover.model.plan.TransitionGraph.ActionDependency;
+import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus;
@@ -86,13 +89,25 @@ final class PlanBasis {
         });
   }
 
-  /** Whether the basis still gives the same actions, agent calls and order. */
-  boolean givesSamePlan(TransitionPlanner planner, Instant now) {
-    ExecutableDecision other = planner.plan(state, now);
+  /**
+   * Plans again from the basis.
+   *
+   * @param memory the current memory, which has the latest attribute values
+   */
+  ExecutableDecision planAgain(TransitionPlanner planner, ClusterMemory memory, Instant now) {
+    return planner.plan(state.withMemory(memory), now);
+  }
+
+  /** Whether another decision has the same actions, agent calls and order as the transition. */
+  boolean hasSamePlan(ExecutableDecision other) {
     return steps(planned).equals(steps(other))
         && dependencies(planned.decision()).equals(dependencies(other.decision()))
-        && planned.decision().executionPolicy().equals(other.decision().executionPolicy())
+        && limits(planned.decision()).equals(limits(other.decision()))
         && uncleanNodes(planned.decision()).equals(uncleanNodes(other.decision()));
+  }
+
+  private static ExecutionPolicy limits(Decision decision) {
+    return decision.executionPolicy().withTimedWaits(TimedWaits.NONE);
   }
 
   /** What an executed action does, without the reason for it. */

@@ -378,6 +378,10 @@ public final class ClusterMember
     parts.failover.nodeReachable(peer.name());
     boolean hasJoined = !parts.membership.reachableNodes().contains(peer.name());
     parts.membership.reachableNodes().add(peer);
+    ActiveLeader activeLeader = activeLeader();
+    if (activeLeader != null && peer.role() != PeerRole.WORKER) {
+      activeLeader.voterReturned();
+    }
     if (hasJoined && peer.role() != PeerRole.WITNESS) {
       context.loop().execute(() -> parts.alerts.nodeChanged(peer.name(), true));
     }

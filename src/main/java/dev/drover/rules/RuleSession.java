@@ -19,10 +19,14 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.drools.base.InitialFact;
+import org.drools.base.base.ClassObjectType;
+import org.drools.base.rule.EntryPointId;
 import org.drools.core.common.EqualityKey;
 import org.drools.core.common.InternalFactHandle;
 import org.drools.core.common.ReteEvaluator;
 import org.drools.core.common.TruthMaintenanceSystemFactory;
+import org.drools.core.impl.InternalRuleBase;
+import org.drools.core.reteoo.ObjectTypeNode;
 import org.drools.tms.SimpleMode;
 import org.drools.tms.TruthMaintenanceSystemEqualityKey;
 import org.drools.tms.agenda.TruthMaintenanceSystemInternalMatch;
@@ -232,6 +236,17 @@ public final class RuleSession implements AutoCloseable {
     return createProblem(conclusion, found, expected, suggestion);
   }
 
+  /** Returns whether a condition of any rule matches facts of a class. */
+  public boolean isReadByRules(Class<?> type) {
+    ObjectTypeNode entry =
+        ((InternalRuleBase) session.getKieBase())
+            .getRete()
+            .getEntryPointNode(EntryPointId.DEFAULT)
+            .getObjectTypeNodes()
+            .get(new ClassObjectType(type));
+    return entry != null && entry.getObjectSinkPropagator().size() > 0;
+  }
+
   /** Returns whether the session can no longer be used. */
   public boolean isClosed() {
     return isClosed;
@@ -259,8 +274,8 @@ public final class RuleSession implements AutoCloseable {
   }
 
   /**
-   * Reads from Drools which rule and which facts led to each derived fact. Only this class uses
-   * these internals of Drools.
+   * Reads from Drools which rule and which facts led to each derived fact. Only this class uses its
+   * truth maintenance.
    */
   private static final class ConclusionReader {
     /**

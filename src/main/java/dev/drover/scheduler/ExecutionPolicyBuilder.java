@@ -14,6 +14,7 @@ import dev.drover.model.fact.WatchdogTimeout;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.ExecutionPolicy.UnmanagedResources;
 import dev.drover.model.plan.FencingDeviceAccess;
+import dev.drover.model.plan.TimedWaits;
 import dev.drover.model.task.TaskName;
 import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.facts.NodeTable;
@@ -33,7 +34,7 @@ final class ExecutionPolicyBuilder {
   private ExecutionPolicyBuilder() {}
 
   static ExecutionPolicy build(
-      RuleSession session, NodeTable nodes, FencingDeviceAccess deviceAccess) {
+      RuleSession session, NodeTable nodes, FencingDeviceAccess deviceAccess, TimedWaits waits) {
     Map<ExecutionLimitKind, Integer> limits = new EnumMap<>(ExecutionLimitKind.class);
     session
         .facts(ExecutionLimit.class)
@@ -67,7 +68,8 @@ final class ExecutionPolicyBuilder {
         unmanagedResources(session, nodes),
         quorumLossGracePeriods(session, nodes),
         fencingLevels(session, nodes),
-        deviceAccess);
+        deviceAccess,
+        waits);
   }
 
   private static UnmanagedResources unmanagedResources(RuleSession session, NodeTable nodes) {

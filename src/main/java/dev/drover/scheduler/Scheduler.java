@@ -38,6 +38,7 @@ import dev.drover.scheduler.explanation.DecisionTracer;
 import dev.drover.scheduler.explanation.DecisionTracer.DecisionTrace;
 import dev.drover.scheduler.explanation.OnDemandExplanation;
 import dev.drover.scheduler.facts.DecisionInput;
+import dev.drover.scheduler.facts.MemoryFacts;
 import dev.drover.scheduler.facts.MissingDigests;
 import dev.drover.scheduler.facts.NodeTable;
 import dev.drover.scheduler.facts.OptionDefaults;
@@ -195,6 +196,7 @@ public final class Scheduler {
     private final boolean recordScores;
     private final boolean isTraced;
     private final ScoreHistory scoreHistory;
+    private final WaitFacts waitFacts;
 
     /** What the rules concluded, and from what; empty unless the decision is traced. */
     private List<Conclusion> conclusions = List.of();
@@ -223,6 +225,7 @@ public final class Scheduler {
       this.recordScores = recordScores;
       this.isTraced = isTraced;
       this.scoreHistory = new ScoreHistory(isTraced);
+      this.waitFacts = new WaitFacts(session, decisionInput.nodes(), state.status().memory(), now);
     }
 
     /** Runs all stages, and closes the session before the last one ends. */
@@ -242,9 +245,10 @@ public final class Scheduler {
       ActionPlanner actionPlanner =
           createActions(constraintFacts, evaluatedHistories, primitiveStates, placementResult);
       ExecutionPolicy executionPolicy =
-          ExecutionPolicyBuilder.build(session, decisionInput.nodes(), deviceAccess);
+          ExecutionPolicyBuilder.build(
+              session, decisionInput.nodes(), deviceAccess, waitFacts.toTimedWaits());
       if (isTraced) {
-        conclusions = session.conclusions();
+        conclusions = waitFacts.addTo(session.conclusions());
       }
       orders = constraintFacts.orders();
       // The facts use most of the memory, and ordering does not need them.
@@ -275,6 +279,9 @@ public final class Scheduler {
     /** Evaluates the operation histories, one record of each after the other. */
     private EvaluatedHistories assess() {
       session.insertAll(decisionInput.clusterFacts());
+      session.insertAll(
+          MemoryFacts.of(
+              state.status().memory(), decisionInput.nodes(), now, session::isReadByRules));
       session.fireStage(ASSESS);
       List<CloneOptions> cloneOptions = new ArrayList<>(session.facts(CloneOptions.class));
       session.insertAll(decisionInput.readHistories(cloneOptions));
@@ -365,6 +372,7 @@ public final class Scheduler {
         EvaluatedHistories evaluatedHistories,
         ValuesByResource<PrimitiveState> primitiveStates) {
       session.fireStage(PLACE);
+      waitFacts.insertBans();
       PlacementInputBuilder inputBuilder = new PlacementInputBuilder(decisionInput, session, now);
       session.insertAll(inputBuilder.capacityUsers());
       PlacementResult placementResult =
@@ -421,6 +429,7 @@ public final class Scheduler {
         PlacementResult placementResult) {
       session.fireStage(ORDER);
       session.fireStage(EXECUTE);
+      waitFacts.insertWithheldStarts();
       colocations = constraintFacts.configuredColocations(session);
       OrderingInput orderingInput =
           OrderingInputBuilder.of(

@@ -183,7 +183,7 @@ class InterruptedPromotionTest {
   void leaderOfOlderReleaseEndsRounds() {
     ReportedClusterStatus status = successor.controller.state().status();
     assertFalse(status.notificationRounds().isEmpty());
-    StatusPatch withoutField = new StatusPatch(true, List.of(), List.of(), null);
+    StatusPatch withoutField = new StatusPatch(true, List.of(), List.of(), null, null);
     assertEquals(List.of(), withoutField.applyTo(status).notificationRounds());
   }
 

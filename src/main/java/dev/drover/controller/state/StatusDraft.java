@@ -1,6 +1,7 @@
 package dev.drover.controller.state;
 
 import dev.drover.model.config.NodeConfig;
+import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.NotificationRound;
@@ -17,6 +18,7 @@ import java.util.function.UnaryOperator;
 public final class StatusDraft {
   private final ClusterState state;
   private boolean hasQuorum;
+  private ClusterMemory memory;
 
   /** The original states, in order. */
   private final Map<String, NodeState> nodes = new LinkedHashMap<>();
@@ -29,6 +31,7 @@ public final class StatusDraft {
     this.state = state;
     ReportedClusterStatus status = state.status();
     hasQuorum = status.quorate();
+    memory = status.memory();
     // A state may lack the name of its node; its id then identifies the configured node.
     for (NodeState node : status.nodes()) {
       nodes.put(node.name().isEmpty() ? configuredName(node.id()) : node.name(), node);
@@ -55,7 +58,8 @@ public final class StatusDraft {
             List.copyOf(states),
             List.copyOf(tickets.values()),
             old.fenceWithoutQuorum(),
-            List.copyOf(notificationRounds.values()));
+            List.copyOf(notificationRounds.values()),
+            memory);
     return new ClusterState(state.configuration(), status);
   }
 
@@ -92,6 +96,11 @@ public final class StatusDraft {
   /** Returns the notification rounds by id, oldest first, which the caller may change. */
   public Map<String, NotificationRound> notificationRounds() {
     return notificationRounds;
+  }
+
+  /** Changes the past events that rules can read. */
+  public void updateMemory(UnaryOperator<ClusterMemory> change) {
+    memory = change.apply(memory);
   }
 
   /** Changes a ticket; a new ticket begins as neither granted nor standby. */

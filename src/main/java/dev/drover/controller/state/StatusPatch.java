@@ -1,6 +1,7 @@
 package dev.drover.controller.state;
 
 import dev.drover.model.StoredName;
+import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.NotificationRound;
 import dev.drover.model.status.ReportedClusterStatus;
@@ -24,12 +25,15 @@ import org.jspecify.annotations.Nullable;
  * @param tickets all tickets after the change
  * @param notifications null if no round is left. Older releases ignore this field, and their
  *     patches lack it: a leader that cannot finish the rounds ends them
+ * @param memory null if the memory is empty. Older releases ignore this field too: a leader that
+ *     cannot keep the memory up to date erases it
  */
 public record StatusPatch(
     boolean quorate,
     List<NodePatch> nodes,
     List<TicketState> tickets,
-    @Nullable RoundPatch notifications) {
+    @Nullable RoundPatch notifications,
+    @Nullable MemoryPatch memory) {
 
   /**
    * The changes of the notification rounds.
@@ -82,7 +86,14 @@ public record StatusPatch(
         after.quorate(),
         nodes,
         after.tickets(),
-        RoundPatch.between(before.notificationRounds(), after.notificationRounds()));
+        RoundPatch.between(before.notificationRounds(), after.notificationRounds()),
+        MemoryPatch.between(before.memory(), after.memory()));
+  }
+
+  /** Returns the patch with a whole memory, for members that ignored its earlier changes. */
+  public StatusPatch withWholeMemory(ClusterMemory whole) {
+    return new StatusPatch(
+        quorate, nodes, tickets, notifications, MemoryPatch.between(null, whole));
   }
 
   private static NodePatch between(NodeState before, NodeState after) {
@@ -97,11 +108,17 @@ public record StatusPatch(
 
   /** Splits the patch into two to apply in order; returns an empty list if it cannot be split. */
   public List<StatusPatch> split() {
+    if (memory != null && memory.canSplit()) {
+      RoundPatch sameRounds = notifications == null ? null : notifications.part(0, 0);
+      return List.of(
+          new StatusPatch(quorate, List.of(), tickets, sameRounds, memory.half(true)),
+          new StatusPatch(quorate, nodes, tickets, notifications, memory.half(false)));
+    }
     if (notifications != null && notifications.changed.size() > 1) {
       int count = notifications.changed.size();
       return List.of(
-          new StatusPatch(quorate, List.of(), tickets, notifications.part(0, count / 2)),
-          new StatusPatch(quorate, nodes, tickets, notifications.part(count / 2, count)));
+          new StatusPatch(quorate, List.of(), tickets, notifications.part(0, count / 2), memory),
+          new StatusPatch(quorate, nodes, tickets, notifications.part(count / 2, count), memory));
     }
     if (nodes.size() > 1) {
       int middle = nodes.size() / 2;
@@ -126,7 +143,7 @@ public record StatusPatch(
   }
 
   private StatusPatch with(List<NodePatch> some) {
-    return new StatusPatch(quorate, some, tickets, notifications);
+    return new StatusPatch(quorate, some, tickets, notifications, memory);
   }
 
   /** Returns the patch without its node changes. */
@@ -152,7 +169,8 @@ public record StatusPatch(
         List.copyOf(known.values()),
         tickets,
         before.fenceWithoutQuorum(),
-        notifications == null ? null : notifications.applyTo(before.notificationRounds()));
+        notifications == null ? null : notifications.applyTo(before.notificationRounds()),
+        memory == null ? null : memory.applyTo(before.memory()));
   }
 
   private static Map<String, NodeState> byName(ReportedClusterStatus status) {

@@ -193,6 +193,25 @@ public final class ActiveLeader
             });
   }
 
+  @Override
+  public void schedule(Duration delay, Consumer<Instant> task) {
+    dependencies
+        .loop()
+        .schedule(
+            delay,
+            () -> {
+              if (!isClosed) {
+                handleQueuedEvents();
+                task.accept(dependencies.clock().instant());
+              }
+            });
+  }
+
+  /** Handles that a member or witness is reachable again, perhaps after an upgrade. */
+  public void voterReturned() {
+    stateReplicator.repeatMemory();
+  }
+
   private void checkDeadlines() {
     if (isClosed) {
       return;

@@ -56,6 +56,9 @@ final class StateReplicator {
   private @Nullable Throwable appendError;
   private boolean isClosed;
 
+  /** Whether a member may lack a part of the memory, because it ran an older release. */
+  private boolean mustRepeatMemory = true;
+
   /** Completes on the event loop with whether all appended states were committed. */
   private CompletableFuture<Boolean> allCommitted = CompletableFuture.completedFuture(true);
 
@@ -110,9 +113,18 @@ final class StateReplicator {
     fencingRecords.add(fencing);
   }
 
+  /** Includes the whole memory in the next appended state. */
+  void repeatMemory() {
+    mustRepeatMemory = true;
+  }
+
   /** Appends a state, in several entries if it is large. */
   void append(ClusterState state, List<EventLine> eventLines) {
     StatusPatch patch = StatusPatch.between(latestStatus, state.status());
+    if (mustRepeatMemory) {
+      mustRepeatMemory = false;
+      patch = patch.withWholeMemory(state.status().memory());
+    }
     long at = clock.instant().toEpochMilli();
     List<CompletableFuture<?>> appends = new ArrayList<>();
     List<String> eventTexts = eventLines.stream().map(EventLine::text).toList();

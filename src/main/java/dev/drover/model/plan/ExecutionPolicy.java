@@ -23,6 +23,7 @@ import java.util.Set;
  * @param fencingLevels the devices of each fencing level that rules chose for a node, in the order
  *     in which they are tried, by node name; for other nodes, the configuration decides
  * @param deviceAccess which fencing devices each node may use
+ * @param timedWaits the times that the rules wait for
  */
 public record ExecutionPolicy(
     Map<ExecutionLimitKind, Integer> limits,
@@ -34,7 +35,8 @@ public record ExecutionPolicy(
     UnmanagedResources unmanaged,
     Map<String, Duration> quorumGrace,
     Map<String, List<List<String>>> fencingLevels,
-    FencingDeviceAccess deviceAccess) {
+    FencingDeviceAccess deviceAccess,
+    TimedWaits timedWaits) {
   /** The policy without any limit or timeout. */
   public static final ExecutionPolicy UNLIMITED =
       new ExecutionPolicy(
@@ -58,7 +60,24 @@ public record ExecutionPolicy(
         UnmanagedResources.NONE,
         Map.of(),
         Map.of(),
-        FencingDeviceAccess.UNRESTRICTED);
+        FencingDeviceAccess.UNRESTRICTED,
+        TimedWaits.NONE);
+  }
+
+  /** Returns a copy with other waits. */
+  public ExecutionPolicy withTimedWaits(TimedWaits waits) {
+    return new ExecutionPolicy(
+        limits,
+        fencingTimeout,
+        watchdogTimeout,
+        recheckInterval,
+        fatalTasks,
+        lastTasks,
+        unmanaged,
+        quorumGrace,
+        fencingLevels,
+        deviceAccess,
+        waits);
   }
 
   /** Returns a limit; the largest integer if there is none. */

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *     it never had one
  * @param notifications the unfinished notification rounds, oldest first; null stands for none, as
  *     in data of older releases
+ * @param remembered the past events that rules can read; null stands for none, likewise
  */
 public record ReportedClusterStatus(
     boolean quorate,
@@ -24,12 +25,14 @@ public record ReportedClusterStatus(
     List<NodeState> nodes,
     List<TicketState> tickets,
     @StoredName("panicWithoutQuorum") boolean fenceWithoutQuorum,
-    @Nullable List<NotificationRound> notifications) {
+    @Nullable List<NotificationRound> notifications,
+    @Nullable ClusterMemory remembered) {
   public ReportedClusterStatus {
     notifications = notifications == null || notifications.isEmpty() ? null : notifications;
+    remembered = ClusterMemory.EMPTY.equals(remembered) ? null : remembered;
   }
 
-  /** Creates a status without notification rounds. */
+  /** Creates a status without notification rounds and memory. */
   public ReportedClusterStatus(
       boolean quorate,
       @Nullable String leader,
@@ -37,7 +40,7 @@ public record ReportedClusterStatus(
       List<NodeState> nodes,
       List<TicketState> tickets,
       boolean fenceWithoutQuorum) {
-    this(quorate, leader, executionDate, nodes, tickets, fenceWithoutQuorum, null);
+    this(quorate, leader, executionDate, nodes, tickets, fenceWithoutQuorum, null, null);
   }
 
   /**
@@ -57,7 +60,25 @@ public record ReportedClusterStatus(
   public ReportedClusterStatus with(
       boolean hasQuorum, List<NodeState> newNodes, List<TicketState> newTickets) {
     return new ReportedClusterStatus(
-        hasQuorum, leader, executionDate, newNodes, newTickets, fenceWithoutQuorum, notifications);
+        hasQuorum,
+        leader,
+        executionDate,
+        newNodes,
+        newTickets,
+        fenceWithoutQuorum,
+        notifications,
+        remembered);
+  }
+
+  /** Returns the past events that rules can read. */
+  public ClusterMemory memory() {
+    return remembered == null ? ClusterMemory.EMPTY : remembered;
+  }
+
+  /** Returns a copy with another memory. */
+  public ReportedClusterStatus withMemory(ClusterMemory memory) {
+    return new ReportedClusterStatus(
+        quorate, leader, executionDate, nodes, tickets, fenceWithoutQuorum, notifications, memory);
   }
 
   /** Returns the unfinished notification rounds, oldest first. */

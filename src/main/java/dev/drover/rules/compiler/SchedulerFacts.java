@@ -57,6 +57,7 @@ final class SchedulerFacts {
           Set.of(
               "AvoidsNode",
               "Ban",
+              "BanUntil",
               "Colocation",
               "DefaultNodeScore",
               "EmptiedOneByOne",

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,6 +86,11 @@ public final class SimulatedLeader implements ActionDispatcher, TransitionListen
     controller.pausePlanning();
     fencing.close();
     cancelRecheck();
+  }
+
+  @Override
+  public void schedule(Duration delay, Consumer<Instant> task) {
+    world.timer().scheduleInBackground(world.stretch(delay), () -> task.accept(now()));
   }
 
   private void cancelRecheck() {

@@ -5,6 +5,7 @@ import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
@@ -82,6 +83,14 @@ public final class SimulatedMembership {
                 partition ->
                     new PartitionSnapshot(partition, partition.members(), partition.state()))
             .toList();
+    // Only a partition with quorum can replicate its memory, which outlasts all its members.
+    before.stream()
+        .map(snapshot -> snapshot.state.status())
+        .filter(ReportedClusterStatus::quorate)
+        .findFirst()
+        .ifPresent(
+            status ->
+                initialStateOfNewMembers = initialStateOfNewMembers.withMemory(status.memory()));
     List<Partition> after = new ArrayList<>();
     Set<Partition> reused = new HashSet<>();
     for (List<String> newMembers : machines.reachableGroups()) {
@@ -104,6 +113,10 @@ public final class SimulatedMembership {
             reused.add(first.partition)
                 ? first.partition
                 : new Partition(world, List.of(), first.state);
+        if (parents.size() > 1 && !first.state.status().quorate()) {
+          ClusterMemory replicated = initialStateOfNewMembers.status().memory();
+          partition.updateState(status -> status.updateMemory(own -> replicated));
+        }
         boolean hasQuorum =
             parents.stream().anyMatch(snapshot -> snapshot.state.status().quorate());
         updateMembers(
@@ -239,6 +252,6 @@ public final class SimulatedMembership {
             List.of(),
             state.status().tickets(),
             state.status().fenceWithoutQuorum());
-    return new ClusterState(state.configuration(), status);
+    return new ClusterState(state.configuration(), status.withMemory(state.status().memory()));
   }
 }

@@ -33,6 +33,7 @@ public final class InitialStatus {
     return new ClusterState(
         state.configuration(),
         new ReportedClusterStatus(
-            true, leader, state.status().executionDate(), List.of(), state.status().tickets()));
+                true, leader, state.status().executionDate(), List.of(), state.status().tickets())
+            .withMemory(state.status().memory()));
   }
 }

@@ -13,6 +13,7 @@ import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.ExecutionPolicy.UnmanagedResources;
 import dev.drover.model.plan.FencingDeviceAccess;
+import dev.drover.model.plan.TimedWaits;
 import dev.drover.model.plan.TransitionGraph;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,7 +71,8 @@ class RulesComparisonTest {
             new UnmanagedResources(Set.of(), Set.of()),
             Map.of(),
             Map.of("a", List.of(devices)),
-            FencingDeviceAccess.UNRESTRICTED);
+            FencingDeviceAccess.UNRESTRICTED,
+            TimedWaits.NONE);
     Decision decision =
         new Decision(
             new ClusterAssessment(true, List.of(), List.of()),

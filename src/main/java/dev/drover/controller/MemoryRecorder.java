@@ -1,0 +1,108 @@
+package dev.drover.controller;
+
+import dev.drover.controller.transition.PlannedOperation;
+import dev.drover.model.Role;
+import dev.drover.model.fact.MoveCause;
+import dev.drover.model.plan.Decision.ExecutableDecision;
+import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.status.ClusterMemory;
+import dev.drover.model.status.ClusterMemory.Location;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Keeps the cluster's memory up to date. The memory changes together with the rest of the state,
+ * and needs no log entries of its own.
+ */
+final class MemoryRecorder {
+  private final WorkingState current;
+
+  /** The node states whose attributes are recorded. */
+  private List<NodeState> recordedNodes = List.of();
+
+  MemoryRecorder(WorkingState current) {
+    this.current = current;
+  }
+
+  /** Records the attributes that were set or erased since the last call. */
+  void recordAttributes(Instant now) {
+    List<NodeState> nodes = current.state().status().nodes();
+    ClusterMemory memory = memory();
+    for (int i = 0; nodes != recordedNodes && i < nodes.size(); i++) {
+      NodeState node = nodes.get(i);
+      boolean isRecorded =
+          i < recordedNodes.size() && recordedNodes.get(i).attributes().equals(node.attributes());
+      if (!isRecorded) {
+        memory = memory.withAttributesOf(node, now.toEpochMilli());
+      }
+    }
+    recordedNodes = nodes;
+    set(memory);
+  }
+
+  /** Corrects the times that are in the future, because the clock was set back. */
+  void adjustToClock(Instant now) {
+    set(memory().at(now.toEpochMilli()));
+  }
+
+  /**
+   * Records that a node is off.
+   *
+   * @param result how that is known
+   */
+  void recordFencing(String node, String reason, String result, Instant now) {
+    set(memory().withFencing(node, new ClusterMemory.Fencing(now.toEpochMilli(), reason, result)));
+  }
+
+  /** Records the move that a successful operation completes, if any. */
+  void recordSuccess(PlannedOperation operation, Instant now) {
+    Role role =
+        switch (operation.entry().task().known()) {
+          case START, MIGRATE_FROM -> Role.STARTED;
+          case PROMOTE -> Role.PROMOTED;
+          default -> Role.UNKNOWN;
+        };
+    String resource = operation.entry().resource();
+    Location last = memory().locations().get(resource);
+    MoveCause cause = last == null ? null : last.departure();
+    if (last != null && cause != null && last.role() == role) {
+      set(
+          memory()
+              .withLocation(
+                  resource,
+                  last.node().equals(operation.node())
+                      ? last.withDeparture(null)
+                      : last.movedTo(operation.node(), cause, now.toEpochMilli())));
+    }
+  }
+
+  /**
+   * Records where resources run and why they leave, and forgets removed nodes and resources.
+   *
+   * @param decision the decision about the current state
+   * @return whether rules would see a location that they have not seen in this decision
+   */
+  boolean recordDecision(ExecutableDecision decision, Instant now) {
+    ClusterState state = current.state();
+    LocationUpdate update = new LocationUpdate(state, decision, now.toEpochMilli());
+    set(
+        update
+            .apply()
+            .retainNodes(
+                decision.decision().assessment().nodes().stream()
+                    .map(NodeAssessment::name)
+                    .collect(Collectors.toSet())));
+    return update.hasNewLocation();
+  }
+
+  private ClusterMemory memory() {
+    return current.state().status().memory();
+  }
+
+  private void set(ClusterMemory memory) {
+    current.set(current.state().withMemory(memory));
+  }
+}

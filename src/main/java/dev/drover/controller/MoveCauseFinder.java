@@ -1,0 +1,155 @@
+package dev.drover.controller;
+
+import dev.drover.model.Role;
+import dev.drover.model.config.LocationConstraint;
+import dev.drover.model.fact.Colocation;
+import dev.drover.model.fact.MoveCause;
+import dev.drover.model.plan.Decision.ExecutableDecision;
+import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.status.ClusterMemory;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Finds out why a decision takes a resource off its node. */
+final class MoveCauseFinder {
+  private final ClusterState state;
+  private final ExecutableDecision decision;
+
+  /** The outermost resources that share a cause of leaving, by the node that they leave. */
+  private final Map<String, Map<String, MoveCause>> causesByNode = new HashMap<>();
+
+  MoveCauseFinder(ClusterState state, ExecutableDecision decision) {
+    this.state = state;
+    this.decision = decision;
+  }
+
+  /** Whether a node stopped answering, and was not fenced yet. */
+  boolean isLost(String name) {
+    NodeState report = NodeStateUpdates.findNode(state, name);
+    return (report != null && report.wasLost())
+        || decision
+            .decision()
+            .assessment()
+            .findNode(name)
+            .filter(node -> !node.online() && node.uncleanReason() != null)
+            .isPresent();
+  }
+
+  /**
+   * Returns why a primitive leaves its location.
+   *
+   * @param outermost the outermost resource around the primitive
+   * @param isThere whether it still has its role there
+   */
+  MoveCause find(ResourceAssessment outermost, ClusterMemory.Location location, boolean isThere) {
+    NodeAssessment node = decision.decision().assessment().findNode(location.node()).orElse(null);
+    if (node == null) {
+      return MoveCause.OPERATOR;
+    }
+    ClusterMemory.Fencing fencing = state.status().memory().fencings().get(node.name());
+    if (isLost(node.name())
+        || (!node.online() && fencing != null && fencing.time() >= location.since())) {
+      return MoveCause.NODE_LOST;
+    }
+    if (node.shutdown() || !node.online()) {
+      return MoveCause.SHUTDOWN;
+    }
+    if (node.standby()) {
+      return node.standbyOnFail() ? MoveCause.FAILURE : MoveCause.STANDBY;
+    }
+    MoveCause shared =
+        causesByNode.computeIfAbsent(node.name(), this::sharedCauses).get(outermost.id());
+    if (shared != null) {
+      return shared;
+    }
+    if (node.uncleanReason() != null) {
+      return MoveCause.NODE_LOST;
+    }
+    // No decision has stopped a resource that is gone already.
+    return isThere ? MoveCause.PLACEMENT : MoveCause.FAILURE;
+  }
+
+  /** Returns the failures and commands that concern a node, by the outermost resources affected. */
+  private Map<String, MoveCause> sharedCauses(String node) {
+    Map<String, String> outermost = new HashMap<>();
+    for (ResourceAssessment root : decision.decision().assessment().resources()) {
+      root.selfAndDescendants()
+          .forEach(
+              each -> {
+                outermost.put(each.id(), root.id());
+                outermost.put(each.baseName(), root.id());
+              });
+    }
+    Map<String, List<String>> colocated = new HashMap<>();
+    for (Colocation colocation : decision.configuredColocations()) {
+      String dependent = outermost.get(colocation.dependent());
+      String primary = outermost.get(colocation.primary());
+      if (dependent != null && primary != null && colocation.score().value() > 0) {
+        colocated.computeIfAbsent(dependent, id -> new ArrayList<>()).add(primary);
+        colocated.computeIfAbsent(primary, id -> new ArrayList<>()).add(dependent);
+      }
+    }
+    Set<String> commanded = new HashSet<>();
+    for (LocationConstraint constraint : state.configuration().locations()) {
+      if (isCommandToLeave(constraint, node)) {
+        commanded.add(constraint.resource());
+      }
+    }
+    Map<String, MoveCause> causes = new HashMap<>();
+    spread(
+        MoveCause.FAILURE,
+        each -> each.failed() && each.failures().nodes().contains(node),
+        colocated,
+        causes);
+    spread(
+        MoveCause.OPERATOR,
+        each ->
+            commanded.contains(each.id())
+                || commanded.contains(each.baseName())
+                || (isDisabled(each) && each.activeOn().contains(node)),
+        colocated,
+        causes);
+    return causes;
+  }
+
+  private static boolean isDisabled(ResourceAssessment resource) {
+    return resource.targetRole() == Role.STOPPED || resource.targetRole() == Role.UNPROMOTED;
+  }
+
+  private static boolean isCommandToLeave(LocationConstraint constraint, String node) {
+    if (!LocationConstraint.isMadeByCommand(constraint.id())) {
+      return false;
+    }
+    // A command with a lifetime has a rule in place of a node and a score.
+    return constraint.score() == null
+        || (constraint.score().value() < 0) == node.equals(constraint.node());
+  }
+
+  /** Gives a cause to the resources that it applies to, and to all that are colocated with them. */
+  private void spread(
+      MoveCause cause,
+      Predicate<ResourceAssessment> applies,
+      Map<String, List<String>> colocated,
+      Map<String, MoveCause> causes) {
+    Deque<String> open = new ArrayDeque<>();
+    decision.decision().assessment().resources().stream()
+        .filter(root -> root.selfAndDescendants().anyMatch(applies))
+        .forEach(root -> open.add(root.id()));
+    while (!open.isEmpty()) {
+      String id = open.remove();
+      if (causes.putIfAbsent(id, cause) == null) {
+        open.addAll(colocated.getOrDefault(id, List.of()));
+      }
+    }
+  }
+}

@@ -1,0 +1,12 @@
+package dev.drover.model.fact;
+
+/**
+ * A resource and its members must not run on a node before a time, at which the cluster decides
+ * again. A time in the past has no effect.
+ *
+ * @param resource the resource's id, or its name without instance number
+ * @param node the node's id
+ * @param time the end of the ban, in seconds since 1970
+ * @param reason the reason as reports and explanations show it
+ */
+public record BanUntil(String resource, String node, long time, String reason) {}

@@ -1,0 +1,11 @@
+package dev.drover.model.fact;
+
+/**
+ * States when a node was last fenced, or confirmed to be off. The fact remains after the node has
+ * returned.
+ *
+ * @param node the node's id
+ * @param time when the fencing ended, in seconds since 1970
+ * @param reason why the node was fenced
+ */
+public record LastFencing(String node, long time, String reason) {}

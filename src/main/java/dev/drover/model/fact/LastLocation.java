@@ -1,0 +1,14 @@
+package dev.drover.model.fact;
+
+import dev.drover.model.Role;
+
+/**
+ * States where a primitive runs, or ran last. For a promotable clone, it states where the primitive
+ * is or was promoted.
+ *
+ * @param resource the primitive's name; with an instance number only in a globally unique clone
+ * @param role {@link Role#STARTED} or {@link Role#PROMOTED}
+ * @param node the node's id
+ * @param since when it arrived there, in seconds since 1970
+ */
+public record LastLocation(String resource, Role role, String node, long since) {}

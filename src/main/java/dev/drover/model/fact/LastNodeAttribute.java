@@ -1,0 +1,26 @@
+package dev.drover.model.fact;
+
+/**
+ * The last value of a transient node attribute. The fact remains after the attribute was erased, as
+ * by fencing.
+ *
+ * @param node the node's id
+ * @param name the attribute's name
+ * @param value its last value
+ * @param changedAt when it got this value, in seconds since 1970; writing the same value again does
+ *     not count
+ * @param age the seconds since then
+ * @param erasedAt when it was erased, in seconds since 1970; 0 if the node still has it
+ */
+public record LastNodeAttribute(
+    String node, String name, String value, long changedAt, long age, long erasedAt) {
+  /** The value as a whole number; 0 if it is not a number. */
+  public long number() {
+    return ValueParser.parseLong(value, 0);
+  }
+
+  /** Whether the node no longer has the attribute. */
+  public boolean isErased() {
+    return erasedAt > 0;
+  }
+}

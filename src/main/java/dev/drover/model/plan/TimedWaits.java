@@ -1,0 +1,30 @@
+package dev.drover.model.plan;
+
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds what the rules wait for.
+ *
+ * @param waits the waits that have not ended, the earliest end first
+ * @param nextDecision when the cluster must decide again; null if no rule waits for a time
+ * @param readsFencings whether a rule reads past fencings, so that fencing needs a new decision
+ * @param readsLocations whether a rule reads past locations or moves
+ */
+public record TimedWaits(
+    List<Wait> waits,
+    @Nullable Instant nextDecision,
+    boolean readsFencings,
+    boolean readsLocations) {
+  /** No rule waits or reads the cluster's memory. */
+  public static final TimedWaits NONE = new TimedWaits(List.of(), null, false, false);
+
+  /**
+   * A time before which a resource may not start.
+   *
+   * @param resource the name that the rule used
+   * @param node the name of the node that it is banned from; null if it may start nowhere
+   */
+  public record Wait(String resource, @Nullable String node, Instant until, String reason) {}
+}

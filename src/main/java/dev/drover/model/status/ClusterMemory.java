@@ -1,0 +1,192 @@
+package dev.drover.model.status;
+
+import dev.drover.model.Role;
+import dev.drover.model.fact.MoveCause;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the past events that rules can read. All times are in milliseconds since 1970.
+ *
+ * @param fencings the last fencing of each node, by node name
+ * @param locations where each primitive ran last, by the name that its agent gets
+ * @param attributes the last values of each node's transient attributes, by node name
+ * @param skippedWaits the waits that an operator has ended, by the resource that they name
+ */
+public record ClusterMemory(
+    Map<String, Fencing> fencings,
+    Map<String, Location> locations,
+    Map<String, RememberedAttributes> attributes,
+    Map<String, SkippedWaits> skippedWaits) {
+  /** The memory of a new cluster. */
+  public static final ClusterMemory EMPTY =
+      new ClusterMemory(Map.of(), Map.of(), Map.of(), Map.of());
+
+  /** The number of moves that are kept of each primitive. */
+  public static final int MAX_MOVES = 10;
+
+  /** The number of characters that are kept of each text about a fencing. */
+  static final int MAX_TEXT_LENGTH = 200;
+
+  /**
+   * A fencing that succeeded, or a confirmation that the node is off.
+   *
+   * @param reason why the node was fenced
+   * @param result how the node is known to be off, such as by which device
+   */
+  public record Fencing(long time, String reason, String result) {
+    public Fencing {
+      reason = shorten(reason);
+      result = shorten(result);
+    }
+
+    private static String shorten(String text) {
+      return text.codePointCount(0, text.length()) <= MAX_TEXT_LENGTH
+          ? text
+          : text.substring(0, text.offsetByCodePoints(0, MAX_TEXT_LENGTH));
+    }
+  }
+
+  /**
+   * The node on which a primitive has or last had a role.
+   *
+   * @param role started, or promoted for a promotable clone
+   * @param departure why it is leaving or has left the node; null while it stays
+   * @param moves the latest moves, oldest first
+   */
+  public record Location(
+      Role role, String node, long since, @Nullable MoveCause departure, List<Move> moves) {
+    public Location {
+      moves = List.copyOf(moves.subList(Math.max(0, moves.size() - MAX_MOVES), moves.size()));
+    }
+
+    /** Returns a copy with another departure. */
+    public Location withDeparture(@Nullable MoveCause cause) {
+      return new Location(role, node, since, cause, moves);
+    }
+
+    /** Returns the location after a move to another node. */
+    public Location movedTo(String target, MoveCause cause, long time) {
+      Move move = new Move(time, node, target, cause);
+      return new Location(
+          role, target, time, null, Stream.concat(moves.stream(), Stream.of(move)).toList());
+    }
+
+    private Location notAfter(long now) {
+      if (since <= now && moves.stream().allMatch(move -> move.time <= now)) {
+        return this;
+      }
+      return new Location(
+          role,
+          node,
+          Math.min(since, now),
+          departure,
+          moves.stream()
+              .map(move -> new Move(Math.min(move.time, now), move.source, move.target, move.cause))
+              .toList());
+    }
+  }
+
+  /** A start or promotion on another node than before. */
+  public record Move(long time, String source, String target, MoveCause cause) {}
+
+  /**
+   * The waits of one resource that an operator has ended. A later wait has another end, and
+   * applies.
+   *
+   * @param ends the times at which they would have ended
+   */
+  public record SkippedWaits(List<Long> ends) {}
+
+  /** Returns the memory after a node was fenced. */
+  public ClusterMemory withFencing(String node, Fencing fencing) {
+    return new ClusterMemory(put(fencings, node, fencing), locations, attributes, skippedWaits);
+  }
+
+  /** Returns the memory with another location of a primitive. */
+  public ClusterMemory withLocation(String resource, Location location) {
+    return withLocations(put(locations, resource, location));
+  }
+
+  /** Returns the memory with other locations of all primitives. */
+  public ClusterMemory withLocations(Map<String, Location> all) {
+    return new ClusterMemory(fencings, all, attributes, skippedWaits);
+  }
+
+  /** Returns the memory after an operator has ended waits of a resource. */
+  public ClusterMemory withSkippedWaits(String resource, SkippedWaits skipped) {
+    return new ClusterMemory(fencings, locations, attributes, put(skippedWaits, resource, skipped));
+  }
+
+  /** Records the current attributes of a node; returns this object if they have not changed. */
+  public ClusterMemory withAttributesOf(NodeState node, long now) {
+    RememberedAttributes known = attributes.getOrDefault(node.name(), RememberedAttributes.NONE);
+    RememberedAttributes updated = known.update(node.attributes(), now);
+    return updated == known
+        ? this
+        : new ClusterMemory(
+            fencings, locations, put(attributes, node.name(), updated), skippedWaits);
+  }
+
+  /** Removes what is known about all other nodes; returns this object if there are none. */
+  public ClusterMemory retainNodes(Set<String> nodes) {
+    return with(
+        replace(fencings, (node, fencing) -> nodes.contains(node) ? fencing : null),
+        replace(locations, (resource, location) -> nodes.contains(location.node) ? location : null),
+        replace(attributes, (node, values) -> nodes.contains(node) ? values : null),
+        skippedWaits);
+  }
+
+  /**
+   * Replaces times in the future by the current one, and removes skipped waits that are over. After
+   * the clock was set back, a wait therefore lasts at most its full duration once more.
+   *
+   * @return this object if nothing has changed
+   */
+  public ClusterMemory at(long now) {
+    return with(
+        replace(
+            fencings,
+            (node, last) -> last.time <= now ? last : new Fencing(now, last.reason, last.result)),
+        replace(locations, (resource, location) -> location.notAfter(now)),
+        replace(attributes, (node, values) -> values.notAfter(now)),
+        replace(
+            skippedWaits,
+            (resource, skipped) ->
+                skipped.ends.stream().anyMatch(end -> end > now) ? skipped : null));
+  }
+
+  private ClusterMemory with(
+      Map<String, Fencing> newFencings,
+      Map<String, Location> newLocations,
+      Map<String, RememberedAttributes> newAttributes,
+      Map<String, SkippedWaits> newSkippedWaits) {
+    ClusterMemory changed =
+        new ClusterMemory(newFencings, newLocations, newAttributes, newSkippedWaits);
+    return changed.equals(this) ? this : changed;
+  }
+
+  private static <V> Map<String, V> put(Map<String, V> map, String key, V value) {
+    Map<String, V> copy = new TreeMap<>(map);
+    copy.put(key, value);
+    return copy;
+  }
+
+  /** Replaces each value, or removes it for null. The map is copied only if a value changes. */
+  static <V> Map<String, V> replace(Map<String, V> map, BiFunction<String, V, @Nullable V> change) {
+    Map<String, V> result = map;
+    for (Map.Entry<String, V> entry : map.entrySet()) {
+      V value = change.apply(entry.getKey(), entry.getValue());
+      if (value != entry.getValue()) {
+        result = result == map ? new TreeMap<>(map) : result;
+        result.compute(entry.getKey(), (key, old) -> value);
+      }
+    }
+    return result;
+  }
+}

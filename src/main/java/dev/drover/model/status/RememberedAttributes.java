@@ -1,0 +1,87 @@
+package dev.drover.model.status;
+
+import dev.drover.model.config.Secrets;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Holds the last values of one node's transient attributes, including erased ones. Secrets and the
+ * cluster's own attributes are left out.
+ *
+ * @param values by the name of the attribute
+ */
+public record RememberedAttributes(Map<String, Value> values) {
+  /** The number of attributes that are kept of each node. */
+  public static final int MAX_COUNT = 64;
+
+  /** The maximum length of a name and of a value; longer attributes are not kept. */
+  public static final int MAX_LENGTH = 128;
+
+  static final RememberedAttributes NONE = new RememberedAttributes(Map.of());
+
+  /**
+   * The last value of an attribute.
+   *
+   * @param changedAt when the attribute got this value, in milliseconds since 1970
+   * @param erasedAt when it was erased, in milliseconds since 1970; 0 if the node still has it
+   */
+  public record Value(String text, long changedAt, long erasedAt) {}
+
+  /** Records the current attributes; returns this object if they have not changed. */
+  RememberedAttributes update(Map<String, String> current, long now) {
+    Map<String, Value> updated = new TreeMap<>(values);
+    updated.replaceAll(
+        (name, last) ->
+            last.erasedAt > 0 || current.containsKey(name)
+                ? last
+                : new Value(last.text, last.changedAt, now));
+    new TreeMap<>(current).forEach((name, text) -> record(updated, name, text, now));
+    return updated.equals(values) ? this : new RememberedAttributes(updated);
+  }
+
+  private static void record(Map<String, Value> all, String name, String text, long now) {
+    Value last = all.get(name);
+    if (last != null && last.text.equals(text)) {
+      // A node that reports its old value after a reboot has made no progress.
+      all.put(name, new Value(text, last.changedAt, 0));
+    } else if (!isKept(name, text)) {
+      all.remove(name);
+    } else if (last != null || all.size() < MAX_COUNT || removeOldestErased(all)) {
+      all.put(name, new Value(text, now, 0));
+    }
+  }
+
+  /** Whether an attribute is short enough, has no secret, and is not one of the cluster's own. */
+  public static boolean isKept(String name, String text) {
+    return name.length() <= MAX_LENGTH
+        && text.length() <= MAX_LENGTH
+        && !name.equals("shutdown")
+        && Stream.of(
+                "fail-count-", "last-failure-", FailureTimes.PREFIX, "#digests-", "#node-unfenced")
+            .noneMatch(name::startsWith)
+        && !Secrets.isSecretName(name)
+        && Secrets.maskValue(name, text).equals(text);
+  }
+
+  private static boolean removeOldestErased(Map<String, Value> all) {
+    return all.entrySet().stream()
+        .filter(entry -> entry.getValue().erasedAt > 0)
+        .min(Comparator.comparingLong(entry -> entry.getValue().changedAt))
+        .map(oldest -> all.remove(oldest.getKey()))
+        .isPresent();
+  }
+
+  RememberedAttributes notAfter(long now) {
+    Map<String, Value> limited =
+        ClusterMemory.replace(
+            values,
+            (name, last) ->
+                Math.max(last.changedAt, last.erasedAt) <= now
+                    ? last
+                    : new Value(
+                        last.text, Math.min(last.changedAt, now), Math.min(last.erasedAt, now)));
+    return limited == values ? this : new RememberedAttributes(limited);
+  }
+}

@@ -1,0 +1,185 @@
+package dev.drover.scheduler;
+
+import dev.drover.model.Role;
+import dev.drover.model.fact.Active;
+import dev.drover.model.fact.Ban;
+import dev.drover.model.fact.BanUntil;
+import dev.drover.model.fact.LastFencing;
+import dev.drover.model.fact.LastLocation;
+import dev.drover.model.fact.MustStop;
+import dev.drover.model.fact.PastMove;
+import dev.drover.model.fact.Placed;
+import dev.drover.model.fact.RecheckAt;
+import dev.drover.model.fact.Resource;
+import dev.drover.model.fact.StartNotAllowed;
+import dev.drover.model.fact.StartNotBefore;
+import dev.drover.model.plan.TimedWaits;
+import dev.drover.model.plan.TimedWaits.Wait;
+import dev.drover.model.status.ClusterMemory;
+import dev.drover.rules.Conclusion;
+import dev.drover.rules.RuleSession;
+import dev.drover.scheduler.facts.NodeTable;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Turns the waits that rules conclude into bans, withheld starts and the time of the next decision.
+ * No rule does this, so that waits also work in a copy of the rules of an earlier release.
+ */
+final class WaitFacts {
+  /** The end of the year 9999; a later time cannot be shown as a date. */
+  private static final long LATEST_TIME = 253_402_300_799L;
+
+  private final RuleSession session;
+  private final NodeTable nodes;
+  private final ClusterMemory memory;
+  private final Instant now;
+  private final Set<Wait> waits = new LinkedHashSet<>();
+
+  /** The inserted facts, by the wait that implies them. */
+  private final Map<Object, List<Object>> implied = new HashMap<>();
+
+  WaitFacts(RuleSession session, NodeTable nodes, ClusterMemory memory, Instant now) {
+    this.session = session;
+    this.nodes = nodes;
+    this.memory = memory;
+    this.now = now;
+  }
+
+  /** Inserts a ban for each {@link BanUntil} that has not ended. */
+  void insertBans() {
+    List<BanUntil> bans =
+        sorted(BanUntil.class).filter(ban -> applies(ban.resource(), ban.time())).toList();
+    Map<String, List<Resource>> byName = bans.isEmpty() ? Map.of() : resourcesByName();
+    for (BanUntil ban : bans) {
+      Instant until = toInstant(ban.time());
+      waits.add(new Wait(ban.resource(), nodes.nameOf(ban.node()), until, ban.reason()));
+      String reason = "%s (until %s)".formatted(ban.reason(), until);
+      // An unknown name is kept, and is reported like that of any other ban.
+      List<Resource> named = byName.get(ban.resource());
+      Stream<String> ids =
+          named == null ? Stream.of(ban.resource()) : named.stream().map(Resource::id);
+      insert(ban, ids.map(id -> new Ban(id, ban.node(), reason)));
+    }
+  }
+
+  /** Withholds the starts and promotions for each {@link StartNotBefore} that has not ended. */
+  void insertWithheldStarts() {
+    List<StartNotBefore> pending =
+        sorted(StartNotBefore.class).filter(wait -> applies(wait.resource(), wait.time())).toList();
+    if (pending.isEmpty()) {
+      return;
+    }
+    Map<String, List<String>> starting = startingPrimitivesByName();
+    for (StartNotBefore wait : pending) {
+      Instant until = toInstant(wait.time());
+      List<String> withheld = starting.getOrDefault(wait.resource(), List.of());
+      if (!withheld.isEmpty()) {
+        waits.add(new Wait(wait.resource(), null, until, wait.reason()));
+        String reason = "%s (waits until %s)".formatted(wait.reason(), until);
+        insert(wait, withheld.stream().map(id -> new StartNotAllowed(id, reason)));
+      }
+    }
+  }
+
+  /** Returns the primitives that are to start or be promoted, by their names and their parents'. */
+  private Map<String, List<String>> startingPrimitivesByName() {
+    Map<String, Resource> resources =
+        session.index(Resource.class, Resource::id, Function.identity());
+    Map<List<String>, Role> roles =
+        session.index(
+            Active.class, active -> List.of(active.resource(), active.node()), Active::role);
+    Set<String> restarting = session.values(MustStop.class, MustStop::resource);
+    Map<String, List<String>> byName = new HashMap<>();
+    for (Placed placed : sorted(Placed.class).filter(Placed::hasNode).toList()) {
+      Role role = roles.get(List.of(placed.resource(), placed.node()));
+      boolean isPromotion = placed.role() == Role.PROMOTED && role != Role.PROMOTED;
+      if (role == null || isPromotion || restarting.contains(placed.resource())) {
+        for (Resource each = resources.get(placed.resource());
+            each != null;
+            each = resources.get(each.parent())) {
+          names(each)
+              .forEach(
+                  name ->
+                      byName
+                          .computeIfAbsent(name, first -> new ArrayList<>())
+                          .add(placed.resource()));
+        }
+      }
+    }
+    return byName;
+  }
+
+  private Map<String, List<Resource>> resourcesByName() {
+    Map<String, List<Resource>> byName = new HashMap<>();
+    sorted(Resource.class)
+        .forEach(
+            resource ->
+                names(resource)
+                    .forEach(
+                        name ->
+                            byName
+                                .computeIfAbsent(name, first -> new ArrayList<>())
+                                .add(resource)));
+    return byName;
+  }
+
+  private static Stream<String> names(Resource resource) {
+    return Stream.of(resource.id(), resource.baseName()).distinct();
+  }
+
+  private <T> Stream<T> sorted(Class<T> type) {
+    return session.facts(type).stream().sorted(Comparator.comparing(Object::toString));
+  }
+
+  private void insert(Object wait, Stream<?> facts) {
+    List<Object> all = List.copyOf(facts.toList());
+    implied.put(wait, all);
+    session.insertAll(all);
+  }
+
+  /** Whether a wait has not ended, and no operator has skipped it. */
+  private boolean applies(String resource, long time) {
+    ClusterMemory.SkippedWaits skipped = memory.skippedWaits().get(resource);
+    return time > now.getEpochSecond()
+        && (skipped == null || !skipped.ends().contains(toInstant(time).toEpochMilli()));
+  }
+
+  private static Instant toInstant(long seconds) {
+    return Instant.ofEpochSecond(Math.min(seconds, LATEST_TIME));
+  }
+
+  /** Returns the waits, and when the next one ends. */
+  TimedWaits toTimedWaits() {
+    Stream<Instant> rechecks =
+        session.facts(RecheckAt.class).stream()
+            .filter(recheck -> recheck.time() > now.getEpochSecond())
+            .map(recheck -> toInstant(recheck.time()));
+    return new TimedWaits(
+        waits.stream().sorted(Comparator.comparing(Wait::until)).toList(),
+        Stream.concat(waits.stream().map(Wait::until), rechecks)
+            .min(Comparator.naturalOrder())
+            .orElse(null),
+        session.isReadByRules(LastFencing.class),
+        session.isReadByRules(LastLocation.class) || session.isReadByRules(PastMove.class));
+  }
+
+  /** Adds the inserted facts to the rules' conclusions, each with the rule of its wait. */
+  List<Conclusion> addTo(List<Conclusion> conclusions) {
+    List<Conclusion> all = new ArrayList<>(conclusions);
+    for (Conclusion wait : conclusions) {
+      implied
+          .getOrDefault(wait.fact(), List.of())
+          .forEach(fact -> all.add(new Conclusion(fact, wait.rule(), wait.sources())));
+    }
+    return all;
+  }
+}

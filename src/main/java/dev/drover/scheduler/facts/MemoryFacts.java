@@ -1,0 +1,103 @@
+package dev.drover.scheduler.facts;
+
+import dev.drover.model.fact.LastFencing;
+import dev.drover.model.fact.LastLocation;
+import dev.drover.model.fact.LastNodeAttribute;
+import dev.drover.model.fact.PastMove;
+import dev.drover.model.status.ClusterMemory;
+import dev.drover.model.status.ClusterMemory.Fencing;
+import dev.drover.model.status.ClusterMemory.Location;
+import dev.drover.model.status.ClusterMemory.Move;
+import dev.drover.model.status.NodeState;
+import dev.drover.model.status.RememberedAttributes;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Creates the facts about past fencings, moves and attribute values. */
+public final class MemoryFacts {
+  private MemoryFacts() {}
+
+  /**
+   * Returns the facts in a fixed order.
+   *
+   * @param isRead whether any rule reads a class of facts; the others are left out
+   */
+  public static List<Object> of(
+      ClusterMemory memory, NodeTable nodes, Instant now, Predicate<Class<?>> isRead) {
+    List<Object> facts = new ArrayList<>();
+    if (isRead.test(LastFencing.class)) {
+      for (NodeTable.NodeEntry node : nodes.entries()) {
+        Fencing fencing = memory.fencings().get(node.name());
+        if (fencing != null) {
+          facts.add(new LastFencing(node.id(), seconds(fencing.time()), fencing.reason()));
+        }
+      }
+    }
+    if (isRead.test(LastLocation.class)) {
+      memory
+          .locations()
+          .forEach(
+              (resource, last) ->
+                  facts.add(
+                      new LastLocation(
+                          resource, last.role(), id(nodes, last.node()), seconds(last.since()))));
+    }
+    if (isRead.test(PastMove.class)) {
+      memory.locations().forEach((resource, last) -> addMoves(facts, resource, last, nodes));
+    }
+    if (isRead.test(LastNodeAttribute.class)) {
+      nodes.entries().forEach(node -> addAttributes(facts, memory, node, now));
+    }
+    return facts;
+  }
+
+  private static void addMoves(
+      List<Object> facts, String resource, Location last, NodeTable nodes) {
+    int number = last.moves().size();
+    for (Move move : last.moves()) {
+      facts.add(
+          new PastMove(
+              resource,
+              last.role(),
+              id(nodes, move.source()),
+              id(nodes, move.target()),
+              seconds(move.time()),
+              move.cause(),
+              number--));
+    }
+  }
+
+  private static void addAttributes(
+      List<Object> facts, ClusterMemory memory, NodeTable.NodeEntry node, Instant now) {
+    // In a state from a file, no leader has recorded the current attributes.
+    NodeState report = node.report();
+    ClusterMemory current =
+        report == null ? memory : memory.withAttributesOf(report, now.toEpochMilli());
+    RememberedAttributes attributes = current.attributes().get(node.name());
+    if (attributes == null) {
+      return;
+    }
+    attributes
+        .values()
+        .forEach(
+            (name, last) -> {
+              long changedAt = seconds(last.changedAt());
+              long age = Math.max(0, now.getEpochSecond() - changedAt);
+              facts.add(
+                  new LastNodeAttribute(
+                      node.id(), name, last.text(), changedAt, age, seconds(last.erasedAt())));
+            });
+  }
+
+  private static String id(NodeTable nodes, String name) {
+    NodeTable.NodeEntry node = nodes.byName(name);
+    return node == null ? name : node.id();
+  }
+
+  /** Rounds up, so that a wait that counts from this time is never too short. */
+  private static long seconds(long millis) {
+    return -Math.floorDiv(-millis, 1000);
+  }
+}
