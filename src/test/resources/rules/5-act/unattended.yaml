@@ -47,3 +47,4 @@
   silent:
     - without: MayHaveChangedManually
     - with: {Operation: {resource: web, name: monitor, intervalMs: 10000}}
+    - with: {Failed: [web, n1, true]}

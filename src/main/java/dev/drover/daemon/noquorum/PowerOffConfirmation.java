@@ -80,7 +80,7 @@ public final class PowerOffConfirmation {
     if (isLossAccepted && replica.isOnlyVoter()) {
       return CommandResponse.ok(""); // the open log lets this member lead
     }
-    if (!replica.isTwoMemberCluster()) {
+    if (!replica.isTwoMemberCluster() || !replica.hasVote(node)) {
       return null;
     }
     Optional<String> problem = replica.continueAloneProblem();
