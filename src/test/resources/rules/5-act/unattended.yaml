@@ -47,4 +47,3 @@
   silent:
     - without: MayHaveChangedManually
     - with: {Operation: {resource: web, name: monitor, intervalMs: 10000}}
-    - with: {Failed: [web, n1, true]}

@@ -14,12 +14,19 @@ import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and updates what nodes have reported about themselves. */
 final class NodeStateUpdates {
+  private static final String DEMOTION_INTERRUPTED = "its demotion was interrupted";
+
+  private static final Set<String> INTERRUPTIONS =
+      Set.of(NodeReport.INTERRUPTED, NodeReport.STOP_INTERRUPTED, DEMOTION_INTERRUPTED);
+
   private NodeStateUpdates() {}
 
   /** Finds the state of a node; returns null if the node has never reported. */
@@ -74,6 +81,10 @@ final class NodeStateUpdates {
    */
   private static void recordInterruptions(NodeDraft node, NodeState recorded, Instant now) {
     for (ResourceHistory history : recorded.history()) {
+      if (endsWithInterruption(history)) {
+        // The stop is still to come. A probe could only add a failure that did not happen.
+        node.clearProbeRequest(history.resource());
+      }
       for (OperationRecord operation : history.operations()) {
         String resource = operation.resource();
         TaskName task = Objects.requireNonNullElse(operation.runningTask(), Task.OTHER);
@@ -84,12 +95,18 @@ final class NodeStateUpdates {
           case STOP ->
               recordFailure(node, history, resource, Task.START, NodeReport.STOP_INTERRUPTED, now);
           case DEMOTE ->
-              recordFailure(
-                  node, history, resource, Task.PROMOTE, "its demotion was interrupted", now);
+              recordFailure(node, history, resource, Task.PROMOTE, DEMOTION_INTERRUPTED, now);
           default -> {}
         }
       }
     }
+  }
+
+  private static boolean endsWithInterruption(ResourceHistory history) {
+    return history.operations().stream()
+        .max(Comparator.comparingInt(OperationRecord::callId))
+        .filter(last -> INTERRUPTIONS.contains(last.exitReason()))
+        .isPresent();
   }
 
   private static void recordFailure(
