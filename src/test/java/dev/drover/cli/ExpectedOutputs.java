@@ -40,6 +40,10 @@ final class ExpectedOutputs {
       node standby: done
       node unstandby: done
       policy apply: all members use these rules
+      policy export: Saved
+      policy init: drover test --rules
+      policy show: The cluster uses
+      policy upgrade: rules
       property list: no-quorum-policy: stop
       quorum status: with quorum
       resource agents: ocf:heartbeat:IPaddr2

@@ -12,6 +12,8 @@ import dev.drover.format.yaml.YamlNodes;
 import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.Role;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
+import dev.drover.rules.source.PolicyManifest;
+import dev.drover.rules.source.StoredRules;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,6 +43,9 @@ record ClusterBackup(
    * The version of a backup with a move or ban of one role, which an older Drover would misread.
    */
   private static final String FORMAT_WITH_ROLES = "2";
+
+  /** The version of a backup with a policy, which an older Drover would take for a whole copy. */
+  private static final String FORMAT_WITH_POLICY = "3";
 
   private static final String ABOUT = "about.yaml";
   private static final String CHANGES = "changes.yaml";
@@ -75,13 +80,17 @@ record ClusterBackup(
         overrides.stream().anyMatch(override -> override.role() != null)
             ? FORMAT_WITH_ROLES
             : FORMAT;
-    files.put(ABOUT, "cluster: %s%ntime: \"%s\"%nformat: %s%n".formatted(cluster, time, format));
+    StoredRules stored = new StoredRules(rules);
+    files.put(
+        ABOUT,
+        "cluster: %s%ntime: \"%s\"%nformat: %s%n"
+            .formatted(cluster, time, stored.isPolicy() ? FORMAT_WITH_POLICY : format));
     files.put(new ShownConfiguration(0, configuration).fileName(), configuration);
     files.put(
         CHANGES, CHANGES_COMMENT + lines(overrides.stream().map(ClusterBackup::toNode).toList()));
     files.put(
         TICKETS, TICKETS_COMMENT + lines(grantedTickets.stream().map(YamlNodes::text).toList()));
-    rules.forEach((path, text) -> files.put(RULES + path, text));
+    stored.toFiles().forEach((path, text) -> files.put(RULES + path, text));
     return files;
   }
 
@@ -116,14 +125,14 @@ record ClusterBackup(
         about instanceof YamlNode.Mapping map
             ? String.valueOf(YamlNodes.getText(map, "format"))
             : "none";
-    if (!format.equals(FORMAT) && !format.equals(FORMAT_WITH_ROLES)) {
+    if (!List.of(FORMAT, FORMAT_WITH_ROLES, FORMAT_WITH_POLICY).contains(format)) {
       throw problem(
           archive + "/" + ABOUT,
           "the format " + format,
           "the format "
               + FORMAT
-              + " or "
-              + FORMAT_WITH_ROLES
+              + " to "
+              + FORMAT_WITH_POLICY
               + ": a newer Drover wrote this backup");
     }
     String configuration = files.getOrDefault("cluster.yaml", files.get("cluster.xml"));
@@ -144,11 +153,13 @@ record ClusterBackup(
     Map<String, String> rules = new TreeMap<>();
     files.forEach(
         (path, text) -> {
-          if (path.startsWith(RULES) && path.endsWith(".drl")) {
+          if ((path.startsWith(RULES) && path.endsWith(".drl"))
+              || path.equals(RULES + PolicyManifest.FILE_NAME)) {
             rules.put(path.substring(RULES.length()), text);
           }
         });
-    return new ClusterBackup(configuration, overrides, rules, tickets);
+    return new ClusterBackup(
+        configuration, overrides, StoredRules.ofFiles(rules).entries(), tickets);
   }
 
   private static YamlNode parseFile(Map<String, String> files, String name, String archive)

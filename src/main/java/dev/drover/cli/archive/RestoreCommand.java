@@ -5,6 +5,7 @@ import dev.drover.cli.common.ConfigurationCheckpoints;
 import dev.drover.cli.common.ConfigurationClient;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.FailedCommandException;
+import dev.drover.cli.common.PolicySupport;
 import dev.drover.cli.common.ShownConfiguration;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.protocol.OperatorRequest.ExportState;
@@ -15,6 +16,7 @@ import dev.drover.format.ShellCommand;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.Secrets;
+import dev.drover.rules.source.StoredRules;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,6 +59,9 @@ public final class RestoreCommand implements Callable<Integer> {
       sender.print(describe(plan, present, backup, session));
       if (plan.isEmpty()) {
         return ExitCode.OK.number();
+      }
+      if (plan.hasNewRules()) {
+        PolicySupport.require(new StoredRules(backup.rules()), sender);
       }
       ConfigurationCheckpoints checkpoints =
           ConfigurationCheckpoints.of(site.readOperatorSite().cluster(), System.getenv());

@@ -1,11 +1,19 @@
 package dev.drover.cli.common;
 
+import dev.drover.format.ShellCommand;
 import dev.drover.rules.compiler.SuspiciousRuleFinder;
-import dev.drover.rules.source.InvalidRulesException.RuleProblem;
+import dev.drover.rules.source.BuiltInRules;
+import dev.drover.rules.source.Policy;
+import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.RuleFolder;
+import dev.drover.rules.source.SafetyRules;
+import dev.drover.rules.source.StageNames;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Warns of rules that compile, but are probably wrong. */
 public final class RuleWarnings {
@@ -13,11 +21,41 @@ public final class RuleWarnings {
 
   /** Prints a warning for each such rule in a directory, and returns their number. */
   public static int print(Path folder, PrintWriter err) {
-    RuleFolder shippedRules =
-        RuleFolder.read(DefaultScheduler.installationFolder().resolve("rules"));
-    List<RuleProblem> problems =
-        new SuspiciousRuleFinder(shippedRules).find(RuleFolder.read(folder));
-    problems.forEach(problem -> Diagnostics.warning(err, problem.toString()));
-    return problems.size();
+    RuleFolder builtIn = BuiltInRules.read();
+    RuleFolder rules = RuleFolder.readAccepted(folder);
+    List<String> warnings = new ArrayList<>();
+    new SuspiciousRuleFinder(builtIn)
+        .find(rules)
+        .forEach(problem -> warnings.add(problem.toString()));
+    Optional<Policy> policy = Policy.read(folder);
+    if (policy.isPresent()) {
+      warnings.addAll(new SafetyRules(builtIn).describeRisks(policy.get().manifest()));
+    } else if (rules.hasAllStages()) {
+      new SafetyRules(builtIn)
+          .findGaps(rules)
+          .ifPresent(
+              gaps ->
+                  warnings.add(
+                      "%s %s%nhint: run `drover policy upgrade %s` to convert it to a policy"
+                          .formatted(
+                              folder, gaps.describe(), ShellCommand.quote(folder.toString()))));
+    }
+    warnings.forEach(warning -> Diagnostics.warning(err, warning));
+    return warnings.size();
+  }
+
+  /**
+   * Warns of a directory that has only some stages, and is probably a policy without its manifest.
+   */
+  public static void printIfManifestIsMissing(Path folder, PrintWriter err) {
+    if (Files.isDirectory(folder)
+        && !Policy.isAt(folder)
+        && !StageNames.ALL.stream().map(folder::resolve).allMatch(Files::isDirectory)) {
+      Diagnostics.warning(
+          err,
+          "`%s` has no `%s`, so its rules take the place of all built-in rules%nhint: to add them to the built-in rules, create an empty file `%s`"
+              .formatted(
+                  folder, PolicyManifest.FILE_NAME, folder.resolve(PolicyManifest.FILE_NAME)));
+    }
   }
 }

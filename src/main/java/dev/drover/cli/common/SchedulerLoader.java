@@ -8,6 +8,10 @@ import dev.drover.format.ShellCommand;
 import dev.drover.rules.RuleClassPreloader;
 import dev.drover.rules.RuleCoverage;
 import dev.drover.rules.RuleEngine;
+import dev.drover.rules.source.BuiltInRules;
+import dev.drover.rules.source.Policy;
+import dev.drover.rules.source.RuleFolder;
+import dev.drover.rules.source.SafetyRules;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.scheduler.facts.OptionDefaults;
 import java.io.PrintWriter;
@@ -91,6 +95,14 @@ public final class SchedulerLoader {
     RuleEngine engine =
         RuleEngine.loadAccepted(rules, problem -> warnings.accept(problem.toString()));
     renamedWords(engine, rules).ifPresent(warnings);
+    if (!engine.isPackaged() && !Policy.isAt(rules)) {
+      new SafetyRules(BuiltInRules.read())
+          .findGaps(RuleFolder.read(rules))
+          .ifPresent(
+              gaps ->
+                  warnings.accept(
+                      "the copy %s%nhint: run `drover policy upgrade`".formatted(gaps.describe())));
+    }
     return new Scheduler(engine, optionDefaults(restartTimeout));
   }
 
@@ -129,6 +141,7 @@ public final class SchedulerLoader {
     return () -> {
       RuleEngine engine = waitForRules(loading);
       if (folder != null) {
+        RuleWarnings.printIfManifestIsMissing(folder, err);
         renamedWords(engine, folder).ifPresent(notice -> Diagnostics.warning(err, notice));
       }
       return new Scheduler(engine, DefaultScheduler.optionDefaults());

@@ -2,13 +2,16 @@ package dev.drover.cli.policy;
 
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.CommandWithSubcommands;
-import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.FailedCommandException;
 import dev.drover.cli.common.RuleWarnings;
 import dev.drover.cli.common.SiteOption;
-import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.OperatorRequest.ApplyRules;
-import dev.drover.controller.protocol.OperatorRequest.PreviewRules;
+import dev.drover.controller.protocol.MessageCodec;
+import dev.drover.controller.protocol.OperatorRequest.ExportState;
+import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.format.InputException;
+import dev.drover.rules.source.Policy;
+import dev.drover.rules.source.PolicyManifest;
+import dev.drover.rules.source.StoredRules;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -24,8 +28,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** Implements {@code drover policy}, which replaces the rules of a running cluster. */
-@Command(name = "policy", description = "Deploy rules to a running cluster.")
+/**
+ * Implements {@code drover policy}, which creates policies and manages the rules of a running
+ * cluster.
+ */
+@Command(
+    name = "policy",
+    description = "Create a policy of your own rules, and deploy it.",
+    subcommands = {PolicyInitCommand.class, PolicyUpgradeCommand.class})
 public final class PolicyCommand extends CommandWithSubcommands {
   private static final int MAX_FILES = 1000;
 
@@ -44,55 +54,69 @@ public final class PolicyCommand extends CommandWithSubcommands {
               names = {"--built-in", "--shipped"},
               description = "Restore the built-in rules.")
           boolean shipped,
-      @Option(
-              names = "--skip-missing",
-              description =
-                  "Continue without unreachable members. A member that rejects the rules later keeps its current rules.")
-          boolean skipMissing,
-      @Option(names = "--dry-run", description = "Only print which decisions change.")
-          boolean isDryRun,
-      @Option(
-              names = "--force",
-              description = "Apply the rules even if services stop or fencing changes.")
-          boolean isForced,
+      @Mixin RulesDeployment deployment,
       @Parameters(
               paramLabel = "DIR",
               arity = "0..1",
-              description = "A directory of rules, such as an edited copy of rules/.")
+              description = "A policy, or an edited copy of the built-in rules.")
           Path folder)
       throws IOException, InputException {
     if (shipped == (folder != null)) {
       throw new ParameterException(
           spec.subcommands().get("apply"), "expected either a directory of rules or `--built-in`");
     }
-    Map<String, String> files = shipped ? Map.of() : readRuleFiles(folder);
-    CommandSender sender = site.createSender();
-    int previewExitCode = preview(sender, files, isForced || isDryRun, isDryRun);
-    if (previewExitCode != ExitCode.OK.number() && (isDryRun || !isForced)) {
-      return previewExitCode;
+    if (folder == null) {
+      return deployment.run(
+          site.createSender(), new StoredRules(Map.of()), RulesDeployment.ANY_INDEX, () -> {});
     }
-    if (!shipped) {
-      RuleWarnings.print(folder, spec.commandLine().getErr());
-    }
-    if (isDryRun) {
-      return ExitCode.OK.number();
-    }
-    long index =
-        CommandSender.requireCommitted(sender.send(new ApplyRules(files, -1, skipMissing))).index();
-    PrintWriter out = spec.commandLine().getOut();
-    String members = skipMissing ? "all reachable members" : "all members";
-    out.println(members + " use these rules as of index " + index);
-    return ExitCode.OK.number();
+    PrintWriter err = spec.commandLine().getErr();
+    Optional<Policy> policy = Policy.read(folder);
+    StoredRules rules =
+        policy.isPresent() ? StoredRules.of(policy.get()) : new StoredRules(readRuleFiles(folder));
+    RuleWarnings.printIfManifestIsMissing(folder, err);
+    return deployment.run(
+        site.createSender(),
+        rules,
+        RulesDeployment.ANY_INDEX,
+        () -> RuleWarnings.print(folder, err));
   }
 
-  /** Prints which decisions the rules change, unless the leader is too old to know. */
-  private static int preview(
-      CommandSender sender, Map<String, String> files, boolean isForced, boolean isRequired)
-      throws IOException {
-    ClusterMessage.CommandResponse response = sender.send(new PreviewRules(files, isForced));
-    return response.result().isUnknownCommand() && !isRequired
-        ? ExitCode.OK.number()
-        : sender.print(response);
+  @Command(
+      name = "show",
+      description =
+          "Print which rules a running cluster uses, and how they differ from the built-in ones.",
+      footerHeading = "%nExample:%n",
+      footer = "  drover policy show")
+  int show(@Mixin SiteOption site) throws IOException, InputException {
+    CommandSender sender = site.createSender();
+    return sender.print(PolicySummary.of(new StoredRules(fetchState(sender).rules())));
+  }
+
+  @Command(
+      name = "export",
+      description =
+          "Save the rules of a running cluster in a new directory, which `drover policy apply` accepts.",
+      footerHeading = "%nExample:%n",
+      footer = "  drover policy export current-rules")
+  int export(
+      @Mixin SiteOption site,
+      @Parameters(paramLabel = "DIR", description = "The directory to create.") Path folder)
+      throws IOException, InputException {
+    CommandSender sender = site.createSender();
+    StoredRules rules = new StoredRules(fetchState(sender).rules());
+    Map<String, String> files =
+        rules.isBuiltIn()
+            ? Map.of(PolicyManifest.FILE_NAME, PolicyManifest.write(List.of()))
+            : rules.toFiles();
+    NewDirectory.create(folder, files, Map.of());
+    return sender.print(
+        "Saved " + RulesCommand.countWithUnit(files.size(), "file") + " in " + folder);
+  }
+
+  /** Asks the leader for the state that contains the cluster's rules. */
+  static ClusterStateSnapshot fetchState(CommandSender sender) throws IOException {
+    String json = FailedCommandException.requireSuccess(sender.send(new ExportState())).text();
+    return MessageCodec.decodeSnapshot(json.getBytes(StandardCharsets.UTF_8));
   }
 
   private Map<String, String> readRuleFiles(Path folder) throws IOException {

@@ -6,6 +6,8 @@ import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.RuleWarnings;
 import dev.drover.cli.common.UnknownWordErrors;
 import dev.drover.rules.RuleEngine;
+import dev.drover.rules.source.Policy;
+import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFolder;
@@ -13,11 +15,13 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.ScopeType;
@@ -41,7 +45,7 @@ public final class RulesCommand implements Callable<Integer> {
       names = "--rules",
       paramLabel = "DIR",
       scope = ScopeType.INHERIT,
-      description = "A directory of rules (default: the built-in rules).")
+      description = "A policy, or a copy of the rules (default: the built-in rules).")
   private @Nullable Path folder;
 
   @Option(
@@ -63,6 +67,13 @@ public final class RulesCommand implements Callable<Integer> {
             .filter(rule -> stage == null || rule.stage().equals(stage))
             .toList(),
         spec.commandLine().getOut());
+    Optional<Policy> policy = Policy.read(folder());
+    if (policy.isPresent() && stage == null) {
+      spec.commandLine()
+          .getOut()
+          .print("The policy extends the built-in rules:\n" + PolicySummary.of(policy.get()));
+      spec.commandLine().getOut().flush();
+    }
     return ExitCode.OK.number();
   }
 
@@ -82,7 +93,7 @@ public final class RulesCommand implements Callable<Integer> {
     return countWithUnit(rules.size(), "rule") + " in " + countWithUnit(files, "file");
   }
 
-  private static String countWithUnit(long number, String thing) {
+  static String countWithUnit(long number, String thing) {
     return number + " " + thing + (number == 1 ? "" : "s");
   }
 
@@ -128,17 +139,44 @@ public final class RulesCommand implements Callable<Integer> {
       List<RuleDescription> found =
           catalogue.find(name).map(List::of).orElseGet(() -> containingName(catalogue));
       if (found.isEmpty()) {
+        rejectIfDisabled();
         List<String> names = catalogue.rules().stream().map(RuleDescription::name).toList();
         throw UnknownWordErrors.create(spec, name, "the name of a rule, or a part of it", names);
       }
       PrintWriter out = spec.commandLine().getOut();
+      boolean isPolicy = Policy.isAt(parent.folder());
       String separator = "";
       for (RuleDescription rule : found) {
-        out.println(separator + folder.displayPath(rule.file()) + ":" + rule.line());
+        out.println(
+            separator
+                + folder.displayPath(rule.file())
+                + ":"
+                + rule.line()
+                + (isPolicy ? owner(rule) : ""));
         out.println(rule.text());
         separator = System.lineSeparator();
       }
       return ExitCode.OK.number();
+    }
+
+    private static String owner(RuleDescription rule) {
+      return rule.isFromPolicy() ? " (policy)" : " (built-in)";
+    }
+
+    private void rejectIfDisabled() {
+      String part = name.toLowerCase(Locale.ROOT);
+      for (PolicyManifest manifest :
+          Policy.read(parent.folder()).map(Policy::manifest).stream().toList()) {
+        for (PolicyManifest.Entry entry : manifest.entries()) {
+          if (entry.change() == PolicyManifest.Change.DISABLE
+              && entry.currentName().toLowerCase(Locale.ROOT).contains(part)) {
+            throw new ParameterException(
+                spec.commandLine(),
+                "%s:%d disables the rule `%s`%nhint: omit `--rules` to print the built-in rule"
+                    .formatted(manifest.displayPath(), entry.position().line(), entry.rule()));
+          }
+        }
+      }
     }
 
     private List<RuleDescription> containingName(RuleCatalogue catalogue) {
@@ -163,7 +201,7 @@ public final class RulesCommand implements Callable<Integer> {
     @Parameters(
         paramLabel = "DIR",
         arity = "0..1",
-        description = "A directory of rules (default: the built-in rules).")
+        description = "A policy, or a copy of the rules (default: the built-in rules).")
     private @Nullable Path folder;
 
     @SuppressWarnings("NullAway.Init") // picocli sets it before the call

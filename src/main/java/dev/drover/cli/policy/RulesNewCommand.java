@@ -1,24 +1,20 @@
 package dev.drover.cli.policy;
 
-import dev.drover.cli.common.DefaultScheduler;
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.UnknownWordErrors;
-import dev.drover.format.DurableFiles;
+import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
+import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.StageNames;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -31,7 +27,7 @@ import picocli.CommandLine.Spec;
     name = "new",
     description = {
       "Create a rule file and a scenario that shows what the rule does. Both run without changes.",
-      "They are created in the --rules directory (default: my-rules). If it does not exist, it is created as a copy of the built-in rules."
+      "They are created in the --rules directory (default: my-rules), such as one that `drover policy init` created. If it does not exist, it is created as a copy of the built-in rules."
     },
     footerHeading = "%nExample:%n",
     footer = "  drover rules new --rules my-rules 3-score/fast-disk")
@@ -49,7 +45,7 @@ final class RulesNewCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() throws IOException, InputException {
     String[] parts = target.split("/", -1);
     if (parts.length != 2 || !parts[1].matches(NAME)) {
       throw new ParameterException(
@@ -63,68 +59,27 @@ final class RulesNewCommand implements Callable<Integer> {
       throw UnknownWordErrors.create(spec, stage, "a stage", StageNames.ALL);
     }
     Path folder = Objects.requireNonNullElse(rules.selectedFolder(), DEFAULT_FOLDER);
-    Path rule = folder.resolve(stage).resolve(parts[1] + ".drl");
-    Path scenario = folder.resolve(stage).resolve(parts[1] + ".yaml");
-    for (Path file : List.of(rule, scenario)) {
-      if (Files.exists(file)) {
-        throw new ParameterException(
-            spec.commandLine(), "`" + file + "` already exists\nhint: choose another name");
-      }
+    RuleTemplate template = new RuleTemplate(folder, stage, parts[1], List.of(".drl", ".yaml"));
+    Optional<Path> existing = template.findExistingFile();
+    if (existing.isPresent()) {
+      throw new ParameterException(
+          spec.commandLine(), "`" + existing.get() + "` already exists\nhint: choose another name");
     }
     PrintWriter out = spec.commandLine().getOut();
-    if (!Files.exists(folder) || isEmpty(folder)) {
-      copyShippedRules(folder);
+    if (NewDirectory.isUnused(folder)) {
+      NewDirectory.create(folder, BuiltInRules.read().textsByName(), Map.of());
       out.println("Copied the built-in rules to " + folder);
+      Diagnostics.warning(
+          spec.commandLine().getErr(),
+          "a copy does not get the rules of later releases\nhint: `drover policy init` creates a policy, which does");
     }
-    Files.createDirectories(folder.resolve(stage));
-    write(rule, stage + ".drl", parts[1]);
-    write(scenario, stage + ".yaml", parts[1]);
+    template.write();
+    Path rule = template.file(".drl");
+    Path scenario = template.file(".yaml");
     out.printf("Created %s and %s%n", rule, scenario);
     out.printf(
         "Run them: drover simulate --rules %s %s%n",
         ShellCommand.quote(folder.toString()), ShellCommand.quote(scenario.toString()));
     return ExitCode.OK.number();
-  }
-
-  private static boolean isEmpty(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files.findAny().isEmpty();
-    }
-  }
-
-  /** Copies all rules, or none if that fails. */
-  private static void copyShippedRules(Path folder) throws IOException {
-    Path parent = folder.toAbsolutePath().resolveSibling("");
-    Files.createDirectories(parent);
-    Path unfinished = Files.createTempDirectory(parent, folder.getFileName() + ".");
-    try {
-      copyShippedRulesTo(unfinished);
-      Files.setPosixFilePermissions(unfinished, PosixFilePermissions.fromString("rwxr-xr-x"));
-      Files.move(unfinished, folder, StandardCopyOption.ATOMIC_MOVE);
-    } finally {
-      DurableFiles.deleteWithoutSync(unfinished);
-    }
-  }
-
-  private static void copyShippedRulesTo(Path folder) throws IOException {
-    Path shipped = DefaultScheduler.installationFolder().resolve("rules");
-    try (Stream<Path> found = Files.walk(shipped)) {
-      for (Path file : found.filter(path -> path.toString().endsWith(".drl")).toList()) {
-        Path copy = folder.resolve(shipped.relativize(file).toString());
-        Files.createDirectories(copy.getParent());
-        Files.copy(file, copy);
-      }
-    }
-  }
-
-  /** Writes a template in which a name replaces the word {@code NAME}. */
-  private static void write(Path file, String template, String name) throws IOException {
-    try (InputStream text =
-        Objects.requireNonNull(
-            RulesNewCommand.class.getResourceAsStream("/dev/drover/rules/templates/" + template),
-            template)) {
-      String content = new String(text.readAllBytes(), StandardCharsets.UTF_8);
-      Files.writeString(file, content.replace("NAME", name), StandardOpenOption.CREATE_NEW);
-    }
   }
 }

@@ -141,7 +141,7 @@ public final class SimulateCommand implements Callable<Integer> {
   @Option(
       names = "--rules",
       paramLabel = "DIR",
-      description = "A directory of rules (default: the built-in rules).")
+      description = "A policy, or a copy of the rules (default: the built-in rules).")
   private @Nullable Path rulesFolder;
 
   @Option(

@@ -8,6 +8,7 @@ import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.InputException;
 import dev.drover.format.PrintableText;
 import dev.drover.rules.RuleCoverage;
+import dev.drover.rules.source.Policy;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
@@ -42,7 +43,7 @@ import picocli.CommandLine.Spec;
     name = "test",
     description = {
       "Run scenario files and Gherkin features.",
-      "Without a path, run the built-in tests."
+      "Without a path, run the tests of the policy, or else the built-in tests."
     },
     footerHeading = "%nExample:%n",
     footer = "  drover test web.feature --rules my-rules")
@@ -56,7 +57,7 @@ public final class TestCommand implements Callable<Integer> {
   @Option(
       names = "--rules",
       paramLabel = "DIR",
-      description = "A directory of rules (default: the built-in rules).")
+      description = "A policy, or a copy of the rules (default: the built-in rules).")
   private @Nullable Path rulesFolder;
 
   @Option(
@@ -93,6 +94,7 @@ public final class TestCommand implements Callable<Integer> {
       printSentences(out);
       return ExitCode.OK.number();
     }
+    useTestsOfPolicy();
     long start = System.nanoTime();
     Path shippedRules = DefaultScheduler.installationFolder().resolve("rules");
     Path rules = rulesFolder == null ? shippedRules : rulesFolder;
@@ -121,6 +123,18 @@ public final class TestCommand implements Callable<Integer> {
     }
     boolean allHold = results.stream().allMatch(TestResult::holds);
     return (allHold ? ExitCode.OK : ExitCode.EXPECTATION_FAILED).number();
+  }
+
+  /** Lets a policy's directory name both its rules and its tests, if the user names only one. */
+  private void useTestsOfPolicy() throws IOException {
+    if (rulesFolder == null && paths.size() == 1 && Policy.isAt(paths.get(0))) {
+      rulesFolder = paths.get(0);
+    } else if (rulesFolder != null
+        && paths.isEmpty()
+        && Policy.isAt(rulesFolder)
+        && TestFiles.existBelow(rulesFolder)) {
+      paths = List.of(rulesFolder);
+    }
   }
 
   private static List<Path> shippedTests() {

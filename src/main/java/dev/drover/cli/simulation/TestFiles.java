@@ -46,6 +46,15 @@ final class TestFiles {
         "a directory with features (`*.feature`) or scenarios (`*.yaml`)");
   }
 
+  /** Returns whether a directory contains a feature or a scenario. */
+  static boolean existBelow(Path folder) throws IOException {
+    try {
+      return !find(List.of(folder)).isEmpty();
+    } catch (InputException noTest) {
+      return false;
+    }
+  }
+
   private static boolean isFeature(Path file) {
     return file.toString().matches("(?i).*\\.feature");
   }

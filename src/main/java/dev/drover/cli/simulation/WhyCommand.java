@@ -76,7 +76,7 @@ public final class WhyCommand implements Callable<Integer> {
   @Option(
       names = "--rules",
       paramLabel = "DIR",
-      description = "A directory of rules for a file (default: the built-in rules).")
+      description = "A policy, or a copy of the rules, for a file (default: the built-in rules).")
   private @Nullable Path rulesFolder;
 
   @Mixin private OutputOption output = new OutputOption();

@@ -550,6 +550,19 @@ public sealed interface OperatorRequest {
     }
   }
 
+  /**
+   * Asks whether all members understand policies. A leader that does not know this command does
+   * not.
+   */
+  record CheckPolicySupport() implements OperatorRequest {
+    public static final String VERB = "policy-support";
+
+    @Override
+    public Encoded encode() {
+      return new Encoded(VERB, NONE);
+    }
+  }
+
   /** Explains why a resource or node is as it is. */
   record ExplainSubject(String subject, boolean isJson) implements OperatorRequest {
     public static final String VERB = "why";

@@ -13,6 +13,7 @@ import dev.drover.daemon.diagnosis.ClusterObservation;
 import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.diagnosis.ReplicationState;
+import dev.drover.daemon.diagnosis.StoredRulesProblems;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.messaging.Messaging;
 import dev.drover.fencing.FencingHistory.FencingHistoryEntry;
@@ -61,6 +62,7 @@ public final class ClusterObserver {
   private final ReplicatedState replicatedState;
   private final NodeConditionCollector conditions;
   private final AutostartCollector autostartCollector;
+  private final StoredRulesProblems storedRulesProblems = new StoredRulesProblems();
 
   /** Creates an observer, which asks the other nodes regularly from now on. */
   public ClusterObserver(CommandDependencies dependencies) {
@@ -114,6 +116,7 @@ public final class ClusterObserver {
     Map<String, NodeCondition> otherConditions = conditions.others();
     Map<String, Set<String>> autostartedServices = autostartCollector.autostartedServices();
     String rulesProblem = dependencies.rules().problem();
+    Map<String, String> storedRules = replicatedState.current().snapshot().rules();
     ReplicationState replication = replication(activeLeader != null);
     return decision -> {
       Map<String, NodeCondition> nodeConditions = new HashMap<>(otherConditions);
@@ -131,7 +134,8 @@ public final class ClusterObserver {
           otherNodes,
           nodeConditions,
           autostartedServices,
-          rulesProblem);
+          rulesProblem,
+          storedRulesProblems.find(storedRules));
     };
   }
 

@@ -81,6 +81,7 @@ final class CommandHandlers {
             replicatedState,
             rules,
             rules.loader(),
+            versions,
             reachableNodes,
             dependencies.messaging().pendingRequests(),
             appender);

@@ -6,6 +6,7 @@ import dev.drover.controller.protocol.CommandArguments;
 import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ApplyRules;
 import dev.drover.controller.protocol.OperatorRequest.ChangeLocation;
+import dev.drover.controller.protocol.OperatorRequest.CheckPolicySupport;
 import dev.drover.controller.protocol.OperatorRequest.CleanUpResource;
 import dev.drover.controller.protocol.OperatorRequest.ConfirmPoweredOff;
 import dev.drover.controller.protocol.OperatorRequest.ExplainSubject;
@@ -151,6 +152,11 @@ final class CommandTable {
     onLeader(SetTicket.VERB, ADMINISTER, SetTicket::read, all -> all.tickets::set);
     onLeader(PreviewRules.VERB, ADMINISTER, PreviewRules::read, all -> all.rulesUpdate::preview);
     onLeader(ApplyRules.VERB, ADMINISTER, ApplyRules::read, all -> all.rulesUpdate::apply);
+    onLeader(
+        CheckPolicySupport.VERB,
+        ADMINISTER,
+        arguments -> new CheckPolicySupport(),
+        all -> all.rulesUpdate::checkPolicySupport);
     onLeader(
         ExportState.VERB, ADMINISTER, arguments -> new ExportState(), all -> all.exporter::export);
     onLeader(

@@ -4,23 +4,27 @@ import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ApplyRules;
+import dev.drover.controller.protocol.OperatorRequest.CheckPolicySupport;
 import dev.drover.controller.protocol.OperatorRequest.PreviewRules;
 import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.membership.ReachableNodes;
+import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.messaging.PendingRequests;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.daemon.rules.NodeLossRehearsal;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.daemon.rules.RulesComparison.RulesChanges;
 import dev.drover.daemon.rules.RulesTrial;
+import dev.drover.rules.source.StoredRules;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -35,10 +39,13 @@ final class RulesUpdateHandler {
   /** The verb by which the leader has a member compile rules; its arguments are the files. */
   static final String CHECK_VERB = "member-check-policy";
 
+  private static final int POLICY_PROTOCOL_VERSION = 2;
+
   private final NodeContext context;
   private final ReplicatedState replicatedState;
   private final ClusterRules rules;
   private final PlannerLoader plannerLoader;
+  private final NodeProtocolVersions protocolVersions;
   private final ReachableNodes reachableNodes;
   private final PendingRequests pendingRequests;
   private final LogEntryAppender logEntryAppender;
@@ -48,6 +55,7 @@ final class RulesUpdateHandler {
       ReplicatedState replicatedState,
       ClusterRules rules,
       PlannerLoader plannerLoader,
+      NodeProtocolVersions protocolVersions,
       ReachableNodes reachableNodes,
       PendingRequests pendingRequests,
       LogEntryAppender logEntryAppender) {
@@ -55,6 +63,7 @@ final class RulesUpdateHandler {
     this.replicatedState = replicatedState;
     this.rules = rules;
     this.plannerLoader = plannerLoader;
+    this.protocolVersions = protocolVersions;
     this.reachableNodes = reachableNodes;
     this.pendingRequests = pendingRequests;
     this.logEntryAppender = logEntryAppender;
@@ -82,8 +91,33 @@ final class RulesUpdateHandler {
         problem -> request.respond().accept(CommandResponse.invalid(problem)));
   }
 
+  /** Responds with a rejection if a member does not understand policies. */
+  void checkPolicySupport(CheckPolicySupport command, LeaderCommandContext request) {
+    request.respond().accept(rejectIfMemberIsOlder().orElse(CommandResponse.ok("")));
+  }
+
+  private Optional<CommandResponse> rejectIfMemberIsOlder() {
+    List<String> older =
+        context.site().members().stream()
+            .map(SiteConfiguration.Member::name)
+            .filter(member -> !protocolVersions.isUnderstoodBy(member, POLICY_PROTOCOL_VERSION))
+            .sorted()
+            .toList();
+    return older.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            CommandResponse.rejected(
+                "`%s` runs an older release, which does not support policies, or has not reported its release yet%nhint: start or upgrade all members first"
+                    .formatted(String.join("`, `", older))));
+  }
+
   /** Changes the rules once every member has compiled them. */
   void apply(ApplyRules command, LeaderCommandContext request) {
+    Optional<CommandResponse> rejection = rejectIfMemberIsOlder();
+    if (new StoredRules(command.files()).isPolicy() && rejection.isPresent()) {
+      request.respond().accept(rejection.get());
+      return;
+    }
     Set<String> reachable = reachableNodes.names();
     Map<Boolean, List<String>> members =
         members().stream().sorted().collect(Collectors.partitioningBy(reachable::contains));

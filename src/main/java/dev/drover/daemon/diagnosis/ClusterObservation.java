@@ -6,6 +6,7 @@ import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.format.report.ClusterStatusData.LinkState;
 import dev.drover.format.report.ClusterStatusData.Votes;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.ClusterState;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param conditions what nodes reported about their machines, by node name
  * @param autostartedServices the services that nodes start at boot by themselves, by node name
  * @param rulesProblem why the cluster's rules are not used; null if they are
+ * @param storedRulesProblems what the cluster's own rules lack in this release
  */
 public record ClusterObservation(
     Instant now,
@@ -42,7 +44,8 @@ public record ClusterObservation(
     List<OtherNode> otherNodes,
     Map<String, NodeCondition> conditions,
     Map<String, Set<String>> autostartedServices,
-    @Nullable String rulesProblem) {
+    @Nullable String rulesProblem,
+    List<ClusterProblem> storedRulesProblems) {
   private static final int MAX_NAMES = 5;
 
   /**

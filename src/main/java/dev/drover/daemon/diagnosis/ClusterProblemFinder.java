@@ -17,7 +17,8 @@ public final class ClusterProblemFinder {
             new NodeProblems(observation).find(),
             new AutostartProblems(observation).find(),
             new ResourceProblems(observation).find(),
-            new LocationProblems(observation).find())
+            new LocationProblems(observation).find(),
+            observation.storedRulesProblems())
         .flatMap(List::stream)
         .sorted(Comparator.comparing(ClusterProblem::severity))
         .toList();

@@ -7,6 +7,7 @@ import dev.drover.daemon.rules.RulesComparison.RulesChanges;
 import dev.drover.format.DurableFiles;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
+import dev.drover.rules.source.StoredRules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -196,7 +197,7 @@ public final class PlannerLoader {
       try {
         Path folder = Files.createTempDirectory("drover-rules");
         try {
-          write(folder, files);
+          write(folder, new StoredRules(files).toFiles());
           return loadFolder(folder, load);
         } finally {
           DurableFiles.deleteWithoutSync(folder);

@@ -43,6 +43,11 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
         .map(manifest -> new Policy(manifest, RuleFolder.readFiles(folder)));
   }
 
+  /** Returns whether a path is the directory of a policy. */
+  public static boolean isAt(Path folder) {
+    return PolicyManifest.read(folder.resolve(PolicyManifest.FILE_NAME)).isPresent();
+  }
+
   /**
    * Returns the rules that decide: the policy's own, and the built-in ones that its manifest does
    * not name. Every rule keeps its line.
@@ -68,7 +73,10 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
     for (RuleFile file : ownRules.files()) {
       String text =
           file.withEditedRules(
-                  rule -> activeNames.contains(rule.name()) ? renamed(rule) : rule.text())
+                  rule ->
+                      activeNames.contains(rule.name())
+                          ? rule.textWithName(rule.name() + NAME_SUFFIX)
+                          : rule.text())
               .text();
       files.add(new RuleFile(file.stage(), FILE_PREFIX + file.name(), file.displayPath(), text));
     }
@@ -95,7 +103,7 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
             manifest.problemAt(
                 entry,
                 "a rule that the policy replaces by one of the same name",
-                "copy the output of `drover rules show %s` to a file of the policy, or list the name under `disable`"
+                "copy the rule that `drover rules show %s` prints to a file of the policy, or list the name under `disable`"
                     .formatted(ShellCommand.quote(name))));
       } else {
         changes.put(name, entry.change());
@@ -147,11 +155,5 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
               "to replace the built-in rule, list its name under `replace` in `%s`; otherwise rename your rule"
                   .formatted(PolicyManifest.FILE_NAME)));
     }
-  }
-
-  /** Returns the text of a rule with another name, so that the built-in rule runs as well. */
-  private static String renamed(RuleDescription rule) {
-    int end = rule.text().indexOf(rule.name(), "rule".length()) + rule.name().length();
-    return rule.text().substring(0, end) + NAME_SUFFIX + rule.text().substring(end);
   }
 }

@@ -32,17 +32,25 @@ public record PolicyManifest(
   private static final Pattern KEY_OF_OTHER_FILES =
       Pattern.compile("(?m)^(scenario|steps|cluster|nodes|resources) *:");
 
+  private static final Pattern OWN_KEY = Pattern.compile("(?m)^(disable|replace) *:");
   private static final Pattern LINE_WITHOUT_CONTENT = Pattern.compile("\\s*(---\\s*)?(#.*)?");
 
   /** What a policy does with a built-in rule. */
   public enum Change {
-    DISABLE("disable"),
-    REPLACE("replace");
+    DISABLE("disable", "disabled", "The names of built-in rules that are not used."),
+    REPLACE(
+        "replace",
+        "replaced",
+        "The names of built-in rules that are replaced by your rule of the same name.");
 
     private final String key;
+    private final String participle;
+    private final String comment;
 
-    Change(String key) {
+    Change(String key, String participle, String comment) {
       this.key = key;
+      this.participle = participle;
+      this.comment = comment;
     }
 
     /** Returns the key of the list in the manifest. */
@@ -57,6 +65,14 @@ public record PolicyManifest(
    * @param rule its name as it is written, which may be that of an earlier release
    */
   public record Entry(Change change, String rule, @Nullable String reason, TextPosition position) {
+    /** Describes the entry on one line, such as {@code disabled: NAME (REASON)}. */
+    public String describe() {
+      return change.participle
+          + ": "
+          + rule
+          + (reason == null ? "" : " (" + reason.strip().replaceAll("\\s+", " ") + ")");
+    }
+
     public String currentName() {
       return FormerRuleNames.currentName(rule);
     }
@@ -73,7 +89,7 @@ public record PolicyManifest(
     }
     try {
       String text = YamlTreeReader.load(file, new ProblemCollector(file.toString()));
-      return KEY_OF_OTHER_FILES.matcher(text).find()
+      return KEY_OF_OTHER_FILES.matcher(text).find() && !OWN_KEY.matcher(text).find()
           ? Optional.empty()
           : Optional.of(parse(text, file.toString()));
     } catch (InputException unreadable) {
@@ -94,6 +110,26 @@ public record PolicyManifest(
     }
     return new PolicyManifest(
         displayPath, text, List.copyOf(entries), toRuleProblems(problems.problems()));
+  }
+
+  /** Returns the text of a manifest, with comments that explain it. */
+  public static String write(List<Entry> entries) {
+    StringBuilder text =
+        new StringBuilder(
+            "# The rules in this directory extend the built-in rules, which `drover rules` lists.\n");
+    for (Change change : Change.values()) {
+      text.append("\n# ").append(change.comment).append('\n').append(change.key).append(":\n");
+      for (Entry entry : entries.stream().filter(each -> each.change() == change).toList()) {
+        text.append("  - rule: ")
+            .append(YamlNodes.toLine(YamlNodes.text(entry.rule())))
+            .append('\n');
+        String reason = entry.reason();
+        if (reason != null) {
+          text.append("    reason: ").append(YamlNodes.toLine(YamlNodes.text(reason))).append('\n');
+        }
+      }
+    }
+    return text.toString();
   }
 
   /** Creates a problem at an entry. */

@@ -114,5 +114,11 @@ public record RuleCatalogue(List<String> stages, List<RuleDescription> rules) {
     public String currentName() {
       return FormerRuleNames.currentName(name);
     }
+
+    /** Returns the text of the rule with another name. */
+    public String textWithName(String newName) {
+      int start = text.indexOf(name, "rule".length());
+      return text.substring(0, start) + newName + text.substring(start + name.length());
+    }
   }
 }

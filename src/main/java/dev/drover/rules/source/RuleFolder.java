@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -113,6 +115,13 @@ public record RuleFolder(Path path, List<RuleFile> files) {
     return new RuleFolder(folder, List.copyOf(files));
   }
 
+  /** Returns the text of each file by its name, in a new map. */
+  public Map<String, String> textsByName() {
+    Map<String, String> texts = new TreeMap<>();
+    files.forEach(file -> texts.put(file.name(), file.text()));
+    return texts;
+  }
+
   /** Returns whether each stage of a decision has rules. */
   public boolean hasAllStages() {
     return stages().containsAll(StageNames.ALL);
@@ -137,7 +146,7 @@ public record RuleFolder(Path path, List<RuleFile> files) {
     return hash(salt, files);
   }
 
-  private static String hash(String salt, List<RuleFile> files) {
+  static String hash(String salt, List<RuleFile> files) {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
       digest.update(salt.getBytes(StandardCharsets.UTF_8));
@@ -259,7 +268,7 @@ public record RuleFolder(Path path, List<RuleFile> files) {
     }
 
     /** Returns this file with the text that a function returns for each rule. */
-    RuleFile withEditedRules(Function<RuleDescription, String> edit) {
+    public RuleFile withEditedRules(Function<RuleDescription, String> edit) {
       return new RuleFile(stage, name, displayPath, RuleCatalogue.editRules(this, edit));
     }
 

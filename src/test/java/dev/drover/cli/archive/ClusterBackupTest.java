@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.format.InputException;
+import dev.drover.rules.source.StoredRules;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +53,17 @@ class ClusterBackupTest {
   }
 
   @Test
+  void policyKeepsItsManifestInFormatThatOlderReleasesReject() throws Exception {
+    StoredRules policy = StoredRules.ofFiles(Map.of("policy.yaml", "disable:\n"));
+    ClusterBackup backup =
+        new ClusterBackup(BACKUP.configuration(), List.of(), policy.entries(), List.of());
+    Map<String, String> files = backup.toFiles("ring", TIME);
+    assertEquals("disable:\n", files.get("rules/policy.yaml"));
+    assertTrue(files.get("about.yaml").contains("format: 3"));
+    assertEquals(backup, ClusterBackup.parse(files, "b"));
+  }
+
+  @Test
   void peopleCanReadTheChanges() {
     assertTrue(
         BACKUP
@@ -76,7 +88,7 @@ class ClusterBackupTest {
     Map<String, String> files = new HashMap<>(BACKUP.toFiles("ring", TIME));
     files.put("changes.yaml", "- {kind: NONSENSE, name: x}\n");
     assertProblem("b/changes.yaml:1:3: found", () -> ClusterBackup.parse(files, "b"));
-    files.put("about.yaml", "format: 3\n");
+    files.put("about.yaml", "format: 4\n");
     assertProblem("a newer Drover wrote this backup", () -> ClusterBackup.parse(files, "b"));
   }
 

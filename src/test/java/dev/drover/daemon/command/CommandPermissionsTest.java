@@ -37,6 +37,7 @@ class CommandPermissionsTest {
       operate: config-plan config-plan-without config-apply config-apply-states amend amend-for
       operate: locate clear cleanup attribute-set fence-test
       administer: fence-confirm node-stop ticket-set policy-plan policy-apply state-export agent
+      administer: policy-support
       """;
 
   @Test

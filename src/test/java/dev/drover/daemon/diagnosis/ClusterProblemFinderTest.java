@@ -188,7 +188,8 @@ class ClusterProblemFinderTest {
             others.values().stream().sorted((a, b) -> a.name().compareTo(b.name())).toList(),
             conditions,
             autostartedServices,
-            rulesProblem);
+            rulesProblem,
+            List.of());
     return ClusterProblemFinder.find(observation).stream()
         .map(
             problem ->

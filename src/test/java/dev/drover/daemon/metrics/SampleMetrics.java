@@ -177,7 +177,8 @@ final class SampleMetrics implements AutoCloseable {
                                     new LinkState("h4:7800", false, NOW)))),
                         Map.of(),
                         Map.of(),
-                        null))));
+                        null,
+                        List.of()))));
   }
 
   /** Returns the metrics of a daemon that hangs. */

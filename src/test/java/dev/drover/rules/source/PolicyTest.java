@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,6 +123,30 @@ class PolicyTest {
     write("policy.yaml", "scenario: policy\nsteps: []\n");
     write("4-place/mine.drl", rule("Mine"));
     assertThat(RuleFolder.read(folder).files()).hasSize(1);
+  }
+
+  @Test
+  void storedPolicyIsNoWholeCopyForReaderWithoutPolicies() throws IOException {
+    Map<String, String> files = Map.of("policy.yaml", "disable:", "4-place/mine.drl", rule("Mine"));
+    StoredRules stored = StoredRules.ofFiles(files);
+    assertThat(stored.toFiles()).isEqualTo(files);
+    for (Map.Entry<String, String> entry : stored.entries().entrySet()) {
+      write(entry.getKey(), entry.getValue());
+    }
+    assertRejected("policy-needs-a-newer-release.drl");
+  }
+
+  @Test
+  void correctionsOfSafetyRulesNameReleases() {
+    List<String> versions =
+        ReleaseHistory.endingWith(BUILT_IN_RULES.rules()).releases().stream()
+            .map(Release::version)
+            .toList();
+    assertThat(
+            BUILT_IN_RULES.rules().stream()
+                .flatMap(rule -> SafetyRules.correctedAfter(rule).stream()))
+        .isNotEmpty()
+        .isSubsetOf(versions);
   }
 
   private void assertRejected(String... parts) {

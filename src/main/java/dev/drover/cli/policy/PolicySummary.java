@@ -1,0 +1,59 @@
+package dev.drover.cli.policy;
+
+import dev.drover.format.PrintableText;
+import dev.drover.rules.source.BuiltInRules;
+import dev.drover.rules.source.InvalidRulesException;
+import dev.drover.rules.source.Policy;
+import dev.drover.rules.source.PolicyManifest.Entry;
+import dev.drover.rules.source.RuleCatalogue;
+import dev.drover.rules.source.RuleCatalogue.RuleDescription;
+import dev.drover.rules.source.RuleFolder;
+import dev.drover.rules.source.StoredRules;
+import dev.drover.rules.upgrade.CopyConversion;
+import java.util.List;
+import java.util.Optional;
+
+/** Describes how a user's rules differ from the built-in ones. */
+final class PolicySummary {
+  private PolicySummary() {}
+
+  /** Describes the rules that a cluster has stored. */
+  static String of(StoredRules rules) {
+    if (rules.isBuiltIn()) {
+      return "The cluster uses the built-in rules.";
+    }
+    Optional<Policy> policy = rules.policy();
+    if (policy.isPresent()) {
+      return "The cluster uses a policy, which extends the built-in rules:\n" + of(policy.get());
+    }
+    RuleFolder builtIn = BuiltInRules.read();
+    try {
+      CopyConversion.Result copy = CopyConversion.convert(rules.ruleFiles(), builtIn);
+      return "The cluster uses a copy of the rules of %s, which does not follow upgrades:\n%sTo convert it to a policy: drover policy upgrade"
+          .formatted(copy.origin(), of(copy.entries(), copy.added()));
+    } catch (InvalidRulesException noCopy) {
+      return "The cluster uses %s in place of the built-in rules."
+          .formatted(RulesCommand.describeCount(RuleCatalogue.of(rules.ruleFiles()).rules()));
+    }
+  }
+
+  /** Returns a line for each rule that a policy adds, replaces or disables. */
+  static String of(Policy policy) {
+    List<Entry> entries = policy.manifest().entries();
+    List<String> named = entries.stream().map(Entry::currentName).toList();
+    return of(
+        entries,
+        RuleCatalogue.of(policy.ownRules()).rules().stream()
+            .filter(rule -> !named.contains(rule.currentName()))
+            .map(RuleDescription::name)
+            .toList());
+  }
+
+  /** Returns a line for each entry of a manifest, and each added rule. */
+  static String of(List<Entry> entries, List<String> added) {
+    StringBuilder text = new StringBuilder();
+    added.forEach(name -> text.append("  added: ").append(name).append('\n'));
+    entries.forEach(entry -> text.append("  ").append(entry.describe()).append('\n'));
+    return text.isEmpty() ? "  no changes\n" : PrintableText.of(text.toString());
+  }
+}

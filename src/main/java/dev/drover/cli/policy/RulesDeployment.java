@@ -1,0 +1,67 @@
+package dev.drover.cli.policy;
+
+import dev.drover.cli.common.CommandSender;
+import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.PolicySupport;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest.ApplyRules;
+import dev.drover.controller.protocol.OperatorRequest.PreviewRules;
+import dev.drover.rules.source.StoredRules;
+import java.io.IOException;
+import picocli.CommandLine.Option;
+
+/** Previews and applies rules in a running cluster, as the options of a command say. */
+final class RulesDeployment {
+  /** Applies the rules whatever other changes came first. */
+  static final long ANY_INDEX = -1;
+
+  @Option(
+      names = "--skip-missing",
+      description =
+          "Continue without unreachable members. A member that rejects the rules later keeps its current rules.")
+  private boolean skipsMissing;
+
+  @Option(names = "--dry-run", description = "Only print what would change.")
+  private boolean isDryRun;
+
+  @Option(
+      names = "--force",
+      description = "Apply the rules even if services stop or fencing changes.")
+  private boolean isForced;
+
+  boolean isDryRun() {
+    return isDryRun;
+  }
+
+  /**
+   * Prints which decisions the rules change, and applies them unless that is harmful.
+   *
+   * @param expectedIndex the index of the rules that are to be replaced, or {@link #ANY_INDEX}
+   * @param printWarnings runs once the cluster has accepted the preview
+   * @return the exit code
+   */
+  int run(CommandSender sender, StoredRules rules, long expectedIndex, Runnable printWarnings)
+      throws IOException {
+    PolicySupport.require(rules, sender);
+    int previewExitCode = preview(sender, rules);
+    if (previewExitCode != ExitCode.OK.number() && (isDryRun || !isForced)) {
+      return previewExitCode;
+    }
+    printWarnings.run();
+    if (isDryRun) {
+      return ExitCode.OK.number();
+    }
+    ApplyRules request = new ApplyRules(rules.entries(), expectedIndex, skipsMissing);
+    long index = CommandSender.requireCommitted(sender.send(request)).index();
+    String members = skipsMissing ? "all reachable members" : "all members";
+    return sender.print(members + " use these rules as of index " + index);
+  }
+
+  /** Prints which decisions the rules change, unless the leader is too old to know. */
+  private int preview(CommandSender sender, StoredRules rules) throws IOException {
+    CommandResponse response = sender.send(new PreviewRules(rules.entries(), isForced || isDryRun));
+    return response.result().isUnknownCommand() && !isDryRun
+        ? ExitCode.OK.number()
+        : sender.print(response);
+  }
+}

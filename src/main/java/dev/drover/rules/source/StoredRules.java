@@ -1,0 +1,73 @@
+package dev.drover.rules.source;
+
+import dev.drover.rules.source.RuleFolder.RuleFile;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Holds rules as a cluster sends and stores them.
+ *
+ * @param entries text by path; empty for the built-in rules
+ */
+public record StoredRules(Map<String, String> entries) {
+  /**
+   * The path of a policy's manifest. Releases before policies ignore a YAML file, and would take
+   * the policy for a whole copy. They reject a rule file outside a stage, and use their built-in
+   * rules.
+   */
+  private static final String MANIFEST_KEY = "policy-needs-a-newer-release.drl";
+
+  /** Creates the stored form of a directory's files. */
+  public static StoredRules ofFiles(Map<String, String> files) {
+    return new StoredRules(withKey(files, PolicyManifest.FILE_NAME, MANIFEST_KEY));
+  }
+
+  public static StoredRules of(Policy policy) {
+    Map<String, String> entries = policy.ownRules().textsByName();
+    entries.put(MANIFEST_KEY, policy.manifest().text());
+    return new StoredRules(entries);
+  }
+
+  /** Returns the files of the directory that these rules came from. */
+  public Map<String, String> toFiles() {
+    return withKey(entries, MANIFEST_KEY, PolicyManifest.FILE_NAME);
+  }
+
+  public boolean isBuiltIn() {
+    return entries.isEmpty();
+  }
+
+  public boolean isPolicy() {
+    return entries.containsKey(MANIFEST_KEY);
+  }
+
+  /** Returns the policy; empty for a whole copy and for the built-in rules. */
+  public Optional<Policy> policy() {
+    return Optional.ofNullable(entries.get(MANIFEST_KEY))
+        .map(text -> new Policy(PolicyManifest.parse(text, PolicyManifest.FILE_NAME), ruleFiles()));
+  }
+
+  /** Returns the stored rule files, without the built-in ones. */
+  public RuleFolder ruleFiles() {
+    return new RuleFolder(
+        Path.of(""),
+        new TreeMap<>(entries)
+            .entrySet().stream()
+                .filter(entry -> !entry.getKey().equals(MANIFEST_KEY))
+                // Hidden files are stored, but never loaded.
+                .filter(entry -> !entry.getKey().matches("(.*/)?\\.[^/]*"))
+                .map(entry -> RuleFile.of(entry.getKey(), entry.getKey(), entry.getValue()))
+                .toList());
+  }
+
+  private static Map<String, String> withKey(Map<String, String> files, String from, String to) {
+    Map<String, String> renamed = new TreeMap<>(files);
+    String manifest = renamed.remove(from);
+    if (manifest != null) {
+      renamed.put(to, manifest);
+    }
+    return renamed;
+  }
+}

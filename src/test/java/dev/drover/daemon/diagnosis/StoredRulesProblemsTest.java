@@ -1,0 +1,61 @@
+package dev.drover.daemon.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.model.status.ClusterProblem;
+import dev.drover.rules.source.BuiltInRules;
+import dev.drover.rules.source.StoredRules;
+import dev.drover.rules.upgrade.FirstReleaseCopy;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The status warns of stored rules that do not fit this release. */
+class StoredRulesProblemsTest {
+  private static final String LEFT_RUNNING =
+      "A resource left running on a node that cannot be fenced is not started or moved elsewhere";
+  private static final String CORRECTED =
+      "A resource that requires no fencing counts as stopped even before its node has been fenced";
+
+  private final StoredRulesProblems problems = new StoredRulesProblems();
+
+  @Test
+  void namesSafetyRulesThatOldCopyLacks() {
+    assertThat(problems.find(new FirstReleaseCopy().files()))
+        .singleElement()
+        .satisfies(
+            problem -> {
+              assertThat(problem.severity()).isEqualTo(ClusterProblem.Severity.WARNING);
+              assertThat(problem.command()).isEqualTo("drover policy upgrade");
+              assertThat(problem.sentence())
+                  .containsSubsequence("Missing:", LEFT_RUNNING, "Corrected since:", CORRECTED)
+                  .doesNotContain("A failed stop has the node fenced");
+            });
+    assertThat(problems.find(Map.of())).isEmpty();
+  }
+
+  @Test
+  void acceptsCurrentCopyWithEditedSafetyRule() {
+    Map<String, String> files = BuiltInRules.read().textsByName();
+    files.computeIfPresent(
+        "6-order/fencing.drl", (name, text) -> text.replace("\nthen", "\n  Resource()\nthen"));
+    assertThat(problems.find(files)).isEmpty();
+  }
+
+  @Test
+  void acceptsPolicyThatDisablesSafetyRule() {
+    assertThat(problems.find(policy("disable:\n  - " + LEFT_RUNNING))).isEmpty();
+  }
+
+  @Test
+  void namesRuleThatNoLongerExists() {
+    assertThat(problems.find(policy("disable:\n  - A rule of the past")))
+        .singleElement()
+        .extracting(ClusterProblem::sentence)
+        .asString()
+        .contains("policy.yaml:2:5: found `A rule of the past`");
+  }
+
+  private static Map<String, String> policy(String manifest) {
+    return StoredRules.ofFiles(Map.of("policy.yaml", manifest)).entries();
+  }
+}

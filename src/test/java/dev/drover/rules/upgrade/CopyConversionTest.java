@@ -1,0 +1,120 @@
+package dev.drover.rules.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.drover.rules.compiler.CurrentFactNames;
+import dev.drover.rules.source.BuiltInRules;
+import dev.drover.rules.source.InvalidRulesException;
+import dev.drover.rules.source.PolicyManifest.Entry;
+import dev.drover.rules.source.Release;
+import dev.drover.rules.source.ReleaseHistory;
+import dev.drover.rules.source.RuleCatalogue;
+import dev.drover.rules.source.RuleCatalogue.RuleDescription;
+import dev.drover.rules.source.RuleFolder;
+import dev.drover.rules.source.StoredRules;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** A whole copy becomes a policy with exactly the user's edits. */
+class CopyConversionTest {
+  private static final RuleFolder BUILT_IN = BuiltInRules.read();
+  private static final String STICKY = "An instance of a clone is a little sticky";
+
+  @Test
+  void uneditedCopiesBecomeEmptyPolicies() {
+    RuleFolder reformatted =
+        new FirstReleaseCopy()
+            .edit("3-score/stickiness.drl", "then\n  ", "  // why not\nthen ")
+            .rules();
+    // If the second copy fails, run src/test/releases/fingerprint-rules.
+    for (RuleFolder copy : List.of(reformatted, CurrentFactNames.applyTo(reformatted), BUILT_IN)) {
+      CopyConversion.Result result = CopyConversion.convert(copy, BUILT_IN);
+      assertThat(result.origin()).isEqualTo(copy == BUILT_IN ? "this release" : "0.1.0");
+      assertThat(result.files()).containsOnlyKeys("policy.yaml");
+      assertThat(result.entries()).isEmpty();
+    }
+  }
+
+  @Test
+  void keepsEditedDeletedAndAddedRules() {
+    FirstReleaseCopy copy =
+        new FirstReleaseCopy()
+            .edit("3-score/stickiness.drl", "Stickiness($id, 1)", "Stickiness($id, 7)")
+            .edit("5-act/probes.drl", "import dev", "import java.time.Duration;\nimport dev");
+    copy.files().remove("7-execute/looking-again.drl");
+    copy.files().put("1-assess/facts.drl", "declare Slow\n  node : String\nend\n");
+    copy.files()
+        .put(
+            "7-execute/own.drl",
+            "// Mine.\n\nrule \"Often\"\nwhen\n  Option()\nthen\n"
+                + "  insertLogical(new LookAgain(Duration.ofMinutes(1).toMillis()));\nend\n");
+
+    CopyConversion.Result result = copy.convert();
+
+    assertThat(result.added()).containsExactly("Often");
+    assertThat(result.entries())
+        .extracting(Entry::describe)
+        .satisfiesExactly(
+            edited -> assertThat(edited).startsWith("replaced: ").contains("clone"),
+            deleted ->
+                assertThat(deleted)
+                    .startsWith(
+                        "disabled: The cluster decides again after cluster-recheck-interval"));
+    assertThat(result.files())
+        .containsOnlyKeys(
+            "policy.yaml", "1-assess/facts.drl", "3-score/stickiness.drl", "7-execute/own.drl");
+    assertThat(result.files().get("3-score/stickiness.drl"))
+        .contains("Stickiness($id, 7)", "import dev.drover.model.Score;")
+        .containsOnlyOnce("\nrule ")
+        .doesNotContain(STICKY);
+    assertThat(result.files().get("7-execute/own.drl"))
+        .startsWith("// Mine.\n\nimport java.time.Duration;\nrule")
+        .doesNotContain("LookAgain");
+    assertThat(result.changedSince()).isEmpty();
+    assertIsValidPolicy(result);
+  }
+
+  @Test
+  void editOfRuleThatWasMergedKeepsBothParts() {
+    String merged = "A clone's instance limits follow from its options and its agents";
+    CopyConversion.Result result =
+        new FirstReleaseCopy()
+            .edit("1-assess/clones.drl", "count(\"promoted-max\", 1)", "count(\"promoted-max\", 2)")
+            .convert();
+    assertThat(RuleCatalogue.of(StoredRules.ofFiles(result.files()).ruleFiles()).rules())
+        .extracting(RuleDescription::name)
+        .hasSize(2)
+        .contains(merged);
+    assertThat(result.changedSince()).containsExactly(merged);
+    assertIsValidPolicy(result);
+  }
+
+  @Test
+  void rejectsRulesThatAreNoCopy() {
+    RuleFolder few =
+        new StoredRules(Map.of("3-score/own.drl", "rule \"Mine\"\nwhen\nthen\nend")).ruleFiles();
+    assertThatThrownBy(() -> CopyConversion.convert(few, BUILT_IN))
+        .isInstanceOf(InvalidRulesException.class)
+        .hasMessageContaining("create an empty file `policy.yaml`");
+  }
+
+  /** A renamed rule needs a line in former-rule-names.tsv, and a removed one a successor. */
+  @Test
+  void everyReleasedRuleIsBuiltInOrHasSuccessor() {
+    List<RuleDescription> builtIn = RuleCatalogue.of(BUILT_IN).rules();
+    ReleaseHistory history = ReleaseHistory.endingWith(builtIn);
+    for (Release release : history.releases()) {
+      assertThat(builtIn.stream().map(RuleDescription::name))
+          .containsAll(release.fingerprints().keySet().stream().map(history::successorOf).toList());
+    }
+  }
+
+  private static void assertIsValidPolicy(CopyConversion.Result result) {
+    List<Object> problems = new ArrayList<>();
+    StoredRules.ofFiles(result.files()).policy().orElseThrow().extend(BUILT_IN, problems::add);
+    assertThat(problems).isEmpty();
+  }
+}

@@ -1,0 +1,35 @@
+package dev.drover.rules.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.rules.source.BuiltInRules;
+import dev.drover.rules.source.RuleFolder;
+import dev.drover.rules.source.StoredRules;
+import java.nio.file.Path;
+import java.util.Map;
+
+/** A copy of the rules of release 0.1.0, which a test edits as a user would. */
+public final class FirstReleaseCopy {
+  public static final Path FOLDER = Path.of("src/test/resources/formats/rules-1");
+  private static final RuleFolder RELEASED = RuleFolder.read(FOLDER);
+
+  private final Map<String, String> files = RELEASED.textsByName();
+
+  public FirstReleaseCopy edit(String file, String text, String replacement) {
+    assertThat(files.get(file)).contains(text);
+    files.put(file, files.get(file).replace(text, replacement));
+    return this;
+  }
+
+  public Map<String, String> files() {
+    return files;
+  }
+
+  public RuleFolder rules() {
+    return new StoredRules(files).ruleFiles();
+  }
+
+  public CopyConversion.Result convert() {
+    return CopyConversion.convert(rules(), BuiltInRules.read());
+  }
+}

@@ -1,0 +1,64 @@
+package dev.drover.rules.upgrade;
+
+import dev.drover.rules.compiler.CurrentFactNames;
+import dev.drover.rules.source.Release;
+import dev.drover.rules.source.RuleCatalogue;
+import dev.drover.rules.source.RuleCatalogue.RuleDescription;
+import dev.drover.rules.source.RuleFolder;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Prints {@code released-rules.tsv}; {@code src/test/releases/fingerprint-rules} runs it. */
+public final class ReleaseTableWriter {
+  /** For each released rule that is no longer built in, the rule that took over its work. */
+  private static final Map<String, String> SUCCESSORS =
+      Map.of(
+          "A promotable clone has promoted-max promoted instances, promoted-node-max of them on a node",
+          "A clone's instance limits follow from its options and its agents",
+          "A group's members need not share a node where its collocated option is off",
+          "The members of a group share a node unless its collocated option is off",
+          "A start under way counts as active",
+          "A resource that is starting counts as active, and its earlier failures as recovered",
+          "A promotion under way counts as promoted",
+          "A resource that is being promoted counts as promoted, and its earlier failures as recovered");
+
+  private ReleaseTableWriter() {}
+
+  /**
+   * Prints the table.
+   *
+   * @param folders the rules of each release, oldest first, in directories named after the version
+   */
+  public static void main(String[] folders) {
+    List<Path> releases = Stream.of(folders).map(Path::of).toList();
+    Map<String, Map<Path, Set<String>>> rows = new TreeMap<>();
+    for (Path release : releases) {
+      RuleFolder rules = RuleFolder.read(release);
+      for (RuleFolder variant : List.of(rules, CurrentFactNames.applyTo(rules))) {
+        for (RuleDescription rule : RuleCatalogue.of(variant).rules()) {
+          rows.computeIfAbsent(rule.currentName(), name -> new TreeMap<>())
+              .computeIfAbsent(release, path -> new LinkedHashSet<>())
+              .add(Release.fingerprint(rule));
+        }
+      }
+    }
+    printRow("rule", "successor", releases.stream().map(path -> path.getFileName().toString()));
+    rows.forEach(
+        (name, fingerprints) ->
+            printRow(
+                name,
+                SUCCESSORS.getOrDefault(name, ""),
+                releases.stream()
+                    .map(each -> String.join(",", fingerprints.getOrDefault(each, Set.of())))));
+  }
+
+  private static void printRow(String name, String successor, Stream<String> releases) {
+    System.out.println(name + "\t" + successor + "\t" + releases.collect(Collectors.joining("\t")));
+  }
+}
