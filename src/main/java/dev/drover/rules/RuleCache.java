@@ -1,7 +1,10 @@
 package dev.drover.rules;
 
 import dev.drover.rules.compiler.CompiledRules;
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -11,24 +14,35 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches compiled rules on disk by the hash of their text, so that edited rules are compiled once.
+ * Caches compiled rules on disk, so that an edited rule is compiled once. An entry holds the result
+ * of one compilation, and the entries that were not used for the longest time are deleted.
  *
  * <p>Cached classes run as code. The cache therefore ignores a directory or file that another user
  * owns or can write. If it cannot write, the rules are compiled again next time.
  */
 final class RuleCache {
-  static final int MAX_ENTRIES = 16;
+  static final int MAX_ENTRIES = 128;
+  private static final long MAX_BYTES = 64 << 20;
+
+  /** After this time, a temporary file is the remainder of a process that was killed. */
+  private static final Duration MAX_WRITE_TIME = Duration.ofHours(1);
 
   private static final Set<PosixFilePermission> WRITABLE_BY_OTHERS =
       Set.of(PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_WRITE);
   private static final String FILE_SUFFIX = ".rules";
+  private static final String TEMPORARY_SUFFIX = ".part";
 
   private final Path folder;
   private final String owner;
@@ -57,6 +71,31 @@ final class RuleCache {
         : null;
   }
 
+  /** Finds entries that contain parts with these keys, as far as there are any. */
+  List<CompiledRules> findAll(Set<String> keys) {
+    Set<String> missing = new HashSet<>(keys);
+    List<CompiledRules> found = new ArrayList<>();
+    for (Path file : listNewestFirst(FILE_SUFFIX)) {
+      if (!missing.isEmpty() && containsAny(file, missing)) {
+        String name = file.getFileName().toString();
+        CompiledRules entry = find(name.substring(0, name.length() - FILE_SUFFIX.length()));
+        if (entry != null) {
+          found.add(entry);
+          missing.removeAll(entry.ruleNames().keySet());
+        }
+      }
+    }
+    return found;
+  }
+
+  private static boolean containsAny(Path file, Set<String> keys) {
+    try (InputStream bytes = new BufferedInputStream(Files.newInputStream(file))) {
+      return CompiledRules.readKeys(bytes).stream().anyMatch(keys::contains);
+    } catch (IOException deletedOrDamaged) {
+      return false;
+    }
+  }
+
   /** Finds the rules with a hash; null if they are missing, damaged or not safe to run. */
   @Nullable CompiledRules find(String hash) {
     Path file = folder.resolve(hash + FILE_SUFFIX);
@@ -65,7 +104,7 @@ final class RuleCache {
         return null;
       }
       CompiledRules found = CompiledRules.fromBytes(Files.readAllBytes(file));
-      Files.setLastModifiedTime(file, FileTime.from(java.time.Instant.now()));
+      Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
       return found;
     } catch (IOException unreadable) {
       return null;
@@ -81,7 +120,7 @@ final class RuleCache {
       if (!isOwnedAndPrivate(folder)) {
         return;
       }
-      Path temporaryFile = Files.createTempFile(folder, hash, ".part");
+      Path temporaryFile = Files.createTempFile(folder, hash, TEMPORARY_SUFFIX);
       try {
         Files.write(temporaryFile, rules.toBytes());
         Files.move(
@@ -115,16 +154,32 @@ final class RuleCache {
   }
 
   private void deleteOldest() throws IOException {
-    try (Stream<Path> found = Files.list(folder)) {
-      List<Path> newestFirst =
-          found
-              .filter(file -> file.toString().endsWith(FILE_SUFFIX))
-              .sorted(Comparator.comparing(RuleCache::lastUsed).reversed())
-              .toList();
-      for (Path old :
-          newestFirst.subList(Math.min(MAX_ENTRIES, newestFirst.size()), newestFirst.size())) {
-        Files.deleteIfExists(old);
+    List<Path> entries = listNewestFirst(FILE_SUFFIX);
+    long bytes = 0;
+    for (int i = 0; i < entries.size(); i++) {
+      bytes += entries.get(i).toFile().length();
+      if (i >= MAX_ENTRIES || (i > 0 && bytes > MAX_BYTES)) {
+        Files.deleteIfExists(entries.get(i));
       }
+    }
+    for (Path file : listNewestFirst(TEMPORARY_SUFFIX)) {
+      if (lastUsed(file).toInstant().plus(MAX_WRITE_TIME).isBefore(Instant.now())) {
+        Files.deleteIfExists(file);
+      }
+    }
+  }
+
+  /** Reads each time once, because other processes may change it during the sort. */
+  private List<Path> listNewestFirst(String suffix) {
+    try (Stream<Path> found = Files.list(folder)) {
+      return found
+          .filter(file -> file.toString().endsWith(suffix) && Files.isRegularFile(file))
+          .map(file -> Map.entry(file, lastUsed(file)))
+          .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+          .map(Map.Entry::getKey)
+          .toList();
+    } catch (IOException | UncheckedIOException missing) {
+      return List.of();
     }
   }
 

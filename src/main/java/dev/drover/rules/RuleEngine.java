@@ -1,8 +1,9 @@
 package dev.drover.rules;
 
 import dev.drover.rules.RulePrecompiler.PrecompiledRules;
-import dev.drover.rules.compiler.CompiledRules;
 import dev.drover.rules.compiler.RuleCompiler;
+import dev.drover.rules.compiler.RuleCompiler.Strictness;
+import dev.drover.rules.compiler.RuleParts;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleCatalogue;
@@ -11,10 +12,8 @@ import dev.drover.rules.source.RuleFolder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.kie.api.KieBase;
 import org.kie.api.runtime.KieSession;
@@ -26,9 +25,7 @@ import org.kie.api.runtime.KieSessionsPool;
  */
 public final class RuleEngine {
   private static final int SESSIONS_BEFORE_POOL = 4;
-
-  /** Allows one compilation at a time. A second caller then finds the same rules in the cache. */
-  private static final Lock COMPILE_LOCK = new ReentrantLock();
+  private static final int WARM_UP_PARTS = 12;
 
   private final RuleModels models;
   private final @Nullable RuleCoverage coverage;
@@ -85,36 +82,12 @@ public final class RuleEngine {
       Path rulesDir, @Nullable RuleCache cache, @Nullable RuleCoverage coverage) {
     RuleFolder folder = RuleFolder.read(rulesDir);
     PrecompiledRules packaged = PrecompiledRules.find();
-    if (packaged == null) {
-      return fromCompiledRules(RuleCompiler.compile(folder), null, folder, coverage);
-    }
-    if (packaged.rulesHash().equals(folder.hash(packaged.compatibilityHash()))) {
+    if (packaged != null
+        && packaged.rulesHash().equals(folder.hash(packaged.compatibilityHash()))) {
       return forDecisions(RuleModels.precompiled(packaged), coverage, folder, List.of(), true);
     }
-    CompiledRules edited =
-        findOrCompile(
-            cache,
-            folder.hash(packaged.toText()),
-            () -> RuleCompiler.compileEdited(folder, packaged::contains));
-    return fromCompiledRules(edited, packaged, folder, coverage);
-  }
-
-  private static CompiledRules findOrCompile(
-      @Nullable RuleCache cache, String hash, Supplier<CompiledRules> compiler) {
-    if (cache == null) {
-      return compiler.get();
-    }
-    COMPILE_LOCK.lock();
-    try {
-      CompiledRules compiled = cache.find(hash);
-      if (compiled == null) {
-        compiled = compiler.get();
-        cache.store(hash, compiled);
-      }
-      return compiled;
-    } finally {
-      COMPILE_LOCK.unlock();
-    }
+    return fromCompiledRules(
+        IncrementalCompiler.load(folder, Strictness.NEW_RULES, packaged, cache), folder, coverage);
   }
 
   /**
@@ -134,17 +107,29 @@ public final class RuleEngine {
       return load(rulesDir, cache);
     } catch (InvalidRulesException rejected) {
       RuleFolder folder = RuleFolder.readAccepted(rulesDir);
-      PrecompiledRules packaged = PrecompiledRules.find();
-      CompiledRules compiled =
-          packaged == null
-              ? RuleCompiler.compileAccepted(folder, file -> false)
-              : findOrCompile(
-                  cache,
-                  folder.hash("accepted before " + packaged.toText()),
-                  () -> RuleCompiler.compileAccepted(folder, packaged::contains));
+      IncrementalCompiler.Result compiled =
+          IncrementalCompiler.load(
+              folder, Strictness.ACCEPTED_RULES, PrecompiledRules.find(), cache);
       rejected.problems().forEach(warnings);
-      return fromCompiledRules(compiled, packaged, folder, null);
+      return fromCompiledRules(compiled, folder, null);
     }
+  }
+
+  /**
+   * Compiles a few rules of a directory and discards the result. Java has then loaded the compiler,
+   * so that the next edit takes a fraction of the time.
+   *
+   * @throws InvalidRulesException if these rules are invalid
+   */
+  public static void warmUpCompiler(Path rulesDir) {
+    RuleParts parts = new RuleParts(RuleFolder.read(rulesDir));
+    int distance = Math.max(1, parts.all().size() / WARM_UP_PARTS);
+    List<RuleParts.Part> sample =
+        IntStream.range(0, parts.all().size())
+            .filter(index -> index % distance == 0)
+            .mapToObj(parts.all()::get)
+            .toList();
+    RuleCompiler.compile(parts, sample, RuleParts.Part::id, Strictness.NEW_RULES);
   }
 
   /** Lists the rules. The first call reads them from the text of the files. */
@@ -224,17 +209,8 @@ public final class RuleEngine {
   }
 
   private static RuleEngine fromCompiledRules(
-      CompiledRules rules,
-      @Nullable PrecompiledRules packaged,
-      RuleFolder folder,
-      @Nullable RuleCoverage coverage) {
-    RuleModels models = RuleModels.compiled(rules);
-    return forDecisions(
-        packaged == null ? models : models.withUnchangedFiles(folder, packaged),
-        coverage,
-        folder,
-        rules.renamingNotices(),
-        false);
+      IncrementalCompiler.Result rules, RuleFolder folder, @Nullable RuleCoverage coverage) {
+    return forDecisions(rules.models(), coverage, folder, rules.renamingNotices(), false);
   }
 
   private static RuleEngine forDecisions(

@@ -1,22 +1,12 @@
 package dev.drover.rules;
 
 import dev.drover.rules.RulePrecompiler.PrecompiledRules;
-import dev.drover.rules.compiler.CompiledRules;
-import dev.drover.rules.source.RuleCatalogue;
-import dev.drover.rules.source.RuleCatalogue.RuleDescription;
-import dev.drover.rules.source.RuleFolder;
-import dev.drover.rules.source.RuleFolder.RuleFile;
 import dev.drover.rules.source.StageNames;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.drools.core.impl.RuleBaseFactory;
 import org.drools.model.AccumulatePattern;
 import org.drools.model.Condition;
@@ -42,11 +32,7 @@ record RuleModels(List<Rule> rules, ClassLoader loader) {
     return load(packaged.modelClasses(), RuleModels.class.getClassLoader());
   }
 
-  static RuleModels compiled(CompiledRules compiled) {
-    return load(compiled.modelClasses(), new RuleClassLoader(compiled.classes()));
-  }
-
-  private static RuleModels load(List<String> modelClasses, ClassLoader loader) {
+  static RuleModels load(List<String> modelClasses, ClassLoader loader) {
     List<Rule> rules = new ArrayList<>();
     for (String name : modelClasses) {
       try {
@@ -57,36 +43,6 @@ record RuleModels(List<Rule> rules, ClassLoader loader) {
       }
     }
     return new RuleModels(rules, loader);
-  }
-
-  /** Adds the precompiled rules of those files of a directory that were not edited. */
-  RuleModels withUnchangedFiles(RuleFolder folder, PrecompiledRules packaged) {
-    Set<String> unchangedFiles =
-        folder.files().stream()
-            .filter(packaged::contains)
-            .map(RuleFile::name)
-            .collect(Collectors.toSet());
-    if (unchangedFiles.isEmpty()) {
-      return this;
-    }
-    Map<String, Integer> positions = new HashMap<>();
-    Set<String> unchangedRules = new HashSet<>();
-    for (RuleDescription rule : RuleCatalogue.of(folder).rules()) {
-      positions.put(rule.name(), positions.size());
-      if (unchangedFiles.contains(rule.file())) {
-        unchangedRules.add(rule.name());
-      }
-    }
-    Stream<Rule> unchanged =
-        precompiled(packaged).rules.stream()
-            .filter(rule -> unchangedRules.contains(rule.getName()));
-    return new RuleModels(
-        Stream.concat(unchanged, rules.stream())
-            .sorted(
-                Comparator.comparing(
-                    rule -> positions.getOrDefault(rule.getName(), positions.size())))
-            .toList(),
-        loader);
   }
 
   /** Returns only the checks of {@code cluster verify}, or only the other rules. */
@@ -112,35 +68,6 @@ record RuleModels(List<Rule> rules, ClassLoader loader) {
     return KieBaseBuilder.createKieBaseFromModel(
         coverage == null ? List.of(model) : List.of(model, coverage.createCompanions(model)),
         RuleBaseFactory.newKnowledgeBaseConfiguration(new Properties(), loader));
-  }
-
-  /**
-   * Loads the classes of one rule set before those of its parent. Each rule set needs its own
-   * loader, because all rule sets use the same names for generated classes.
-   */
-  private static final class RuleClassLoader extends ClassLoader {
-    static {
-      registerAsParallelCapable();
-    }
-
-    private final Map<String, byte[]> classes;
-
-    RuleClassLoader(Map<String, byte[]> classes) {
-      super(RuleClassLoader.class.getClassLoader());
-      this.classes = classes;
-    }
-
-    @Override
-    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-      byte[] bytes = classes.get(name);
-      if (bytes == null) {
-        return super.loadClass(name, resolve);
-      }
-      synchronized (getClassLoadingLock(name)) {
-        Class<?> loaded = findLoadedClass(name);
-        return loaded != null ? loaded : defineClass(name, bytes, 0, bytes.length);
-      }
-    }
   }
 
   /**

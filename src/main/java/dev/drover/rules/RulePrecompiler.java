@@ -3,19 +3,24 @@ package dev.drover.rules;
 import dev.drover.format.DurableFiles;
 import dev.drover.rules.compiler.CompiledRules;
 import dev.drover.rules.compiler.RuleCompiler;
+import dev.drover.rules.compiler.RuleParts;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.RuleFolder;
-import dev.drover.rules.source.RuleFolder.RuleFile;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.kie.api.KieBase;
@@ -55,14 +60,19 @@ public final class RulePrecompiler {
     DurableFiles.deleteWithoutSync(generatedFolder);
     List<String> models = List.of();
     Set<String> classNames = Set.of();
-    List<String> fileHashes = List.of();
+    Map<String, List<String>> ruleNames = new TreeMap<>();
     if (folder != null) {
       CompiledRules compiled = compile(folder);
       models = compiled.modelClasses();
       classNames = compiled.classes().keySet();
       rulesHash = models.isEmpty() ? "" : rulesHash;
-      fileHashes =
-          models.isEmpty() ? List.of() : folder.files().stream().map(RuleFile::hash).toList();
+      if (!models.isEmpty()) {
+        ruleNames.putAll(compiled.ruleNames());
+        new RuleParts(folder)
+            .declaredFacts()
+            .values()
+            .forEach(type -> ruleNames.put(RuleParts.hash(type), List.of()));
+      }
       for (Map.Entry<String, byte[]> entry : compiled.classes().entrySet()) {
         Path file = classes.resolve(entry.getKey().replace('.', '/') + ".class");
         Files.createDirectories(file.getParent());
@@ -72,7 +82,10 @@ public final class RulePrecompiler {
     Files.createDirectories(listFile.getParent());
     Files.writeString(classListFile, String.join("\n", classNames));
     Files.writeString(
-        listFile, new PrecompiledRules(compatibilityHash, rulesHash, fileHashes, models).toText());
+        listFile,
+        new PrecompiledRules(
+                compatibilityHash, rulesHash, PrecompiledRules.encode(ruleNames), models)
+            .toText());
   }
 
   /**
@@ -84,7 +97,7 @@ public final class RulePrecompiler {
       return RuleCompiler.compile(folder);
     } catch (InvalidRulesException problems) {
       System.err.println(problems.getMessage());
-      return new CompiledRules(List.of(), Map.of(), List.of());
+      return CompiledRules.NONE;
     }
   }
 
@@ -113,17 +126,14 @@ public final class RulePrecompiler {
    * @param compatibilityHash a hash of everything that compiled rules depend on: the fact classes,
    *     the compiler and checks for rules, and the version of Drools
    * @param rulesHash the hash of the rule files; empty if the build had no rules
-   * @param fileHashes the hash of each rule file
+   * @param parts the encoded form of {@link #ruleNames}, which only edited rules need
    * @param modelClasses names of the classes that describe the rules
    */
   record PrecompiledRules(
-      String compatibilityHash,
-      String rulesHash,
-      List<String> fileHashes,
-      List<String> modelClasses) {
+      String compatibilityHash, String rulesHash, String parts, List<String> modelClasses) {
     /**
-     * The resource with the list. Its lines are the compatibility hash, the rules hash, the hashes
-     * of the files, and the name of each model class.
+     * The resource with the list. Its lines are the compatibility hash, the rules hash, the parts,
+     * and the name of each model class.
      */
     static final String LIST_RESOURCE = "META-INF/drover/rules";
 
@@ -136,27 +146,43 @@ public final class RulePrecompiler {
         List<String> lines =
             new String(list.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
         return new PrecompiledRules(
-            lines.get(0),
-            lines.get(1),
-            List.of(lines.get(2).split(" ", -1)),
-            lines.subList(3, lines.size()));
+            lines.get(0), lines.get(1), lines.get(2), lines.subList(3, lines.size()));
       } catch (IOException unreadable) {
         return null;
       }
     }
 
-    /** Returns whether a file is one of the built-in rule files, unchanged. */
-    boolean contains(RuleFile file) {
-      return fileHashes.contains(file.hash());
+    /**
+     * Returns the names of the rules by the id of their part. The hash of a declared fact's class
+     * is listed like a part without rules.
+     */
+    Map<String, List<String>> ruleNames() {
+      Map<String, List<String>> names = new HashMap<>();
+      for (String part : parts.split(" ", -1)) {
+        List<String> cells = List.of(part.split(",", -1));
+        names.put(
+            cells.get(0),
+            cells.stream()
+                .skip(1)
+                .map(name -> URLDecoder.decode(name, StandardCharsets.UTF_8))
+                .toList());
+      }
+      return names;
+    }
+
+    static String encode(Map<String, List<String>> ruleNames) {
+      return ruleNames.entrySet().stream()
+          .map(
+              part ->
+                  part.getKey()
+                      + part.getValue().stream()
+                          .map(name -> "," + URLEncoder.encode(name, StandardCharsets.UTF_8))
+                          .collect(Collectors.joining()))
+          .collect(Collectors.joining(" "));
     }
 
     String toText() {
-      return String.join(
-              "\n",
-              compatibilityHash,
-              rulesHash,
-              String.join(" ", fileHashes),
-              String.join("\n", modelClasses))
+      return String.join("\n", compatibilityHash, rulesHash, parts, String.join("\n", modelClasses))
           + "\n";
     }
   }

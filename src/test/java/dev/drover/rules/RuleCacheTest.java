@@ -14,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,7 @@ class RuleCacheTest {
       new CompiledRules(
           List.of("a.M"),
           Map.of("a.M", new byte[] {1, 2, 3}),
+          Map.of("key", List.of("a rule")),
           List.of("`Old` is now called `New`"));
 
   @TempDir private Path temp;
@@ -97,5 +99,17 @@ class RuleCacheTest {
     }
     assertNull(cache.find("h0"));
     assertNotNull(cache.find("last"));
+  }
+
+  @Test
+  void findsEntriesByTheKeysOfTheirParts() throws IOException {
+    cache.store("h", RULES);
+    cache.store("same-key", RULES);
+    Files.writeString(folder.resolve("damaged.rules"), "not an entry of this release");
+
+    assertEquals(
+        List.of(RULES.ruleNames()),
+        cache.findAll(Set.of("key", "other")).stream().map(CompiledRules::ruleNames).toList());
+    assertEquals(List.of(), cache.findAll(Set.of("other")));
   }
 }

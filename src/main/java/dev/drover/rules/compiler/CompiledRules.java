@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,16 +17,27 @@ import java.util.zip.CRC32;
  *
  * @param modelClasses the names of the classes that describe the rules to Drools
  * @param classes the bytes of each class by its binary name
+ * @param ruleNames the names of the rules in each compiled part, by the key of the part
  * @param renamingNotices a message for each name of an earlier release that the rules use
  */
 public record CompiledRules(
-    List<String> modelClasses, Map<String, byte[]> classes, List<String> renamingNotices) {
+    List<String> modelClasses,
+    Map<String, byte[]> classes,
+    Map<String, List<String>> ruleNames,
+    List<String> renamingNotices) {
+  public static final CompiledRules NONE =
+      new CompiledRules(List.of(), Map.of(), Map.of(), List.of());
+
   private static final int MAX_COUNT = 1_000_000;
 
   /** Encodes the rules, with a checksum at the beginning. */
   public byte[] toBytes() throws IOException {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(body);
+    writeLines(out, List.copyOf(ruleNames.keySet()));
+    for (List<String> names : ruleNames.values()) {
+      writeLines(out, names);
+    }
     writeLines(out, modelClasses);
     out.writeInt(classes.size());
     for (Map.Entry<String, byte[]> type : classes.entrySet()) {
@@ -53,13 +65,24 @@ public record CompiledRules(
     }
     in =
         new DataInputStream(new ByteArrayInputStream(bytes, Long.BYTES, bytes.length - Long.BYTES));
+    Map<String, List<String>> ruleNames = new LinkedHashMap<>();
+    for (String key : readLines(in)) {
+      ruleNames.put(key, readLines(in));
+    }
     List<String> models = readLines(in);
     Map<String, byte[]> classes = new LinkedHashMap<>();
     for (int left = readCount(in); left > 0; left--) {
       String name = in.readUTF();
       classes.put(name, in.readNBytes(in.readInt()));
     }
-    return new CompiledRules(models, classes, readLines(in));
+    return new CompiledRules(models, classes, ruleNames, readLines(in));
+  }
+
+  /** Reads only the keys of the parts from the result of {@link #toBytes}, without a check. */
+  public static List<String> readKeys(InputStream bytes) throws IOException {
+    DataInputStream in = new DataInputStream(bytes);
+    in.skipNBytes(Long.BYTES);
+    return readLines(in);
   }
 
   private static void writeLines(DataOutputStream out, List<String> lines) throws IOException {

@@ -87,7 +87,9 @@ final class DeclaredFacts {
   }
 
   private static Stream<MatchResult> declarations(RuleFile file) {
-    return DECLARATION.matcher(new RuleSourceText(file.text()).code()).results();
+    return file.text().contains("declare")
+        ? DECLARATION.matcher(new RuleSourceText(file.text()).code()).results()
+        : Stream.empty();
   }
 
   private void add(RuleFile file, MatchResult declaration) {

@@ -1,8 +1,6 @@
 package dev.drover.rules.compiler;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
@@ -22,7 +20,6 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Lists the facts and members that rules can use. It serves to explain wrong names and to translate
@@ -75,7 +72,7 @@ final class FactVocabulary {
     declaredFacts
         .keySet()
         .forEach(name -> all.put(name.substring(name.lastIndexOf('.') + 1), name));
-    return new FactVocabulary(all, new DeclaredFactLoader(classLoader, declaredFacts));
+    return new FactVocabulary(all, new RuleClassLoader(declaredFacts, classLoader));
   }
 
   /** Returns a class loader that finds all facts. */
@@ -180,34 +177,6 @@ final class FactVocabulary {
           name.substring(1 + Math.max(name.lastIndexOf('.'), name.lastIndexOf('$'))),
           MODEL_PACKAGE + name,
           (one, other) -> one.contains("$") ? other : one);
-    }
-  }
-
-  /** Loads the facts that rules declare. The compiler reads them as resources. */
-  private static final class DeclaredFactLoader extends ClassLoader {
-    private final Map<String, byte[]> classes;
-
-    DeclaredFactLoader(ClassLoader parent, Map<String, byte[]> classes) {
-      super(parent);
-      this.classes = classes;
-    }
-
-    @Override
-    protected Class<?> findClass(String name) throws ClassNotFoundException {
-      byte[] bytes = classes.get(name);
-      if (bytes == null) {
-        throw new ClassNotFoundException(name);
-      }
-      return defineClass(name, bytes, 0, bytes.length);
-    }
-
-    @Override
-    public @Nullable InputStream getResourceAsStream(String name) {
-      return classes.entrySet().stream()
-          .filter(type -> name.equals(type.getKey().replace('.', '/') + CLASS_SUFFIX))
-          .findFirst()
-          .<InputStream>map(type -> new ByteArrayInputStream(type.getValue()))
-          .orElseGet(() -> super.getResourceAsStream(name));
     }
   }
 }

@@ -1,17 +1,20 @@
 package dev.drover.rules.compiler;
 
 import dev.drover.rules.compiler.FormerNameReplacer.FormerNameUse;
+import dev.drover.rules.compiler.RuleParts.Part;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleFolder.RuleFile;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.drools.compiler.builder.impl.KnowledgeBuilderConfigurationImpl;
 import org.drools.compiler.builder.impl.KnowledgeBuilderImpl;
@@ -46,6 +49,18 @@ public final class RuleCompiler {
   /** The DRL package of all rule files. */
   public static final String DRL_PACKAGE = "dev.drover.policy";
 
+  public static final int MAX_RULES = 10_000;
+
+  /** Says which mistakes make rules invalid. */
+  public enum Strictness {
+    NEW_RULES,
+    /**
+     * Allows conditions that are never true, because a cluster cannot do without the rules that it
+     * has accepted for such a mistake.
+     */
+    ACCEPTED_RULES
+  }
+
   private RuleCompiler() {}
 
   /**
@@ -54,54 +69,36 @@ public final class RuleCompiler {
    * @throws InvalidRulesException with all problems that were found
    */
   public static CompiledRules compile(RuleFolder folder) {
-    return compile(folder, file -> false, true);
+    RuleParts parts = new RuleParts(folder);
+    return compile(parts, parts.all(), Part::id, Strictness.NEW_RULES);
   }
 
   /**
-   * Compiles only the files of a directory that differ from the built-in ones. A rule never refers
-   * to another rule, so the result can be loaded together with the precompiled rules.
+   * Compiles some parts of a directory.
    *
+   * @param keyOf gives the key under which the result lists the rules of a part
    * @throws InvalidRulesException with all problems that were found
    */
-  public static CompiledRules compileEdited(RuleFolder folder, Predicate<RuleFile> isPrecompiled) {
-    return compile(folder, isPrecompiled, true);
-  }
-
-  /**
-   * Compiles rules that the cluster has accepted before. It accepts conditions that are never true,
-   * because the cluster cannot do without its rules for such a mistake.
-   *
-   * @throws InvalidRulesException with all problems that were found
-   */
-  public static CompiledRules compileAccepted(
-      RuleFolder folder, Predicate<RuleFile> isPrecompiled) {
-    return compile(folder, isPrecompiled, false);
-  }
-
-  private static CompiledRules compile(
-      RuleFolder original, Predicate<RuleFile> isPrecompiled, boolean checksConditions) {
+  public static CompiledRules compile(
+      RuleParts parts, List<Part> selected, Function<Part, String> keyOf, Strictness strictness) {
     List<FormerNameUse> formerNameUses = new ArrayList<>();
-    List<RuleProblem> problems = new ArrayList<>();
-    Map<String, byte[]> declaredFacts = DeclaredFacts.compile(original, problems);
+    List<RuleProblem> problems = new ArrayList<>(parts.declarationProblems());
+    RuleFolder original = parts.folder();
+    Map<String, byte[]> declaredFacts = parts.declaredFacts();
     FactVocabulary vocabulary = FactVocabulary.ofModel().with(declaredFacts);
-    RuleFolder edited =
-        new RuleFolder(
-            original.path(),
-            original.files().stream()
-                .map(file -> isPrecompiled.test(file) ? RuleLint.importsOf(file) : file)
-                .toList());
-    RuleFolder folder = translate(edited, formerNameUses);
+    RuleFolder folder = translate(parts.reduceTo(selected), formerNameUses);
     problems.addAll(RuleLint.check(folder));
     problems.addAll(RuleLint.checkUniqueNames(original));
     List<DescrResource> files = parse(folder, problems);
-    if (checksConditions) {
+    if (strictness == Strictness.NEW_RULES) {
       problems.addAll(checkConditions(folder, files, vocabulary));
     }
     if (!problems.isEmpty()) {
       throw new InvalidRulesException(problems);
     }
+    Map<String, List<String>> ruleNames = findRuleNames(selected, keyOf, files);
     try {
-      String artifact = edited.equals(original) ? "policy" : "edited-policy";
+      String artifact = selected.size() == parts.all().size() ? "policy" : "edited-policy";
       CompiledRules rules =
           compileSources(folder, generateSources(folder, files, vocabulary, artifact), vocabulary);
       Map<String, byte[]> classes = new TreeMap<>(rules.classes());
@@ -109,12 +106,50 @@ public final class RuleCompiler {
       return new CompiledRules(
           rules.modelClasses(),
           classes,
+          ruleNames,
           formerNameUses.stream().map(FormerNameUse::toString).toList());
     } catch (InvalidRulesException explained) {
       throw explained;
     } catch (Throwable failure) { // some invalid rules end the compiler with an Error
       throw new InvalidRulesException(
           CompilerErrorLocator.findProblems(folder, vocabulary, List.of(failure.toString())));
+    }
+  }
+
+  /** Assigns each parsed rule to the last part of its file that begins before it. */
+  private static Map<String, List<String>> findRuleNames(
+      List<Part> selected, Function<Part, String> keyOf, List<DescrResource> files) {
+    Map<String, List<String>> names = new LinkedHashMap<>();
+    selected.forEach(part -> names.put(keyOf.apply(part), new ArrayList<>()));
+    for (DescrResource file : files) {
+      TreeMap<Integer, Part> partsByLine = new TreeMap<>();
+      selected.stream()
+          .filter(part -> part.file().name().equals(file.getSourcePath()))
+          .forEach(part -> partsByLine.put(part.line(), part));
+      for (RuleDescr rule : ((PackageDescr) file.getDescr()).getRules()) {
+        Part part = Objects.requireNonNull(partsByLine.floorEntry(rule.getLine())).getValue();
+        Objects.requireNonNull(names.get(keyOf.apply(part))).add(rule.getName());
+      }
+    }
+    return names;
+  }
+
+  /** Returns a message for each name of an earlier release in some parts of a directory. */
+  public static List<String> findRenamingNotices(RuleParts parts, List<Part> selected) {
+    List<FormerNameUse> uses = new ArrayList<>();
+    translate(parts.reduceTo(selected), uses);
+    return uses.stream().map(FormerNameUse::toString).toList();
+  }
+
+  /**
+   * Checks the number of rules, and that their names are unique.
+   *
+   * @throws InvalidRulesException with all problems that were found
+   */
+  public static void checkNames(RuleFolder folder) {
+    List<RuleProblem> problems = RuleLint.checkUniqueNames(folder);
+    if (!problems.isEmpty()) {
+      throw new InvalidRulesException(problems);
     }
   }
 
@@ -239,7 +274,8 @@ public final class RuleCompiler {
     Map<String, byte[]> classes = new TreeMap<>();
     compiled.getMap().forEach((path, bytes) -> classes.put(path.asClassName(), bytes));
     CompiledRules rules =
-        new CompiledRules(List.copyOf(sources.modelResult().getModelFiles()), classes, List.of());
+        new CompiledRules(
+            List.copyOf(sources.modelResult().getModelFiles()), classes, Map.of(), List.of());
     List<RuleProblem> forbidden = ForbiddenReferenceCheck.check(folder, rules);
     if (!forbidden.isEmpty()) {
       throw new InvalidRulesException(forbidden);

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * can be explained.
  */
 final class RuleLint {
-  static final int MAX_RULES = 10_000;
+  static final int MAX_RULES = RuleCompiler.MAX_RULES;
 
   private record ForbiddenPattern(Pattern pattern, String expected, @Nullable String suggestion) {}
 
@@ -89,17 +88,6 @@ final class RuleLint {
       checkFile(file, new RuleSourceText(file.text()), problems);
     }
     return problems;
-  }
-
-  /** Returns a file without its rules. Its imports remain, because all files share them. */
-  static RuleFile importsOf(RuleFile file) {
-    String imports =
-        IMPORT
-            .matcher(new RuleSourceText(file.text()).code())
-            .results()
-            .map(found -> found.group() + ";\n")
-            .collect(Collectors.joining());
-    return new RuleFile(file.stage(), file.name(), file.displayPath(), imports);
   }
 
   private static ForbiddenPattern forbidWords(

@@ -1,0 +1,181 @@
+package dev.drover.rules;
+
+import dev.drover.rules.RulePrecompiler.PrecompiledRules;
+import dev.drover.rules.compiler.CompiledRules;
+import dev.drover.rules.compiler.RuleClassLoader;
+import dev.drover.rules.compiler.RuleCompiler;
+import dev.drover.rules.compiler.RuleCompiler.Strictness;
+import dev.drover.rules.compiler.RuleParts;
+import dev.drover.rules.compiler.RuleParts.Part;
+import dev.drover.rules.source.InvalidRulesException;
+import dev.drover.rules.source.RuleFolder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
+import org.drools.model.Rule;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Assembles the rules of a directory from the precompiled rules and those in the cache, and
+ * compiles only the others. These are compiled together, and become one entry of the cache.
+ */
+final class IncrementalCompiler {
+  /** Allows one compilation at a time. A second caller then finds the same rules in the cache. */
+  private static final Lock COMPILE_LOCK = new ReentrantLock();
+
+  /**
+   * The rules of a directory.
+   *
+   * @param renamingNotices a message for each name of an earlier release that the rules use
+   * @param compiledRules the names of the rules that had to be compiled
+   */
+  record Result(RuleModels models, List<String> renamingNotices, List<String> compiledRules) {}
+
+  private final RuleParts parts;
+  private final Strictness strictness;
+  private final @Nullable PrecompiledRules packaged;
+  private final @Nullable RuleCache cache;
+  private final Map<String, List<String>> precompiledNames;
+
+  /** Finds the declared facts, which the rules of all compilations must share. */
+  private final ClassLoader factLoader;
+
+  /** The rules of each part that is available, by its {@link #key}. */
+  private final Map<String, List<Rule>> rulesByKey = new HashMap<>();
+
+  private IncrementalCompiler(
+      RuleFolder folder,
+      Strictness strictness,
+      @Nullable PrecompiledRules packaged,
+      @Nullable RuleCache cache) {
+    this.parts = new RuleParts(folder);
+    this.strictness = strictness;
+    this.packaged = packaged;
+    this.cache = packaged == null ? null : cache;
+    precompiledNames = packaged == null ? Map.of() : packaged.ruleNames();
+    Map<String, byte[]> ownFacts = new HashMap<>(parts.declaredFacts());
+    ownFacts.values().removeIf(type -> precompiledNames.containsKey(RuleParts.hash(type)));
+    factLoader = new RuleClassLoader(ownFacts, IncrementalCompiler.class.getClassLoader());
+  }
+
+  /**
+   * Loads the rules of a directory.
+   *
+   * @param packaged null during the build, when there are no precompiled rules yet
+   * @throws InvalidRulesException with all problems that were found
+   */
+  static Result load(
+      RuleFolder folder,
+      Strictness strictness,
+      @Nullable PrecompiledRules packaged,
+      @Nullable RuleCache cache) {
+    return new IncrementalCompiler(folder, strictness, packaged, cache).load();
+  }
+
+  private Result load() {
+    List<Part> edited = parts.all().stream().filter(part -> !isPrecompiled(part)).toList();
+    List<CompiledRules> cached = List.of();
+    CompiledRules compiled = CompiledRules.NONE;
+    if (!edited.isEmpty() || !parts.declarationProblems().isEmpty()) {
+      COMPILE_LOCK.lock();
+      try {
+        cached =
+            cache == null
+                ? List.of()
+                : cache.findAll(edited.stream().map(this::key).collect(Collectors.toSet()));
+        Set<String> found =
+            cached.stream()
+                .flatMap(entry -> entry.ruleNames().keySet().stream())
+                .collect(Collectors.toSet());
+        compiled = compile(edited.stream().filter(part -> !found.contains(key(part))).toList());
+      } finally {
+        COMPILE_LOCK.unlock();
+      }
+    }
+    if (packaged != null && edited.size() < parts.all().size()) {
+      add(RuleModels.precompiled(packaged), precompiledNames);
+    }
+    cached.forEach(this::add);
+    add(compiled);
+    // The lines in cached notices may have moved.
+    boolean hasCachedNotices =
+        cached.stream().anyMatch(entry -> !entry.renamingNotices().isEmpty());
+    return new Result(
+        new RuleModels(selectRules(), factLoader),
+        hasCachedNotices
+            ? RuleCompiler.findRenamingNotices(parts, edited)
+            : compiled.renamingNotices(),
+        compiled.ruleNames().values().stream().flatMap(List::stream).toList());
+  }
+
+  private CompiledRules compile(List<Part> missing) {
+    if (missing.isEmpty() && parts.declarationProblems().isEmpty()) {
+      return CompiledRules.NONE;
+    }
+    CompiledRules compiled = RuleCompiler.compile(parts, missing, this::key, strictness);
+    if (cache != null) {
+      String keys = String.join(" ", compiled.ruleNames().keySet());
+      cache.store(RuleParts.hash(keys.getBytes(StandardCharsets.UTF_8)), compiled);
+    }
+    return compiled;
+  }
+
+  private boolean isPrecompiled(Part part) {
+    return precompiledNames.containsKey(part.id());
+  }
+
+  private String key(Part part) {
+    return isPrecompiled(part)
+        ? part.id()
+        : parts.cacheKey(
+            part, strictness + " " + (packaged == null ? "" : packaged.compatibilityHash()));
+  }
+
+  /**
+   * Adds the rules of one compilation. It keeps its own class of a fact whose declaration has
+   * changed since, for rules that are no longer selected.
+   */
+  private void add(CompiledRules compiled) {
+    Map<String, byte[]> classes = new HashMap<>(compiled.classes());
+    parts
+        .declaredFacts()
+        .forEach(
+            (name, current) ->
+                classes.computeIfPresent(
+                    name, (same, own) -> Arrays.equals(own, current) ? null : own));
+    add(
+        RuleModels.load(compiled.modelClasses(), new RuleClassLoader(classes, factLoader)),
+        compiled.ruleNames());
+  }
+
+  private void add(RuleModels models, Map<String, List<String>> ruleNames) {
+    Map<String, Rule> byName = new HashMap<>();
+    models.rules().forEach(rule -> byName.put(rule.getName(), rule));
+    ruleNames.forEach(
+        (key, names) ->
+            rulesByKey.putIfAbsent(
+                key,
+                names.stream()
+                    .map(name -> Objects.requireNonNull(byName.get(name), name))
+                    .toList()));
+  }
+
+  /** Returns the rules in the order of their files. */
+  private List<Rule> selectRules() {
+    List<Rule> rules = new ArrayList<>();
+    parts.all().forEach(part -> rules.addAll(Objects.requireNonNull(rulesByKey.get(key(part)))));
+    if (rules.size() > RuleCompiler.MAX_RULES
+        || rules.stream().map(Rule::getName).distinct().count() < rules.size()) {
+      RuleCompiler.checkNames(parts.folder());
+    }
+    return rules;
+  }
+}
