@@ -164,6 +164,10 @@
       <groupId>io.cucumber</groupId>
       <artifactId>cucumber-expressions</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.cucumber</groupId>
+      <artifactId>tag-expressions</artifactId>
+    </dependency>
 
     <!-- command line -->
     <dependency>

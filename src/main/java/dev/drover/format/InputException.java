@@ -43,7 +43,10 @@ public final class InputException extends Exception {
       String quotedFound = found.contains("`") ? shorten(found) : "`" + shorten(found) + "`";
       String text =
           PrintableText.inLine(where + ": found " + quotedFound)
-              + PrintableText.of(", expected " + expected);
+              + PrintableText.of(", expected " + expected)
+              + MisleadingCharacters.describe(found)
+                  .map(character -> System.lineSeparator() + "hint: the text contains " + character)
+                  .orElse("");
       return suggestion == null
           ? text
           : text + System.lineSeparator() + "hint: " + PrintableText.of(shorten(suggestion));

@@ -4,6 +4,7 @@ import com.github.javaparser.JavaParser;
 import com.github.javaparser.ParserConfiguration;
 import com.github.javaparser.ast.CompilationUnit;
 import com.github.javaparser.ast.body.EnumDeclaration;
+import com.github.javaparser.ast.body.MethodDeclaration;
 import com.github.javaparser.ast.body.Parameter;
 import com.github.javaparser.ast.body.RecordDeclaration;
 import com.github.javaparser.ast.expr.AnnotationExpr;
@@ -100,18 +101,38 @@ final class FactDescriptionGenerator {
             .map(
                 method ->
                     new FactDescription.Factory(
-                        method.getNameAsString(),
-                        method.getParameters().stream()
-                            .map(Parameter::getNameAsString)
-                            .collect(Collectors.joining(", ")),
-                        meaning(method)))
+                        method.getNameAsString(), parameters(method), meaning(method)))
             .toList();
     return new FactDescription(
         fact.getNameAsString(),
         formerName(fact),
         text(comment.getDescription()),
         fields,
-        factories);
+        factories,
+        describeMethods(fact));
+  }
+
+  /** Leaves out the methods that every record has, such as {@code toString}. */
+  private static List<FactDescription.Method> describeMethods(RecordDeclaration fact) {
+    return fact.getMethods().stream()
+        .filter(method -> method.isPublic() && !method.isStatic())
+        .filter(
+            method -> !List.of("toString", "equals", "hashCode").contains(method.getNameAsString()))
+        .filter(method -> fact.getParameterByName(method.getNameAsString()).isEmpty())
+        .map(
+            method ->
+                new FactDescription.Method(
+                    method.getNameAsString(),
+                    parameters(method),
+                    method.getType().asString().replaceAll("@\\w+ ", ""),
+                    meaning(method)))
+        .toList();
+  }
+
+  private static String parameters(MethodDeclaration method) {
+    return method.getParameters().stream()
+        .map(Parameter::getNameAsString)
+        .collect(Collectors.joining(", "));
   }
 
   private static ValueList describe(EnumDeclaration values) {

@@ -170,7 +170,7 @@ final class DecisionReasons {
    *
    * @param subject a primitive, instance, group, clone or bundle, or an action on it
    */
-  private Stream<String> sentencesFor(String subject) {
+  Stream<String> sentencesFor(String subject) {
     String name = subjectName(List.of(subject.strip().split("\\s+")));
     return Stream.concat(finalDecisions.stream(), decisions.stream())
         .flatMap(decision -> decision.explanation().stoppedPartsOf(name).stream())

@@ -1,11 +1,14 @@
 package dev.drover.simulator;
 
 import dev.drover.controller.EventLine;
-import dev.drover.controller.state.NodeDraft;
-import dev.drover.controller.transition.ClusterActionEffects;
+import dev.drover.controller.protocol.NameCheck;
 import dev.drover.controller.transition.FencingEffects;
+import dev.drover.controller.transition.ResourceCleanup;
 import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.simulator.StepReport.AppliedEvent;
@@ -28,6 +31,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Applies scenario events to the simulated machines, and to what each partition knows of them. */
 final class EventApplier {
@@ -219,41 +223,37 @@ final class EventApplier {
     }
   }
 
-  /**
-   * Removes failures together with the operation history, so that the cluster probes the resource
-   * again.
-   */
+  /** Does what {@code drover resource cleanup} does. */
   private void clearFailures(ScenarioEvent.FailuresCleanedUp cleared) {
-    Optional<Set<String>> services =
-        Optional.ofNullable(cleared.resource()).map(this::findServices);
     for (Partition partition : membership.partitions()) {
-      partition.updateState(
-          status ->
-              partition.members().stream()
-                  .filter(node -> cleared.node() == null || cleared.node().equals(node))
-                  .map(status::node)
-                  .forEach(node -> clearFailures(node, services)));
+      ClusterState state = partition.state();
+      ClusterAssessment assessment = partition.leader().currentDecision().assessment();
+      Stream<String> resources =
+          cleared.resource() == null
+              ? findFailedResources(state, cleared.node())
+              : Stream.of(cleared.resource());
+      Set<String> historyNames =
+          resources
+              .flatMap(resource -> NameCheck.historyNames(assessment, resource).stream())
+              .collect(Collectors.toSet());
+      partition.updateState(ResourceCleanup.of(state, historyNames, cleared.node()));
     }
   }
 
-  private static void clearFailures(NodeDraft node, Optional<Set<String>> services) {
-    for (String historyName : Set.copyOf(node.historyNames())) {
-      String service = ResourceHistory.withoutInstanceNumber(historyName);
-      boolean isSelected =
-          services
-              .map(names -> names.contains(service) || names.contains(historyName))
-              .orElse(true);
-      boolean hasFailed =
-          node.operations(historyName).stream()
-              .anyMatch(each -> each.recordsLastFailure() || each.recordsFailedMigration());
-      if (isSelected) {
-        ClusterActionEffects.clearFailures(node, historyName);
-        ClusterActionEffects.clearFailures(node, service);
-        if (hasFailed) {
-          node.removeHistory(historyName);
-        }
-      }
-    }
+  /** Returns the resources with a fail count or a failed operation on a node, or on any node. */
+  private static Stream<String> findFailedResources(ClusterState state, @Nullable String onlyNode) {
+    return state.status().nodes().stream()
+        .filter(node -> onlyNode == null || node.name().equals(onlyNode))
+        .flatMap(node -> node.history().stream().filter(history -> hasFailed(node, history)))
+        .map(history -> ResourceHistory.withoutInstanceNumber(history.resource()));
+  }
+
+  private static boolean hasFailed(NodeState node, ResourceHistory history) {
+    String failCount =
+        "fail-count-" + ResourceHistory.withoutInstanceNumber(history.resource()) + "#";
+    return node.attributes().keySet().stream().anyMatch(name -> name.startsWith(failCount))
+        || history.operations().stream()
+            .anyMatch(each -> each.recordsLastFailure() || each.recordsFailedMigration());
   }
 
   /**

@@ -128,7 +128,13 @@ final class ExpectationChecker {
       return mismatchUnless(
           reasons.containReason(because.subject(), because.reason()),
           () ->
-              "the reasons given are: " + String.join("; ", reasons.reasonsFor(because.subject())));
+              ReasonSummary.of(
+                  Stream.concat(
+                          reasons.sentencesFor(because.subject()).limit(1),
+                          reasons.reasonsFor(because.subject()).stream())
+                      .distinct()
+                      .toList(),
+                  because.reason()));
     }
     throw new IllegalArgumentException("unknown expectation: " + expectation);
   }

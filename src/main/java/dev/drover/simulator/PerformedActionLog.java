@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * of scenarios.
  */
 final class PerformedActionLog {
+  private static final int MAX_DESCRIBED = 30;
+
   private final Configuration configuration;
   private final List<PerformedAction> actions;
 
@@ -103,14 +105,21 @@ final class PerformedActionLog {
     };
   }
 
-  /** Describes all actions in their order. */
+  /** Describes the first actions in their order. */
   String describe() {
     if (actions.isEmpty()) {
       return "no action was performed";
     }
     return actions.stream()
+        .limit(MAX_DESCRIBED)
         .map(PerformedActionLog::describe)
-        .collect(Collectors.joining(", ", "actions performed: ", ""));
+        .collect(
+            Collectors.joining(
+                ", ",
+                "actions performed: ",
+                actions.size() > MAX_DESCRIBED
+                    ? ", and " + (actions.size() - MAX_DESCRIBED) + " more"
+                    : ""));
   }
 
   static String describe(PerformedAction performed) {

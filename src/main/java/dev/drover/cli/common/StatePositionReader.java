@@ -7,6 +7,7 @@ import dev.drover.format.cib.CibPositionFinder;
 import dev.drover.format.yaml.ClusterFilePositionFinder;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlTreeReader;
+import dev.drover.simulator.reader.FeatureReader;
 import dev.drover.simulator.reader.ScenarioReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,5 +37,15 @@ public final class StatePositionReader {
           ? read(clusterFile.get())
           : new ClusterFilePositionFinder(text, file.name());
     }
+  }
+
+  /** Does the same for an input that was read from a file, which may also be a feature. */
+  public static StatePositionFinder read(Path path, SimulationInput input)
+      throws IOException, InputException {
+    if (FeatureReader.isFeature(path) && input instanceof SimulationInput.ScenarioInput feature) {
+      Path clusterFile = feature.scenario().origin().clusterFile();
+      return clusterFile == null ? StatePositionFinder.NONE : read(clusterFile);
+    }
+    return read(path);
   }
 }

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
     name = "facts",
     description = {
       "List the facts that rules can use, by the stage from which they are known.",
-      "With a name, show the meaning of that fact, its fields, and the rules that conclude or read it."
+      "With a name, show the meaning of that fact, its fields and methods, and the rules that conclude or read it."
     },
     footerHeading = "%nExample:%n",
     footer = "  drover rules facts Active")
@@ -101,6 +101,14 @@ public final class RulesFactsCommand implements Callable<Integer> {
     fact.fields()
         .forEach(
             field -> out.printf("  %-20s %-12s %s%n", field.name(), field.type(), field.meaning()));
+    if (!fact.methods().isEmpty()) {
+      out.println("methods:");
+    }
+    for (FactDescription.Method method : fact.methods()) {
+      String call = method.name() + "(" + method.parameters() + ")";
+      out.println(
+          "  %-20s %-12s %s".formatted(call, method.type(), method.meaning()).stripTrailing());
+    }
     if (!fact.factories().isEmpty()) {
       out.println("factories:");
     }

@@ -15,7 +15,6 @@ import java.util.AbstractList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the planners of simulations, which compute no more than is needed. */
@@ -26,10 +25,7 @@ final class ScenarioDecisions {
   static TransitionPlanner forScenario(
       Scheduler scheduler, boolean withDerivations, Scenario scenario) {
     boolean expectsReasons =
-        Stream.concat(
-                scenario.permanentExpectations().stream(),
-                scenario.steps().stream().flatMap(step -> step.expectations().stream()))
-            .anyMatch(Expectation.ReasonGiven.class::isInstance);
+        scenario.allExpectations().anyMatch(Expectation.ReasonGiven.class::isInstance);
     return expectsReasons ? explainingOnDemand(scheduler) : create(scheduler, withDerivations);
   }
 

@@ -45,7 +45,7 @@ import picocli.CommandLine.TypeConversionException;
     name = "simulate",
     description = {
       "Predict what a cluster would do, and the resulting state.",
-      "A cluster is a CIB or a cluster file. A scenario file describes events that affect a cluster, and the expected results. Files may be compressed with gzip or bzip2, and a report of `crm_report` or `drover cluster report` counts as a directory."
+      "A cluster is a CIB or a cluster file. A scenario file or a feature describes events that affect a cluster, and the expected results. Files may be compressed with gzip or bzip2, and a report of `crm_report` or `drover cluster report` counts as a directory."
     },
     sortOptions = false,
     footerHeading = "%nExamples:%n",
@@ -107,6 +107,8 @@ public final class SimulateCommand implements Callable<Integer> {
       converter = FixedTime.Converter.class,
       description = "Use this date as the current time (ISO 8601).")
   private @Nullable FixedTime fixedTime;
+
+  @Mixin private ScenarioSelection selection = new ScenarioSelection();
 
   @Mixin private InjectionOptions injectionOptions = new InjectionOptions();
 
@@ -202,7 +204,10 @@ public final class SimulateCommand implements Callable<Integer> {
         SchedulerLoader.loadInBackground(rulesFolder, spec.commandLine().getErr());
     try (UnpackedArchives archives = new UnpackedArchives()) {
       try {
-        return simulate(SimulationInput.findFiles(archives.unpack(paths)), scheduler, archives);
+        return simulate(
+            SimulationInput.findFiles(archives.unpack(selection.takeLines(paths))),
+            scheduler,
+            archives);
       } catch (InputException invalid) {
         throw archives.withArchiveNames(invalid);
       }
@@ -216,6 +221,7 @@ public final class SimulateCommand implements Callable<Integer> {
         new SimulationRunner(
             scheduler,
             rulesFolder,
+            selection,
             injectionOptions,
             fixedTime,
             new SimulationRunner.OutputOptions(!planOnly, showScores, explain, outputFormat));
@@ -300,13 +306,8 @@ public final class SimulateCommand implements Callable<Integer> {
     result
         .warnings()
         .forEach(warning -> Diagnostics.warning(err, archives.withArchiveNames(warning)));
-    if (result.simulatedDecision() != null && outputFormat == SimulationFormat.TEXT) {
-      result
-          .simulatedDecision()
-          .decision()
-          .assessment()
-          .warnings()
-          .forEach(line -> Diagnostics.warning(err, line));
+    if (outputFormat == SimulationFormat.TEXT) {
+      result.clusterWarnings().forEach(line -> Diagnostics.warning(err, line));
     }
   }
 

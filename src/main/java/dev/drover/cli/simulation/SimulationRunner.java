@@ -18,6 +18,7 @@ import dev.drover.simulator.page.SimulationPage.PageSource;
 import dev.drover.simulator.preview.SimulatedDecision;
 import dev.drover.simulator.preview.StatusInjections.UnknownNameException;
 import dev.drover.simulator.preview.TransitionPreview;
+import dev.drover.simulator.reader.FeatureReader;
 import dev.drover.simulator.report.ScenarioJson;
 import dev.drover.simulator.report.ScenarioReport;
 import dev.drover.simulator.report.SimulatedDecisionReport;
@@ -29,6 +30,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Simulates several inputs with the same scheduler and options. */
@@ -46,17 +48,20 @@ final class SimulationRunner {
    * @param expectationsHold whether every expectation of a scenario holds; true for a cluster
    * @param simulatedDecision the decision about a cluster and its outcome; null for a scenario
    * @param warnings a line or more for each part of the input that has no effect
+   * @param clusterWarnings what the rules warn of, in a scenario after its first step
    */
   record Result(
       String text,
       Supplier<String> stoppedResources,
       boolean expectationsHold,
       @Nullable SimulatedDecision simulatedDecision,
-      List<String> warnings) {}
+      List<String> warnings,
+      List<String> clusterWarnings) {}
 
   private final Supplier<Scheduler> schedulerSupplier;
   private final @Nullable Path rulesFolder;
   private @Nullable Scheduler scheduler;
+  private final ScenarioSelection selection;
   private final InjectionOptions injectionOptions;
   private final SimulateCommand.@Nullable FixedTime fixedTime;
   private final OutputOptions outputOptions;
@@ -69,11 +74,13 @@ final class SimulationRunner {
   SimulationRunner(
       Supplier<Scheduler> schedulerSupplier,
       @Nullable Path rulesFolder,
+      ScenarioSelection selection,
       InjectionOptions injectionOptions,
       SimulateCommand.@Nullable FixedTime fixedTime,
       OutputOptions outputOptions) {
     this.schedulerSupplier = schedulerSupplier;
     this.rulesFolder = rulesFolder;
+    this.selection = selection;
     this.injectionOptions = injectionOptions;
     this.fixedTime = fixedTime;
     this.outputOptions = outputOptions;
@@ -90,17 +97,43 @@ final class SimulationRunner {
   }
 
   /**
-   * Simulates the cluster or scenario in a file.
+   * Simulates the cluster or the selected scenarios in a file. Only text can show several.
    *
    * @throws InputException if the file is invalid, or an injected result names something unknown
    */
   Result simulate(Path file) throws IOException, InputException {
-    SimulationInput input = SimulationInput.read(file);
+    List<Result> results = new ArrayList<>();
+    for (SimulationInput input :
+        isText() ? selection.read(file) : List.of(selection.readOne(file))) {
+      results.add(simulate(file, input));
+    }
+    return results.size() == 1 ? results.get(0) : join(results);
+  }
+
+  private static Result join(List<Result> results) {
+    return new Result(
+        results.stream()
+            .map(
+                result ->
+                    result.text()
+                        + result
+                            .stoppedResources()
+                            .get()
+                            .transform(text -> text.isEmpty() ? "" : "\n" + text))
+            .collect(Collectors.joining("\n")),
+        () -> "",
+        results.stream().allMatch(Result::expectationsHold),
+        null,
+        results.stream().flatMap(result -> result.warnings().stream()).distinct().toList(),
+        results.stream().flatMap(result -> result.clusterWarnings().stream()).distinct().toList());
+  }
+
+  private Result simulate(Path file, SimulationInput input) throws IOException, InputException {
     List<String> warnings = new ArrayList<>();
     input.warnings().forEach(warning -> warnings.add(warning.toString()));
     return input instanceof SimulationInput.ClusterInput cluster
         ? simulateCluster(file, cluster, warnings)
-        : simulateScenario(file, ((SimulationInput.ScenarioInput) input).scenario(), warnings);
+        : simulateScenario(file, (SimulationInput.ScenarioInput) input, warnings);
   }
 
   private Result simulateCluster(
@@ -137,12 +170,13 @@ final class SimulationRunner {
           case TEXT -> formatText(simulatedDecision);
           case JSON -> formatJson(simulatedDecision);
           case HTML ->
-              SimulationPage.of(file.toString(), simulatedDecision, createPageSource(file));
+              SimulationPage.of(file.toString(), simulatedDecision, createPageSource(file, input));
         },
         () -> isText() ? StoppedResourceReport.of(simulatedDecision.stoppedResources()) : "",
         true,
         simulatedDecision,
-        warnings);
+        warnings,
+        simulatedDecision.decision().assessment().warnings());
   }
 
   private Scheduler scheduler() {
@@ -197,16 +231,23 @@ final class SimulationRunner {
     return outputOptions.format == SimulationFormat.TEXT;
   }
 
-  private PageSource createPageSource(Path file) throws IOException, InputException {
+  private PageSource createPageSource(Path file, SimulationInput input)
+      throws IOException, InputException {
     List<String> whyArguments = new ArrayList<>(List.of(file.toString()));
+    if (FeatureReader.isFeature(file) && input instanceof SimulationInput.ScenarioInput feature) {
+      whyArguments.addAll(
+          List.of("--scenario", Integer.toString(feature.scenario().origin().exampleLine())));
+    }
     if (rulesFolder != null) {
       whyArguments.addAll(List.of("--rules", rulesFolder.toString()));
     }
-    return new PageSource(whyArguments, StatePositionReader.read(file));
+    return new PageSource(whyArguments, StatePositionReader.read(file, input));
   }
 
-  private Result simulateScenario(Path file, Scenario scenario, List<String> warnings)
+  private Result simulateScenario(
+      Path file, SimulationInput.ScenarioInput input, List<String> warnings)
       throws IOException, InputException {
+    Scenario scenario = input.scenario();
     List<StepReport> steps =
         ScenarioSimulator.run(
             ScenarioDecisions.forScenario(scheduler(), outputOptions.explain, scenario), scenario);
@@ -214,12 +255,16 @@ final class SimulationRunner {
         switch (outputOptions.format) {
           case TEXT -> ScenarioReport.of(scenario.name(), steps, outputOptions.explain);
           case JSON -> ScenarioJson.of(scenario, steps);
-          case HTML -> SimulationPage.of(scenario, steps, createPageSource(file));
+          case HTML -> SimulationPage.of(scenario, steps, createPageSource(file, input));
         },
         () -> isText() ? describeStoppedResources(steps.get(steps.size() - 1)) : "",
         steps.stream().allMatch(StepReport::holds),
         null,
-        warnings);
+        warnings,
+        steps.get(0).views().stream()
+            .flatMap(view -> view.assessment().warnings().stream())
+            .distinct()
+            .toList());
   }
 
   /** Returns why resources do not run at the end of a step, as each partition sees it. */

@@ -1,40 +1,27 @@
 package dev.drover.cli.simulation;
 
 import dev.drover.cli.common.DefaultScheduler;
-import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.format.InputException;
-import dev.drover.format.PrintableText;
 import dev.drover.rules.RuleCoverage;
 import dev.drover.rules.source.Policy;
 import dev.drover.scheduler.Scheduler;
-import dev.drover.simulator.ScenarioSimulator;
-import dev.drover.simulator.StepReport;
 import dev.drover.simulator.reader.FeatureSentences;
 import dev.drover.simulator.reader.FeatureSentences.Sentence;
 import dev.drover.simulator.reader.FeatureSentences.SentenceKind;
-import dev.drover.simulator.report.JUnitReport;
-import dev.drover.simulator.report.TestReport;
-import dev.drover.simulator.report.TestResult;
-import dev.drover.simulator.scenario.Scenario;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.Writer;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -51,7 +38,8 @@ public final class TestCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "FILE|DIRECTORY",
       arity = "0..*",
-      description = "Scenario files and feature files. A directory is searched recursively.")
+      description =
+          "Scenario files and feature files. A directory is searched recursively. `FILE:LINE` is one scenario of a feature.")
   private List<Path> paths = List.of();
 
   @Option(
@@ -59,6 +47,20 @@ public final class TestCommand implements Callable<Integer> {
       paramLabel = "DIR",
       description = "A policy, or a copy of the rules (default: the built-in rules).")
   private @Nullable Path rulesFolder;
+
+  @Option(
+      names = "--tags",
+      paramLabel = "EXPRESSION",
+      converter = TagFilter.Converter.class,
+      description =
+          "Run only the scenarios whose tags match, as in `@fencing and not @slow`. If the option is repeated, all expressions must match.")
+  private List<TagFilter> tags = new ArrayList<>();
+
+  @Option(
+      names = "--watch",
+      description =
+          "Keep running, and test again whenever a rule, a test or a cluster file is saved.")
+  private boolean watch;
 
   @Option(
       names = "--junit",
@@ -84,9 +86,6 @@ public final class TestCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  /** A scenario and its file. */
-  private record Test(Path file, Scenario scenario) {}
-
   @Override
   public Integer call() throws IOException, InputException {
     PrintWriter out = spec.commandLine().getOut();
@@ -95,34 +94,33 @@ public final class TestCommand implements Callable<Integer> {
       return ExitCode.OK.number();
     }
     useTestsOfPolicy();
-    long start = System.nanoTime();
     Path shippedRules = DefaultScheduler.installationFolder().resolve("rules");
     Path rules = rulesFolder == null ? shippedRules : rulesFolder;
+    PrintWriter err = spec.commandLine().getErr();
+    ScenarioSelection selection = new ScenarioSelection();
+    List<Path> tests = paths.isEmpty() ? shippedTests() : selection.takeLines(paths);
+    TestSuite suite =
+        new TestSuite(new TestSuite.Options(tests, selection, tags, explain, junitFile), out, err);
+    if (watch) {
+      if (showCoverage) {
+        throw new ParameterException(
+            spec.commandLine(), "`--watch` cannot be used with `--coverage`");
+      }
+      TestFiles.checkExistence(tests);
+      new TestWatch(suite, tests, rules, out, err).run();
+      return ExitCode.OK.number();
+    }
     RuleCoverage coverage = new RuleCoverage();
     Supplier<Scheduler> scheduler =
         showCoverage
-            ? () -> SchedulerLoader.createWithCoverage(rules, coverage, spec.commandLine().getErr())
-            : SchedulerLoader.loadInBackground(rulesFolder, spec.commandLine().getErr());
-    Map<String, String> unreadableFiles = new LinkedHashMap<>();
-    List<Test> tests =
-        readTests(TestFiles.find(paths.isEmpty() ? shippedTests() : paths), unreadableFiles);
-    List<TestResult> results = tests.isEmpty() ? List.of() : run(tests, scheduler.get());
-    Duration duration = Duration.ofNanos(System.nanoTime() - start);
-    print(TestReport.summary(results, unreadableFiles.size(), duration), out);
-    if (junitFile != null) {
-      try (Writer writer = Files.newBufferedWriter(junitFile)) {
-        JUnitReport.write(results, unreadableFiles, writer);
-      }
-    }
+            ? () -> SchedulerLoader.createWithCoverage(rules, coverage, err)
+            : SchedulerLoader.loadInBackground(rulesFolder, err);
+    ExitCode exitCode = suite.run(scheduler, () -> false).orElseThrow();
     if (showCoverage) {
       out.print(CoverageReport.of(coverage, rules, shippedRules));
     }
     out.flush();
-    if (!unreadableFiles.isEmpty()) {
-      return ExitCode.BAD_DATA.number();
-    }
-    boolean allHold = results.stream().allMatch(TestResult::holds);
-    return (allHold ? ExitCode.OK : ExitCode.EXPECTATION_FAILED).number();
+    return exitCode.number();
   }
 
   /** Lets a policy's directory name both its rules and its tests, if the user names only one. */
@@ -142,70 +140,6 @@ public final class TestCommand implements Callable<Integer> {
     return List.of(home.resolve("features"), home.resolve("scenarios"));
   }
 
-  /**
-   * Reads all files. A file with mistakes does not stop the others.
-   *
-   * @param unreadableFiles receives the problems of each such file
-   */
-  private List<Test> readTests(List<Path> files, Map<String, String> unreadableFiles) {
-    List<Test> tests = new ArrayList<>();
-    PrintWriter err = spec.commandLine().getErr();
-    for (Path file : files) {
-      try {
-        TestFiles.read(file, warning -> Diagnostics.warning(err, warning.toString()))
-            .forEach(scenario -> tests.add(new Test(file, scenario)));
-      } catch (InputException | IOException failure) {
-        unreadableFiles.put(file.toString(), String.join("\n", Diagnostics.messages(failure)));
-        Diagnostics.error(err, failure);
-      }
-    }
-    return tests;
-  }
-
-  /** Runs all tests, and prints each failure as soon as those before it are known. */
-  private List<TestResult> run(List<Test> tests, Scheduler scheduler) {
-    PrintWriter out = spec.commandLine().getOut();
-    List<TestResult> results = new ArrayList<>();
-    tests.parallelStream()
-        .map(test -> run(test, scheduler))
-        .forEachOrdered(
-            result -> {
-              results.add(result);
-              printFailure(result, out);
-            });
-    return results;
-  }
-
-  private TestResult run(Test test, Scheduler scheduler) {
-    long start = System.nanoTime();
-    List<StepReport> steps = simulate(test, scheduler, false);
-    if (explain && !steps.stream().allMatch(StepReport::holds)) {
-      steps = simulate(test, scheduler, true);
-    }
-    return new TestResult(
-        test.file().toString(),
-        test.scenario(),
-        steps,
-        Duration.ofNanos(System.nanoTime() - start));
-  }
-
-  private static List<StepReport> simulate(
-      Test test, Scheduler scheduler, boolean withDerivations) {
-    return ScenarioSimulator.run(
-        ScenarioDecisions.forScenario(scheduler, withDerivations, test.scenario()),
-        test.scenario());
-  }
-
-  private void printFailure(TestResult result, PrintWriter out) {
-    if (!result.holds()) {
-      print(TestReport.failure(result), out);
-      if (explain) {
-        print(TestReport.explanation(result), out);
-      }
-      out.flush();
-    }
-  }
-
   private static void printSentences(PrintWriter out) {
     for (SentenceKind kind : SentenceKind.values()) {
       for (Sentence sentence : FeatureSentences.shipped().all()) {
@@ -217,9 +151,5 @@ public final class TestCommand implements Callable<Integer> {
     }
     out.println("Instead of one quoted name, most steps accept several: \"a\", \"b\" and \"c\".");
     out.flush();
-  }
-
-  private static void print(String report, PrintWriter out) {
-    out.println(Highlighter.TEST_RESULTS.apply(PrintableText.of(report), out));
   }
 }

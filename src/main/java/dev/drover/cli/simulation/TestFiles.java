@@ -34,16 +34,20 @@ final class TestFiles {
    * @throws InputException if a directory contains no such file
    */
   static List<Path> find(List<Path> paths) throws IOException, InputException {
+    checkExistence(paths);
+    return FolderSearch.find(
+        paths,
+        file -> FeatureReader.isFeature(file) || isScenario(file),
+        "no test",
+        "a directory with features (`*.feature`) or scenarios (`*.yaml`)");
+  }
+
+  static void checkExistence(List<Path> paths) throws NoSuchFileException {
     for (Path path : paths) {
       if (!Files.exists(path)) {
         throw new NoSuchFileException(path.toString());
       }
     }
-    return FolderSearch.find(
-        paths,
-        file -> isFeature(file) || isScenario(file),
-        "no test",
-        "a directory with features (`*.feature`) or scenarios (`*.yaml`)");
   }
 
   /** Returns whether a directory contains a feature or a scenario. */
@@ -53,10 +57,6 @@ final class TestFiles {
     } catch (InputException noTest) {
       return false;
     }
-  }
-
-  private static boolean isFeature(Path file) {
-    return file.toString().matches("(?i).*\\.feature");
   }
 
   /** Returns whether a file names a scenario, even if it contains mistakes. */
@@ -80,7 +80,7 @@ final class TestFiles {
    */
   static List<Scenario> read(Path file, Consumer<InputProblem> onWarning)
       throws IOException, InputException {
-    if (isFeature(file)) {
+    if (FeatureReader.isFeature(file)) {
       return FeatureReader.read(file, onWarning);
     }
     if (SimulationInput.read(file) instanceof SimulationInput.ScenarioInput input) {

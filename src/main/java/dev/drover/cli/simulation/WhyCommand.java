@@ -63,7 +63,7 @@ public final class WhyCommand implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "FILE",
       description =
-          "A CIB, a cluster file or a scenario, also in a directory or report (default: the running cluster).")
+          "A CIB, a cluster file, a scenario or a feature, also in a directory or report (default: the running cluster).")
   private @Nullable Path file;
 
   @Option(
@@ -78,6 +78,8 @@ public final class WhyCommand implements Callable<Integer> {
       paramLabel = "DIR",
       description = "A policy, or a copy of the rules, for a file (default: the built-in rules).")
   private @Nullable Path rulesFolder;
+
+  @Mixin private ScenarioSelection selection = new ScenarioSelection();
 
   @Mixin private OutputOption output = new OutputOption();
 
@@ -100,12 +102,16 @@ public final class WhyCommand implements Callable<Integer> {
     if (stepNumber != null || rulesFolder != null) {
       throw new ParameterException(spec.commandLine(), "`--at` and `--rules` require a file");
     }
+    if (spec.commandLine().getParseResult().hasMatchedOption("--scenario")) {
+      throw new ParameterException(spec.commandLine(), "`--scenario` requires a feature file");
+    }
     return site.createSender().sendAndPrint(new ExplainSubject(subject, output.isJson()));
   }
 
   /** Returns the only file that the input contains, or the input itself if it is a file. */
   private Path findFile(Path input, UnpackedArchives archives) throws IOException, InputException {
-    List<Path> files = SimulationInput.findFiles(archives.unpack(List.of(input)));
+    List<Path> files =
+        SimulationInput.findFiles(archives.unpack(selection.takeLines(List.of(input))));
     if (files.size() == 1) {
       return files.get(0);
     }
@@ -127,10 +133,10 @@ public final class WhyCommand implements Callable<Integer> {
   }
 
   private int explain(Path input, UnpackedArchives archives) throws IOException, InputException {
-    SimulationInput simulationInput = SimulationInput.read(input);
+    SimulationInput simulationInput = selection.readOne(input);
     Scheduler scheduler =
         SchedulerLoader.loadInBackground(rulesFolder, spec.commandLine().getErr()).get();
-    StatePositionFinder unpacked = StatePositionReader.read(input);
+    StatePositionFinder unpacked = StatePositionReader.read(input, simulationInput);
     StatePositionFinder positions =
         reference -> unpacked.find(reference).map(archives::withArchiveNames);
     if (simulationInput instanceof SimulationInput.ScenarioInput scenario) {

@@ -2,6 +2,7 @@ package dev.drover.format.yaml;
 
 import dev.drover.format.InputException;
 import dev.drover.format.InputFile;
+import dev.drover.format.MisleadingCharacters;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import java.io.IOException;
 import java.io.InputStream;
@@ -60,6 +61,7 @@ public final class YamlTreeReader {
 
   private static final Resolver RESOLVER = new Resolver();
 
+  private final String source;
   private final LimitedReader input;
   private final Parser parser;
   private final ProblemCollector problems;
@@ -112,6 +114,7 @@ public final class YamlTreeReader {
   private YamlTreeReader(String text, ProblemCollector problems, NodeListener listener) {
     LoaderOptions limits = new LoaderOptions();
     limits.setCodePointLimit(MAX_SIZE);
+    this.source = text;
     this.input = new LimitedReader(text);
     this.parser = new ParserImpl(new StreamReader(input), limits);
     this.problems = problems;
@@ -248,7 +251,29 @@ public final class YamlTreeReader {
           "check the list or map that begins on line %d for a missing comma or closing bracket"
               .formatted(start.getLine() + 1);
     }
-    return problems.stopWith(place, problem, "YAML", suggestion);
+    int firstLine = start == null ? place.line() : start.getLine() + 1;
+    return problems.stopWith(
+        place,
+        problem,
+        "YAML",
+        findMisleadingCharacter(firstLine, place.line()).orElse(suggestion));
+  }
+
+  /** Describes a character that may have caused an error. The parser notices it a line later. */
+  private Optional<String> findMisleadingCharacter(int firstLine, int lastLine) {
+    List<String> lines =
+        source.lines().limit(lastLine).map(line -> line.replaceFirst("(^|\\s)#.*", "")).toList();
+    boolean isBeforeError = false;
+    for (int number = lines.size(); number > 0 && !isBeforeError; number--) {
+      String line = lines.get(number - 1);
+      int index = MisleadingCharacters.indexIn(line);
+      if (index >= 0) {
+        String place = "line %d, column %d has ".formatted(number, index + 1);
+        return MisleadingCharacters.describe(line).map(character -> place + character);
+      }
+      isBeforeError = number < firstLine && !line.isBlank();
+    }
+    return Optional.empty();
   }
 
   /** Moves to the root node of the next document, and returns whether there is one. */

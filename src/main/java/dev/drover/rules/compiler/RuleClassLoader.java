@@ -36,12 +36,13 @@ public final class RuleClassLoader extends ClassLoader {
     }
   }
 
+  /** Finds classes for the Java compiler. Drools asks with dots, and cannot read records. */
   @Override
   public @Nullable InputStream getResourceAsStream(String name) {
+    String path = name.substring(0, Math.max(0, name.length() - CLASS_SUFFIX.length()));
     byte[] bytes =
-        name.endsWith(CLASS_SUFFIX)
-            ? classes.get(
-                name.substring(0, name.length() - CLASS_SUFFIX.length()).replace('/', '.'))
+        name.endsWith(CLASS_SUFFIX) && !path.contains(".")
+            ? classes.get(path.replace('/', '.'))
             : null;
     return bytes == null ? super.getResourceAsStream(name) : new ByteArrayInputStream(bytes);
   }

@@ -15,14 +15,15 @@ import java.util.Optional;
  */
 public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLists) {
   /**
-   * The packaged file. It has a line for each fact, with its fields and factories behind it, and
-   * one for each list of values, with the values behind it.
+   * The packaged file. It has a line for each fact, with its fields, methods and factories behind
+   * it, and one for each list of values, with the values behind it.
    */
   public static final String RESOURCE = "META-INF/drover/facts";
 
   private static final String FACT = "fact";
   private static final String FIELD = "field";
   private static final String FACTORY = "factory";
+  private static final String METHOD = "method";
   private static final String VALUE_LIST = "values";
   private static final String VALUE = "value";
 
@@ -56,6 +57,7 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
     List<FactDescription> facts = new ArrayList<>();
     List<FactDescription.Field> fields = new ArrayList<>();
     List<FactDescription.Factory> factories = new ArrayList<>();
+    List<FactDescription.Method> methods = new ArrayList<>();
     List<ValueList> valueLists = new ArrayList<>();
     List<ValueList.Value> values = new ArrayList<>();
     for (String line : text.lines().toList()) {
@@ -64,10 +66,13 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
         case FACT -> {
           fields = new ArrayList<>();
           factories = new ArrayList<>();
-          facts.add(new FactDescription(cells[1], cells[2], cells[3], fields, factories));
+          methods = new ArrayList<>();
+          facts.add(new FactDescription(cells[1], cells[2], cells[3], fields, factories, methods));
         }
         case FIELD -> fields.add(new FactDescription.Field(cells[1], cells[2], cells[3], cells[4]));
         case FACTORY -> factories.add(new FactDescription.Factory(cells[1], cells[2], cells[3]));
+        case METHOD ->
+            methods.add(new FactDescription.Method(cells[1], cells[2], cells[3], cells[4]));
         case VALUE_LIST -> {
           values = new ArrayList<>();
           valueLists.add(new ValueList(cells[1], cells[2], values));
@@ -86,6 +91,9 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
       append(text, FACT, fact.name(), fact.former(), fact.meaning());
       for (FactDescription.Field field : fact.fields()) {
         append(text, FIELD, field.name(), field.type(), field.former(), field.meaning());
+      }
+      for (FactDescription.Method method : fact.methods()) {
+        append(text, METHOD, method.name(), method.parameters(), method.type(), method.meaning());
       }
       for (FactDescription.Factory factory : fact.factories()) {
         append(text, FACTORY, factory.name(), factory.parameters(), factory.meaning());
@@ -111,7 +119,21 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
    * @param meaning a sentence or more
    */
   public record FactDescription(
-      String name, String former, String meaning, List<Field> fields, List<Factory> factories) {
+      String name,
+      String former,
+      String meaning,
+      List<Field> fields,
+      List<Factory> factories,
+      List<Method> methods) {
+    /**
+     * A method that conditions and conclusions can call on the fact.
+     *
+     * @param parameters their names, separated by commas
+     * @param type the type of the result
+     * @param meaning empty if the name says all
+     */
+    public record Method(String name, String parameters, String type, String meaning) {}
+
     /**
      * A static method that creates the fact.
      *

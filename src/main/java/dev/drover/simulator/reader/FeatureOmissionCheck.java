@@ -1,7 +1,9 @@
 package dev.drover.simulator.reader;
 
 import dev.drover.format.InputException.InputProblem;
+import dev.drover.format.MisleadingCharacters;
 import dev.drover.format.SpellingSuggestion;
+import io.cucumber.gherkin.GherkinDialect;
 import io.cucumber.gherkin.GherkinDialects;
 import io.cucumber.messages.types.Background;
 import io.cucumber.messages.types.Examples;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +42,9 @@ final class FeatureOmissionCheck {
   /** The words that begin a step in the language of the feature. */
   private final List<String> keywords;
 
+  /** The same for headings, each with its colon. */
+  private final List<String> headings;
+
   FeatureOmissionCheck(
       Feature feature,
       String source,
@@ -50,8 +56,19 @@ final class FeatureOmissionCheck {
     this.lines = lines;
     this.onError = onError;
     this.onWarning = onWarning;
+    GherkinDialect dialect = GherkinDialects.getDialect(feature.getLanguage()).orElseThrow();
+    headings =
+        Stream.of(
+                dialect.getBackgroundKeywords(),
+                dialect.getRuleKeywords(),
+                dialect.getScenarioKeywords(),
+                dialect.getScenarioOutlineKeywords(),
+                dialect.getExamplesKeywords())
+            .flatMap(List::stream)
+            .map(keyword -> keyword + ":")
+            .toList();
     keywords =
-        GherkinDialects.getDialect(feature.getLanguage()).orElseThrow().getStepKeywords().stream()
+        dialect.getStepKeywords().stream()
             .map(String::strip)
             .filter(keyword -> !keyword.equals("*"))
             .toList();
@@ -104,6 +121,9 @@ final class FeatureOmissionCheck {
    */
   private void checkIntroduction(Location heading, String description) {
     for (Line line : linesOf(heading, description)) {
+      if (reportHiddenHeading(line)) {
+        return;
+      }
       if (Character.isUpperCase(line.text().charAt(0))
           && closestKeyword(line).isPresent()
           && sentences.isKnown(line.afterFirstWord())) {
@@ -115,6 +135,9 @@ final class FeatureOmissionCheck {
 
   /** Checks a line between a heading and its first step. */
   private void checkBeforeSteps(Line line) {
+    if (reportHiddenHeading(line)) {
+      return;
+    }
     String text = line.text();
     String rest = line.afterFirstWord();
     Optional<String> closest = closestKeyword(line);
@@ -146,6 +169,19 @@ final class FeatureOmissionCheck {
     }
   }
 
+  /** Reports a line that would be a heading without its invisible characters. */
+  private boolean reportHiddenHeading(Line line) {
+    Optional<String> heading =
+        headings.stream()
+            .filter(keyword -> !line.written().startsWith(keyword))
+            .filter(line.text().replace(" :", ":")::startsWith)
+            .filter(keyword -> MisleadingCharacters.indexIn(line.written()) >= 0)
+            .findFirst();
+    heading.ifPresent(
+        keyword -> onError.accept(problem(line, "the heading `" + keyword + "`", null)));
+    return heading.isPresent();
+  }
+
   /** Unlike prose, a step has names in quotes and no final punctuation. */
   private boolean isMistypedSentence(String text) {
     return hasName(text)
@@ -169,7 +205,7 @@ final class FeatureOmissionCheck {
   }
 
   private InputProblem problem(Line line, String expected, @Nullable String suggestion) {
-    return new InputProblem(source, line.number(), 0, line.text(), expected, suggestion);
+    return new InputProblem(source, line.number(), 0, line.written(), expected, suggestion);
   }
 
   /** Finds the lines of a description in the file. Comments may stand between them. */
@@ -182,18 +218,33 @@ final class FeatureOmissionCheck {
           index++;
         }
         index++;
-        found.add(new Line(index, text));
+        found.add(
+            new Line(
+                index,
+                text,
+                index > lines.size()
+                    ? text
+                    : lines.get(index - 1).replaceAll("^[ \\t]+|\\s+$", "")));
       }
     }
     return found;
   }
 
   private static String normalize(String line) {
-    return SPACES.matcher(INVISIBLE.matcher(line).replaceAll("")).replaceAll(" ").strip();
+    return SPACES
+        .matcher(INVISIBLE.matcher(line).replaceAll(""))
+        .replaceAll(" ")
+        .replaceAll("[“”„]", "\"")
+        .strip();
   }
 
-  /** A line of a description as it appears to a reader, with single ordinary spaces. */
-  private record Line(int number, String text) {
+  /**
+   * A line of a description.
+   *
+   * @param text as it appears to a reader, with single ordinary spaces and plain quotes
+   * @param written as it is in the file, without indentation
+   */
+  private record Line(int number, String text, String written) {
     String firstWord() {
       return text.split(" ", 2)[0];
     }

@@ -2,6 +2,7 @@ package dev.drover.simulator.reader;
 
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
+import dev.drover.format.MisleadingCharacters;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode.TextPosition;
@@ -19,6 +20,7 @@ import io.cucumber.messages.types.Pickle;
 import io.cucumber.messages.types.PickleStep;
 import io.cucumber.messages.types.PickleStepArgument;
 import io.cucumber.messages.types.PickleStepType;
+import io.cucumber.messages.types.PickleTag;
 import io.cucumber.messages.types.RuleChild;
 import io.cucumber.messages.types.Source;
 import io.cucumber.messages.types.SourceMediaType;
@@ -82,6 +84,11 @@ public final class FeatureReader {
     return scenarios;
   }
 
+  /** Returns whether a file has the name of a feature. */
+  public static boolean isFeature(Path file) {
+    return file.toString().matches("(?is).*\\.feature");
+  }
+
   private List<Scenario> read(String text) throws InputException {
     List<Envelope> parsed =
         GherkinParser.builder()
@@ -141,6 +148,7 @@ public final class FeatureReader {
     int line = location.getLine().intValue();
     String found = line > lines.size() ? "" : lines.get(line - 1).strip();
     String firstWord = found.split(" ", 2)[0];
+    boolean hasOtherCause = MisleadingCharacters.describe(found).isPresent();
     return new InputProblem(
         file.toString(),
         line,
@@ -148,7 +156,7 @@ public final class FeatureReader {
         found.isEmpty() ? "the end of the file" : found,
         "a line of a feature, such as `Scenario: …` or `When …`",
         SpellingSuggestion.closest(firstWord, KEYWORDS)
-            .filter(keyword -> !firstWord.equals(keyword))
+            .filter(keyword -> !firstWord.equals(keyword) && !hasOtherCause)
             .map(SpellingSuggestion::didYouMean)
             .orElse(null));
   }
@@ -174,6 +182,9 @@ public final class FeatureReader {
 
   private void addSteps(io.cucumber.messages.types.Scenario scenario) {
     scenarioLocations.put(scenario.getId(), scenario.getLocation());
+    scenario.getExamples().stream()
+        .flatMap(examples -> examples.getTableBody().stream())
+        .forEach(row -> scenarioLocations.put(row.getId(), row.getLocation()));
     scenario.getSteps().forEach(step -> steps.put(step.getId(), step));
   }
 
@@ -190,7 +201,16 @@ public final class FeatureReader {
     for (PickleStep step : pickle.getSteps()) {
       addStep(step, builder, problems);
     }
-    return builder.build(name, warnings::add);
+    Scenario scenario = builder.build(name, warnings::add);
+    // The last id of an outline's scenario is that of its row.
+    List<String> ids = pickle.getAstNodeIds();
+    Location example = Objects.requireNonNull(scenarioLocations.get(ids.get(ids.size() - 1)));
+    return scenario.withOrigin(
+        new Scenario.Origin(
+            position.line(),
+            example.getLine().intValue(),
+            pickle.getTags().stream().map(PickleTag::getName).toList(),
+            scenario.origin().clusterFile()));
   }
 
   private void addStep(

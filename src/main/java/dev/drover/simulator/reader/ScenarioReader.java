@@ -41,7 +41,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ScenarioReader {
   private static final List<String> KEYS =
-      List.of("scenario", "about", "cluster", "start", "quorum", "clock", "always", "steps");
+      List.of(
+          "scenario", "about", "tags", "cluster", "start", "quorum", "clock", "always", "steps");
 
   /** The start time of a scenario without the key {@code clock}. */
   private static final Instant DEFAULT_START_TIME = Instant.parse("2026-01-01T00:00:00Z");
@@ -164,7 +165,14 @@ public final class ScenarioReader {
             readQuorumRule(mapReader, cluster),
             readStartTime(mapReader),
             permanentExpectations,
-            List.copyOf(steps));
+            List.copyOf(steps),
+            new Scenario.Origin(
+                node.position().line(),
+                node.position().line(),
+                readTags(mapReader),
+                mapReader.node("cluster") instanceof YamlNode.Scalar file
+                    ? folder.resolve(file.value())
+                    : null));
     problemCollector.throwIfAny();
     return scenario;
   }
@@ -253,6 +261,18 @@ public final class ScenarioReader {
     return mapReader.node(key) instanceof YamlNode.Mapping one
         ? List.of(one)
         : mapReader.items(key);
+  }
+
+  /** Reads tags, whose {@code @} may be left out because YAML needs quotes for it. */
+  private List<String> readTags(MapReader mapReader) {
+    List<String> tags = new ArrayList<>();
+    for (YamlNode.Scalar tag : mapReader.texts("tags")) {
+      if (!tag.value().matches("@?[^@,\\s\\p{Z}\\p{Cf}]+")) {
+        problemCollector.add(tag, "one tag, or a list such as `[slow, fencing]`");
+      }
+      tags.add(tag.value().startsWith("@") ? tag.value() : "@" + tag.value());
+    }
+    return List.copyOf(tags);
   }
 
   private QuorumRule readQuorumRule(MapReader mapReader, ClusterState cluster) {

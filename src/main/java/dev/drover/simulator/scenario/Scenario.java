@@ -1,10 +1,13 @@
 package dev.drover.simulator.scenario;
 
 import dev.drover.model.status.ClusterState;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +26,65 @@ public record Scenario(
     QuorumRule quorumRule,
     Instant startTime,
     List<Expectation> permanentExpectations,
-    List<Step> steps) {
+    List<Step> steps,
+    Origin origin) {
+
+  /** Creates a scenario that is in no file. */
+  public Scenario(
+      String name,
+      String description,
+      ClusterState cluster,
+      QuorumRule quorumRule,
+      Instant startTime,
+      List<Expectation> permanentExpectations,
+      List<Step> steps) {
+    this(
+        name,
+        description,
+        cluster,
+        quorumRule,
+        startTime,
+        permanentExpectations,
+        steps,
+        new Origin(0, 0, List.of(), null));
+  }
+
+  public Scenario withOrigin(Origin other) {
+    return new Scenario(
+        name, description, cluster, quorumRule, startTime, permanentExpectations, steps, other);
+  }
+
+  /** Returns the expectations of all steps, and the permanent ones. */
+  public Stream<Expectation> allExpectations() {
+    return Stream.concat(
+        permanentExpectations.stream(),
+        steps.stream().flatMap(step -> step.expectations().stream()));
+  }
+
+  /**
+   * Tells where a scenario is written, and how it can be selected.
+   *
+   * @param line the line of its heading, from 1; 0 if it is in no file
+   * @param exampleLine the line of its row in the examples of an outline; otherwise the same as
+   *     {@code line}
+   * @param tags each with its {@code @}
+   * @param clusterFile null if the scenario contains its cluster
+   */
+  public record Origin(int line, int exampleLine, List<String> tags, @Nullable Path clusterFile) {
+    /** Ignores the path, so that a copy of a scenario in another directory equals the original. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Origin origin
+          && line == origin.line
+          && exampleLine == origin.exampleLine
+          && tags.equals(origin.tags);
+    }
+
+    @Override
+    public int hashCode() {
+      return Objects.hash(line, exampleLine, tags);
+    }
+  }
 
   /** Lists how a scenario determines quorum. */
   public enum QuorumRule {

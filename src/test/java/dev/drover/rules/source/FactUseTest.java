@@ -20,7 +20,8 @@ class FactUseTest {
 
   private static FactUse use(String text) {
     return FactUse.of(
-        new FactDescription("ScoreOnNode", "Weight", "", List.of(), List.of()), catalogue(text));
+        new FactDescription("ScoreOnNode", "Weight", "", List.of(), List.of(), List.of()),
+        catalogue(text));
   }
 
   private static List<String> names(List<RuleDescription> rules) {

@@ -99,7 +99,7 @@ class FeatureSentencesTest {
         .fieldNames()
         .forEachRemaining(name -> words.add(SentenceKind.SETTING + " " + name));
     // A feature has its own notation for these.
-    List.of("scenario", "about", "steps")
+    List.of("scenario", "about", "tags", "steps")
         .forEach(name -> words.remove(SentenceKind.SETTING + " " + name));
     schema
         .at("/$defs/event/properties")

@@ -1,0 +1,311 @@
+package dev.drover.cli.simulation;
+
+import dev.drover.cli.common.Diagnostics;
+import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.Highlighter;
+import dev.drover.format.InputException;
+import dev.drover.format.InputException.InputProblem;
+import dev.drover.format.PrintableText;
+import dev.drover.scheduler.Scheduler;
+import dev.drover.simulator.ScenarioSimulator;
+import dev.drover.simulator.StepReport;
+import dev.drover.simulator.reader.FeatureReader;
+import dev.drover.simulator.report.JUnitReport;
+import dev.drover.simulator.report.TestReport;
+import dev.drover.simulator.report.TestResult;
+import dev.drover.simulator.scenario.Scenario;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads, runs and reports the tests of {@code drover test}. It keeps their results, so that another
+ * run repeats only what a change affects.
+ */
+final class TestSuite {
+  /**
+   * What the user asks for.
+   *
+   * @param paths files and directories
+   * @param tags the filters that a scenario must all match
+   * @param explain whether to show what the cluster did in a scenario that fails
+   */
+  record Options(
+      List<Path> paths,
+      ScenarioSelection selection,
+      List<TagFilter> tags,
+      boolean explain,
+      @Nullable Path junitFile) {}
+
+  /** A scenario with its last result. */
+  private static final class Test {
+    final Path file;
+    final Scenario scenario;
+    @Nullable TestResult result;
+
+    /** Whether it was edited or has failed, so that the user waits for its result. */
+    boolean isUrgent;
+
+    Test(Path file, Scenario scenario, boolean isUrgent) {
+      this.file = file;
+      this.scenario = scenario;
+      this.isUrgent = isUrgent;
+    }
+  }
+
+  /**
+   * The content of a file.
+   *
+   * @param sources the file itself and its cluster files
+   * @param failure why it cannot be read; null if it can
+   */
+  private record TestFile(List<Test> tests, Set<Path> sources, @Nullable Exception failure) {}
+
+  private final Options options;
+  private final PrintWriter out;
+  private final PrintWriter err;
+  private Map<Path, TestFile> files = Map.of();
+
+  TestSuite(Options options, PrintWriter out, PrintWriter err) {
+    this.options = options;
+    this.out = out;
+    this.err = err;
+  }
+
+  /** Returns the files that the tests were read from, including cluster files. */
+  Set<Path> sources() {
+    return files.values().stream()
+        .flatMap(file -> file.sources().stream())
+        .collect(Collectors.toSet());
+  }
+
+  /** Forgets the tests that were read from these files. */
+  void forgetFiles(Set<Path> changed) {
+    files = new HashMap<>(files);
+    files.values().removeIf(file -> file.sources().stream().anyMatch(changed::contains));
+  }
+
+  /** Forgets all results, because the rules have changed. */
+  void forgetResults() {
+    files.values().forEach(file -> file.tests().forEach(test -> test.result = null));
+  }
+
+  /**
+   * Runs the tests that have no result, and reports on all. A file with mistakes does not stop the
+   * others.
+   *
+   * @param isCancelled asked before each test, from several threads
+   * @return empty if the run was cancelled
+   * @throws InputException if there is no test, or the tags select none
+   */
+  Optional<ExitCode> run(Supplier<Scheduler> schedulerSupplier, BooleanSupplier isCancelled)
+      throws IOException, InputException {
+    long start = System.nanoTime();
+    Map<String, String> unreadableFiles = readFiles();
+    List<Test> tests = selectTests(unreadableFiles.isEmpty());
+    if (!tests.isEmpty()) {
+      Scheduler scheduler = schedulerSupplier.get();
+      Map<Boolean, List<Test>> byUrgency =
+          tests.stream().collect(Collectors.partitioningBy(test -> test.isUrgent));
+      List<Test> urgent = byUrgency.getOrDefault(true, List.of());
+      List<Test> others = byUrgency.getOrDefault(false, List.of());
+      run(urgent, scheduler, isCancelled);
+      printProgress(urgent, others);
+      run(others, scheduler, isCancelled);
+    }
+    List<TestResult> results = resultsOf(tests);
+    if (results.size() < tests.size()) {
+      return Optional.empty();
+    }
+    print(
+        TestReport.summary(
+            results, unreadableFiles.size(), Duration.ofNanos(System.nanoTime() - start)));
+    if (options.junitFile() != null) {
+      try (Writer writer = Files.newBufferedWriter(options.junitFile())) {
+        JUnitReport.write(results, unreadableFiles, writer);
+      }
+    }
+    if (!unreadableFiles.isEmpty()) {
+      return Optional.of(ExitCode.BAD_DATA);
+    }
+    return Optional.of(
+        results.stream().allMatch(TestResult::holds) ? ExitCode.OK : ExitCode.EXPECTATION_FAILED);
+  }
+
+  /** Reads the files that are new or cannot be read, and returns the problems of the latter. */
+  private Map<String, String> readFiles() throws IOException, InputException {
+    Map<Path, TestFile> current = new LinkedHashMap<>();
+    Map<String, String> unreadableFiles = new LinkedHashMap<>();
+    for (Path path : TestFiles.find(options.paths()).stream().distinct().toList()) {
+      TestFile known = files.get(path);
+      TestFile file = known == null || known.failure() != null ? read(path) : known;
+      current.put(path, file);
+      if (file.failure() != null) {
+        unreadableFiles.put(
+            path.toString(), String.join("\n", Diagnostics.messages(file.failure())));
+        Diagnostics.error(err, file.failure());
+      }
+    }
+    files = current;
+    return unreadableFiles;
+  }
+
+  private TestFile read(Path path) {
+    try {
+      List<Scenario> scenarios =
+          options.selection().selectByLines(path, TestFiles.read(path, this::warn));
+      scenarios.stream()
+          .filter(this::hasTags)
+          .forEach(scenario -> checkExpectations(path, scenario));
+      return new TestFile(
+          scenarios.stream().map(scenario -> new Test(path, scenario, !files.isEmpty())).toList(),
+          withOthers(
+              path,
+              scenarios.stream()
+                  .flatMap(scenario -> Stream.ofNullable(scenario.origin().clusterFile()))),
+          null);
+    } catch (InputException invalid) {
+      // A cluster file that is missing will probably be created next to the test.
+      Stream<Path> named =
+          invalid.problems().stream()
+              .map(InputProblem::source)
+              .flatMap(name -> Stream.of(Path.of(name), path.resolveSibling(name)));
+      return new TestFile(List.of(), withOthers(path, named), invalid);
+    } catch (IOException unreadable) {
+      return new TestFile(List.of(), withOthers(path, Stream.empty()), unreadable);
+    }
+  }
+
+  private static Set<Path> withOthers(Path file, Stream<Path> others) {
+    return Stream.concat(Stream.of(file), others)
+        .map(FileWatcher::identity)
+        .collect(Collectors.toSet());
+  }
+
+  private void checkExpectations(Path file, Scenario scenario) {
+    if (scenario.allExpectations().findAny().isEmpty()) {
+      warn(
+          new InputProblem(
+              file.toString(),
+              scenario.origin().line(),
+              0,
+              "no expectation in `" + scenario.name() + "`",
+              "at least one; only the safety checks can fail this scenario",
+              "add what must be true under `"
+                  + (FeatureReader.isFeature(file) ? "Then" : "then")
+                  + "`"));
+    }
+  }
+
+  private void warn(InputProblem problem) {
+    Diagnostics.warning(err, problem.toString());
+  }
+
+  private boolean hasTags(Scenario scenario) {
+    return options.tags().stream().allMatch(filter -> filter.matches(scenario));
+  }
+
+  private List<Test> selectTests(boolean areAllRead) throws InputException {
+    List<Test> all = files.values().stream().flatMap(file -> file.tests().stream()).toList();
+    List<Test> selected = all.stream().filter(test -> hasTags(test.scenario)).toList();
+    if (selected.isEmpty() && areAllRead) {
+      List<String> known =
+          all.stream()
+              .flatMap(test -> test.scenario.origin().tags().stream())
+              .distinct()
+              .sorted()
+              .toList();
+      throw new InputException(
+          "--tags",
+          options.tags().stream()
+              .map(TagFilter::text)
+              .collect(Collectors.joining("` and `", "`", "`")),
+          "an expression that selects a scenario",
+          known.isEmpty()
+              ? "no scenario has a tag"
+              : "the scenarios have the tags " + String.join(", ", known));
+    }
+    return selected;
+  }
+
+  /** Prints each failure as soon as those before it are known. */
+  private void run(List<Test> tests, Scheduler scheduler, BooleanSupplier isCancelled) {
+    tests.parallelStream()
+        .map(
+            test -> {
+              if (test.result == null && !isCancelled.getAsBoolean()) {
+                test.result = run(test, scheduler);
+              }
+              return test;
+            })
+        .forEachOrdered(this::report);
+  }
+
+  private TestResult run(Test test, Scheduler scheduler) {
+    long start = System.nanoTime();
+    List<StepReport> steps = simulate(test.scenario, scheduler, false);
+    boolean passed = steps.stream().allMatch(StepReport::holds);
+    if (options.explain() && !passed) {
+      steps = simulate(test.scenario, scheduler, true);
+    }
+    // The steps of a passed test are not reported, and would fill the memory.
+    return new TestResult(
+        test.file.toString(),
+        test.scenario,
+        passed ? List.of() : steps,
+        Duration.ofNanos(System.nanoTime() - start));
+  }
+
+  private static List<StepReport> simulate(
+      Scenario scenario, Scheduler scheduler, boolean withDerivations) {
+    return ScenarioSimulator.run(
+        ScenarioDecisions.forScenario(scheduler, withDerivations, scenario), scenario);
+  }
+
+  private void report(Test test) {
+    TestResult result = test.result;
+    if (result == null) {
+      return;
+    }
+    test.isUrgent = !result.holds();
+    if (!result.holds()) {
+      print(TestReport.failure(result));
+      if (options.explain()) {
+        print(TestReport.explanation(result));
+      }
+    }
+  }
+
+  private void printProgress(List<Test> urgent, List<Test> others) {
+    int remaining = others.size() - resultsOf(others).size();
+    long passed = resultsOf(urgent).stream().filter(TestResult::holds).count();
+    if (!urgent.isEmpty() && remaining > 0) {
+      print(
+          "%d of %d edited or failed scenarios passed; running %d more"
+              .formatted(passed, urgent.size(), remaining));
+    }
+  }
+
+  private static List<TestResult> resultsOf(List<Test> tests) {
+    return tests.stream().flatMap(test -> Stream.ofNullable(test.result)).toList();
+  }
+
+  private void print(String report) {
+    out.println(Highlighter.TEST_RESULTS.apply(PrintableText.of(report), out));
+    out.flush();
+  }
+}
