@@ -5,7 +5,6 @@ import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.format.DurableFiles;
-import dev.drover.rules.RuleEngine;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -55,7 +54,6 @@ public final class ClassArchiveTraining {
     SchedulerLoader.preloadIfSimulating("simulate");
     run("simulate", scenario);
     run("why", "web", cluster);
-    RuleEngine.warmUpCompiler(DefaultScheduler.installationFolder().resolve("rules"));
     run("--help");
     run("status", "--site", site);
     run("events", "--site", site);
