@@ -6,8 +6,8 @@ import io.cucumber.tagexpressions.TagExpressionException;
 import io.cucumber.tagexpressions.TagExpressionParser;
 import java.util.List;
 import java.util.stream.Stream;
-import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.TypeConversionException;
+import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
 
 /**
  * Selects scenarios by a tag expression of Cucumber, in which a tag may lack its {@code @}.
@@ -21,18 +21,20 @@ record TagFilter(String text, Expression expression) {
         Stream.concat(tags.stream(), tags.stream().map(tag -> tag.substring(1))).toList());
   }
 
-  /** Parses an expression. */
-  static final class Converter implements ITypeConverter<TagFilter> {
-    @Override
-    public TagFilter convert(String text) {
-      try {
-        return new TagFilter(text, TagExpressionParser.parse(text));
-      } catch (TagExpressionException invalid) {
-        throw new TypeConversionException(
-            "found `"
-                + text
-                + "`, expected a tag expression such as `@fencing and not (@slow or @draft)`");
-      }
+  /**
+   * Parses an expression.
+   *
+   * @throws ParameterException if it is invalid
+   */
+  static TagFilter parse(String text, CommandLine command) {
+    try {
+      return new TagFilter(text, TagExpressionParser.parse(text));
+    } catch (TagExpressionException invalid) {
+      throw new ParameterException(
+          command,
+          "found `"
+              + text
+              + "` after `--tags`, expected a tag expression such as `@fencing and not (@slow or @draft)`");
     }
   }
 }

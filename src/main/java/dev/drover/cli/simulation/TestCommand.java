@@ -51,10 +51,9 @@ public final class TestCommand implements Callable<Integer> {
   @Option(
       names = "--tags",
       paramLabel = "EXPRESSION",
-      converter = TagFilter.Converter.class,
       description =
           "Run only the scenarios whose tags match, as in `@fencing and not @slow`. If the option is repeated, all expressions must match.")
-  private List<TagFilter> tags = new ArrayList<>();
+  private List<String> tags = new ArrayList<>();
 
   @Option(
       names = "--watch",
@@ -99,8 +98,11 @@ public final class TestCommand implements Callable<Integer> {
     PrintWriter err = spec.commandLine().getErr();
     ScenarioSelection selection = new ScenarioSelection();
     List<Path> tests = paths.isEmpty() ? shippedTests() : selection.takeLines(paths);
+    List<TagFilter> filters =
+        tags.stream().map(text -> TagFilter.parse(text, spec.commandLine())).toList();
     TestSuite suite =
-        new TestSuite(new TestSuite.Options(tests, selection, tags, explain, junitFile), out, err);
+        new TestSuite(
+            new TestSuite.Options(tests, selection, filters, explain, junitFile), out, err);
     if (watch) {
       if (showCoverage) {
         throw new ParameterException(
