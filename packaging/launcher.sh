@@ -116,6 +116,9 @@ choose_options() {
       options="$options $no_cgroups $no_spawn_helper"
       # each arena of the C library keeps memory that was freed
       export MALLOC_ARENA_MAX=2 ;;
+    explore)
+      # many threads that each allocate much; the optimizing compiler would cost more than it saves in a minute
+      options='-XX:TieredStopAtLevel=1 -XX:+UseParallelGC' ;;
     demo)
       # the demo starts its nodes with its own options
       options="$quick $no_cgroups $no_spawn_helper" ;;

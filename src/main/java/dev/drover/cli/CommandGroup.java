@@ -16,7 +16,7 @@ enum CommandGroup {
   OPERATE("Manage resources and nodes", "resource", "group", "op", "node", "attribute", "ticket"),
   CONFIGURE("Configure a cluster", "config", "constraint", "property", "tag", "alert"),
   FENCE("Fence nodes", "stonith", "fence"),
-  POLICY("Write, test and deploy rules", "rules", "simulate", "test", "policy"),
+  POLICY("Write, test and deploy rules", "rules", "simulate", "explore", "test", "policy"),
   OTHER("Other commands", "help", "generate-completion");
 
   private static final int NAME_WIDTH = 23;

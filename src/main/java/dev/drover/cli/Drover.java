@@ -21,6 +21,7 @@ import dev.drover.cli.fencing.StonithCommand;
 import dev.drover.cli.policy.PolicyCommand;
 import dev.drover.cli.policy.RulesCommand;
 import dev.drover.cli.setup.ClusterCommand;
+import dev.drover.cli.simulation.ExploreCommand;
 import dev.drover.cli.simulation.SimulateCommand;
 import dev.drover.cli.simulation.TestCommand;
 import dev.drover.cli.simulation.WhyCommand;
@@ -59,6 +60,7 @@ import picocli.CommandLine.Spec;
       DaemonCommand.class,
       DemoCommand.class,
       EventsCommand.class,
+      ExploreCommand.class,
       FenceCommand.class,
       GroupCommand.class,
       NodeCommand.class,

@@ -97,13 +97,17 @@ final class EventApplier {
 
   /** Sets what chooses an event to happen during each action that starts from now on. */
   void interruptActions(Function<StartedAction, Optional<ScenarioEvent>> choice) {
-    interruptions.forEachAction(action -> choice.apply(action).map(event -> () -> apply(event)));
+    observeActions((action, duration) -> choice.apply(action).map(event -> () -> apply(event)));
+  }
+
+  void observeActions(ActionObserver observer) {
+    interruptions.setObserver(observer);
   }
 
   private void apply(ScenarioEvent event) {
     if (event instanceof ScenarioEvent.During during) {
       interruptions.add(
-          during.action().description(),
+          during,
           started ->
               PerformedActionLog.matches(
                   configuration, during.action(), started.action(), started.service()),

@@ -31,10 +31,9 @@ final class NotificationCheck {
             .toList();
   }
 
-  /** Describes each missing notification in a sentence. */
-  static List<String> findViolations(StepReport step) {
+  static List<Violation> findViolations(StepReport step) {
     NotificationCheck check = new NotificationCheck(step);
-    List<String> violations = new ArrayList<>();
+    List<Violation> violations = new ArrayList<>();
     for (PerformedAction operation : check.actions) {
       Action action = operation.executed().action();
       if (!Notification.TASKS.contains(action.task())) {
@@ -44,12 +43,15 @@ final class NotificationCheck {
       for (String node : recipients(operation)) {
         if (check.survives(operation, node) && !check.isNotified(operation, expected, node)) {
           violations.add(
-              "%s on %s got no %s notification after %s"
-                  .formatted(
-                      operation.service(),
-                      node,
-                      expected.label(),
-                      PerformedActionLog.describe(action)));
+              Violation.ofResource(
+                  Violation.Kind.MISSING_NOTIFICATION,
+                  action.resource(),
+                  "%s on %s got no %s notification after %s"
+                      .formatted(
+                          operation.service(),
+                          node,
+                          expected.label(),
+                          PerformedActionLog.describe(action))));
         }
       }
     }

@@ -37,12 +37,11 @@ final class OrderCheck {
   /** The operations up to the current decision, by the names of their primitives. */
   private final Map<ResourceTask, List<Operation>> operations = new HashMap<>();
 
-  private final List<String> violations = new ArrayList<>();
+  private final List<Violation> violations = new ArrayList<>();
 
   private OrderCheck() {}
 
-  /** Describes each violation in a sentence. */
-  static List<String> findViolations(StepReport step) {
+  static List<Violation> findViolations(StepReport step) {
     OrderCheck check = new OrderCheck();
     for (int number = 0; number < step.rounds().size(); number++) {
       check.checkRound(step.rounds().get(number), number);
@@ -127,10 +126,13 @@ final class OrderCheck {
       for (Operation first : operations.getOrDefault(order.first, List.of())) {
         if (applies(order, first, next) && isTooEarly(first, next)) {
           violations.add(
-              "%s began before %s had succeeded"
-                  .formatted(
-                      PerformedActionLog.describe(next.action()),
-                      PerformedActionLog.describe(first.action())));
+              Violation.ofResource(
+                  Violation.Kind.BROKEN_ORDER,
+                  next.action().resource(),
+                  "%s began before %s had succeeded"
+                      .formatted(
+                          PerformedActionLog.describe(next.action()),
+                          PerformedActionLog.describe(first.action()))));
         }
       }
     }

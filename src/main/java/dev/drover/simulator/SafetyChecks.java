@@ -23,9 +23,9 @@ import java.util.stream.Collectors;
 
 /**
  * Checks that the cluster makes no resource active twice, promotes no more instances than allowed,
- * keeps mandatory orders, sends post-notifications, and starts nothing on a node that it considers
- * unclean. A remote node is clean as soon as the connection resource with its name has started.
- * Violations by operators or broken agents are not reported.
+ * keeps mandatory orders, respects quorum, sends post-notifications, and starts nothing on a node
+ * that it considers unclean. A remote node is clean as soon as the connection resource with its
+ * name has started. Violations by operators or broken agents are not reported.
  */
 final class SafetyChecks {
   private static final Set<TaskName> STARTING_TASKS =
@@ -35,7 +35,11 @@ final class SafetyChecks {
 
   /** Describes each violation in a sentence. */
   static List<String> findViolations(StepReport step) {
-    List<String> violations = new ArrayList<>();
+    return find(step).stream().map(Violation::text).toList();
+  }
+
+  static List<Violation> find(StepReport step) {
+    List<Violation> violations = new ArrayList<>();
     Map<String, Map<String, Role>> servicesBefore = step.servicesBefore();
     Map<String, Long> promotionLimits = promotionLimits(step);
     for (StateChange stateChange : step.stateChanges()) {
@@ -49,6 +53,7 @@ final class SafetyChecks {
       findStartsOnUncleanNodes(step, round, violations);
     }
     violations.addAll(OrderCheck.findViolations(step));
+    violations.addAll(QuorumCheck.findViolations(step));
     if (step.errors().isEmpty()) {
       // A step that was cut off may still owe notifications.
       violations.addAll(NotificationCheck.findViolations(step));
@@ -78,16 +83,19 @@ final class SafetyChecks {
       Map<String, Long> limits,
       Map<String, Map<String, Role>> servicesBefore,
       StateChange stateChange,
-      List<String> violations) {
+      List<Violation> violations) {
     limits.forEach(
         (service, limit) -> {
           List<String> promoted = promotedOn(stateChange.runningServices(), service);
           if (promoted.size() > limit
               && promoted.size() > promotedOn(servicesBefore, service).size()) {
             violations.add(
-                "after %s %s is promoted on %s, although promoted-max is %d"
-                    .formatted(
-                        stateChange.cause(), service, String.join(" and ", promoted), limit));
+                Violation.ofResource(
+                    Violation.Kind.PROMOTED_TOO_OFTEN,
+                    service,
+                    "after %s %s is promoted on %s, although promoted-max is %d"
+                        .formatted(
+                            stateChange.cause(), service, String.join(" and ", promoted), limit)));
           }
         });
   }
@@ -111,7 +119,7 @@ final class SafetyChecks {
       StepReport step,
       Map<String, Map<String, Role>> servicesBefore,
       StateChange stateChange,
-      List<String> violations) {
+      List<Violation> violations) {
     stateChange.runningServices().values().stream()
         .flatMap(services -> services.keySet().stream())
         .distinct()
@@ -124,16 +132,19 @@ final class SafetyChecks {
                   && rolesByMachine.size()
                       > SimulatedMachines.rolesByMachine(servicesBefore, service).size()) {
                 violations.add(
-                    "after "
-                        + stateChange.cause()
-                        + " "
-                        + SimulatedMachines.describe(service, rolesByMachine));
+                    Violation.ofResource(
+                        Violation.Kind.ACTIVE_TWICE,
+                        service,
+                        "after "
+                            + stateChange.cause()
+                            + " "
+                            + SimulatedMachines.describe(service, rolesByMachine)));
               }
             });
   }
 
   private static void findStartsOnUncleanNodes(
-      StepReport step, DecisionRound round, List<String> violations) {
+      StepReport step, DecisionRound round, List<Violation> violations) {
     Set<String> unclean =
         round.decision().assessment().nodes().stream()
             .filter(node -> node.uncleanReason() != null)
@@ -146,7 +157,13 @@ final class SafetyChecks {
           && unclean.contains(action.node())
           && !wasConnectedBefore(step, round, performed)) {
         violations.add(
-            PerformedActionLog.describe(performed) + " although " + action.node() + " is unclean");
+            Violation.ofResource(
+                Violation.Kind.START_ON_UNCLEAN_NODE,
+                action.resource(),
+                PerformedActionLog.describe(performed)
+                    + " although "
+                    + action.node()
+                    + " is unclean"));
       }
     }
   }

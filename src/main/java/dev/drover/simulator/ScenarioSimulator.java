@@ -13,6 +13,7 @@ import dev.drover.simulator.StepReport.AppliedEvent;
 import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.StepReport.ExpectationResult;
 import dev.drover.simulator.StepReport.PartitionView;
+import dev.drover.simulator.cluster.MachineSnapshot;
 import dev.drover.simulator.cluster.Partition;
 import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.cluster.SimulatedMachines;
@@ -103,10 +104,7 @@ public final class ScenarioSimulator {
    * @param additionalExpectations expectations that are checked in addition to those of the step
    */
   public StepReport run(Step step, List<Expectation> additionalExpectations) {
-    Instant startTime = machines.clock();
-    Map<String, Map<String, Role>> servicesBefore = machines.runningServices();
-    List<AppliedEvent> appliedEvents = eventApplier.runStep(step.events());
-    StepReport unchecked = createReport(step, startTime, appliedEvents, servicesBefore);
+    StepReport unchecked = runUnchecked(step);
     ExpectationChecker checker = new ExpectationChecker(unchecked, earlierActions);
     List<ExpectationResult> expectationResults =
         Stream.concat(step.expectations().stream(), additionalExpectations.stream())
@@ -115,19 +113,46 @@ public final class ScenarioSimulator {
     earlierActions.addAll(unchecked.performedActions());
     return new StepReport(
         step,
-        startTime,
+        unchecked.startTime(),
         unchecked.endTime(),
-        appliedEvents,
+        unchecked.appliedEvents(),
         unchecked.configuration(),
         unchecked.rounds(),
         unchecked.views(),
         unchecked.stateChanges(),
-        servicesBefore,
+        unchecked.servicesBefore(),
         unchecked.servicesAfter(),
         expectationResults,
         SafetyChecks.findViolations(unchecked),
         unchecked.errors(),
         unchecked.notes());
+  }
+
+  /** Applies the events of a step, and waits until the cluster is idle. Nothing is checked. */
+  public StepReport runUnchecked(Step step) {
+    Instant startTime = machines.clock();
+    Map<String, Map<String, Role>> servicesBefore = machines.runningServices();
+    return createReport(step, startTime, eventApplier.runStep(step.events()), servicesBefore);
+  }
+
+  /** Returns the present state of the machines. */
+  public MachineSnapshot machines() {
+    return machines.snapshot();
+  }
+
+  /** Describes the failures that will affect later actions, in a fixed order. */
+  public List<String> activeFaults() {
+    return world.faults().describe();
+  }
+
+  /** Returns when a monitor next fails or changes an attribute; empty if none does until a time. */
+  public Optional<Instant> nextMonitorChange(Instant until) {
+    return world.monitors().nextChangeTime(until);
+  }
+
+  /** Sets what learns of each action that starts from now on. */
+  public void observeActions(ActionObserver observer) {
+    eventApplier.observeActions(observer);
   }
 
   /** Sets what chooses an event to happen during each action that starts from now on. */

@@ -34,6 +34,7 @@ final class ExpectedOutputs {
       config show: cluster: examples
       constraint list: web prefers node1
       events: web on node1
+      explore: No violation
       fence confirm: done
       group list: site
       node maintenance: done

@@ -191,6 +191,35 @@ class LiveCommandTreeTest {
 
   @Test
   @Order(3)
+  void exploredClusterIsSavedWithoutSecrets() throws IOException {
+    Path file = folder.resolve("secret.yaml");
+    Files.writeString(
+        file, CommandExamples.CLUSTER.replace("192.0.2.101,", "192.0.2.101, password: hunter22,"));
+    assertRun("applied", "config", "apply", "--force", file.toString());
+    settle();
+    Path invariants =
+        Files.writeString(folder.resolve("always.yaml"), "always: {never: fence node1}");
+    Path output = folder.resolve("violations");
+
+    String result =
+        run(
+            List.of(
+                "explore",
+                "--max-sequences=1",
+                "--invariants=" + invariants,
+                "--output-dir=" + output));
+
+    assertTrue(result.startsWith("1\n") && result.contains("drover test " + output), result);
+    String state =
+        Files.readString(
+            output.resolve(cluster.site("rita", PeerRole.OPERATOR).cluster() + "-state.xml"));
+    assertTrue(
+        state.contains("192.0.2.101") && !state.contains("hunter22") && !state.contains("digest"),
+        state);
+  }
+
+  @Test
+  @Order(4)
   void nodeWithoutPowerIsConfirmed() throws Exception {
     cluster.powerOff("node2");
     CommandLine command =

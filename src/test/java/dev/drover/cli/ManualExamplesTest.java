@@ -30,7 +30,8 @@ class ManualExamplesTest {
       Pattern.compile("(?:\\S*[$#] )?(?:\\./)?drover (.*?)(?: +(?:#|>|&&).*)?");
 
   private static final Pattern OFFLINE_EXAMPLE =
-      Pattern.compile("\\$ drover (simulate|test|rules|policy init|config convert|why \\S+) .*");
+      Pattern.compile(
+          "\\$ drover (simulate|explore|test|rules|policy init|config convert|why \\S+) .*");
 
   /**
    * A command in a code block.

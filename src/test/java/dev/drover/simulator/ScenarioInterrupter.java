@@ -225,8 +225,9 @@ final class ScenarioInterrupter {
   private void addProblems(
       List<StepReport> reports, int step, String event, List<String> problems) {
     StepReport report = reports.get(step);
-    List<String> found = new ArrayList<>(OrderCheck.findViolations(report));
-    found.addAll(NotificationCheck.findViolations(report));
+    List<String> found = new ArrayList<>();
+    OrderCheck.findViolations(report).forEach(violation -> found.add(violation.text()));
+    NotificationCheck.findViolations(report).forEach(violation -> found.add(violation.text()));
     found.addAll(findRepeatedPreNotifications(report));
     // A CIB may describe a cluster that is unsafe, or never settles, without any event.
     if (undisturbed.get(step).holds()

@@ -47,6 +47,7 @@ class OptionNamesTest {
           "daemon/diagnosis/SingleNodeServices.java",
           // the safety checks judge what the rules have decided, so they must not ask the rules
           "simulator/OrderCheck.java",
+          "simulator/QuorumCheck.java",
           "simulator/SafetyChecks.java",
           // a restored cluster begins in maintenance
           "cli/archive/ClusterRestoration.java");

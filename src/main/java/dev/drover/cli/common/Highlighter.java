@@ -14,6 +14,11 @@ public enum Highlighter {
       "could not be read",
       "^ *passed:|(?<=scenario |scenarios |expectations )passed\\b",
       Colors.GREEN),
+  EXPLORATION(
+      "^VIOLATION:|\\bUNSAFE\\b",
+      "^Not covered:|\\b(?:stays down|blocked)(?= \\[)",
+      "^No violation",
+      Colors.GREEN),
   STATUS(
       "^(?:One problem|\\d+ problems):|^Failed .*:$|(?<=[ (])(?:FAILED|UNCLEAN|OFFLINE|WITHOUT)\\b",
       "^Not Running:|(?<=\\t |\\* )Stopped\\b|(?<=: )(?:standby|maintenance|pending|unreachable)\\b",

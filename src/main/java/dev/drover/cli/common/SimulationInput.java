@@ -28,8 +28,13 @@ public sealed interface SimulationInput {
   record ClusterInput(ClusterState cluster, boolean isCib, List<InputProblem> warnings)
       implements SimulationInput {}
 
-  /** A scenario with its cluster. */
-  record ScenarioInput(Scenario scenario, List<InputProblem> warnings) implements SimulationInput {
+  /**
+   * A scenario with its cluster.
+   *
+   * @param text the text of its file; empty if it is part of a feature
+   */
+  record ScenarioInput(Scenario scenario, String text, List<InputProblem> warnings)
+      implements SimulationInput {
     @Override
     public ClusterState cluster() {
       return scenario.cluster();
@@ -59,7 +64,7 @@ public sealed interface SimulationInput {
       Scenario scenario =
           ScenarioReader.read(
               text, file.name(), folder == null ? Path.of("") : folder, warnings::add);
-      return new ScenarioInput(scenario, warnings);
+      return new ScenarioInput(scenario, text, warnings);
     }
   }
 

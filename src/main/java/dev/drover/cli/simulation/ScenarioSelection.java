@@ -82,7 +82,7 @@ final class ScenarioSelection {
       }
     }
     return selected.stream()
-        .<SimulationInput>map(scenario -> new SimulationInput.ScenarioInput(scenario, warnings))
+        .<SimulationInput>map(scenario -> new SimulationInput.ScenarioInput(scenario, "", warnings))
         .toList();
   }
 

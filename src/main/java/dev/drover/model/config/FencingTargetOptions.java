@@ -28,6 +28,11 @@ public record FencingTargetOptions(
         parameterOrEmpty(device, "pcmk_delay_base"));
   }
 
+  /** Returns {@code pcmk_delay_max} of a device; empty if it is not set. */
+  public static String delayMax(ResourceConfig device) {
+    return parameterOrEmpty(device, "pcmk_delay_max");
+  }
+
   /** Reads the options of all fencing devices, in the order of the configuration. */
   public static List<FencingTargetOptions> allOf(Configuration configuration) {
     return configuration

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Stores which agents and fencing devices fail and how, and which attributes agents set. */
@@ -117,6 +118,24 @@ public final class InjectedFaults {
   public void repairDevice(String device) {
     brokenDevices.remove(device);
     hangingDevices.remove(device);
+  }
+
+  /** Describes the faults that are not used up, in a fixed order. */
+  public List<String> describe() {
+    List<String> lines = new ArrayList<>();
+    for (Fault fault : faults) {
+      lines.add(
+          "%s %s %s %s %d"
+              .formatted(
+                  new TreeSet<>(fault.services),
+                  fault.operation,
+                  fault.node,
+                  fault.result,
+                  fault.remainingTimes));
+    }
+    brokenDevices.forEach(device -> lines.add(device + " fails"));
+    hangingDevices.forEach(device -> lines.add(device + " hangs"));
+    return lines.stream().sorted().toList();
   }
 
   /** Returns whether a fencing device fails or does not answer. */

@@ -73,7 +73,7 @@ public final class SimulatedAgents {
   }
 
   /** Returns the name of an operation in scenario files. */
-  static String operationName(Action action) {
+  public static String operationName(Action action) {
     Notification notification = Notification.of(action.parameters());
     return notification != null
         ? notification.label()

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -223,6 +224,34 @@ public final class SimulatedMachines {
         .values()
         .forEach(machine -> running.put(machine.name, new LinkedHashMap<>(machine.services)));
     return running;
+  }
+
+  /** Returns the present state of all members. */
+  public MachineSnapshot snapshot() {
+    Map<Integer, List<String>> sides = new LinkedHashMap<>();
+    if (!networkPartitions.isEmpty()) {
+      members(machine -> true)
+          .forEach(
+              name ->
+                  sides
+                      .computeIfAbsent(
+                          networkPartitions.getOrDefault(name, 0), side -> new ArrayList<>())
+                      .add(name));
+    }
+    return new MachineSnapshot(
+        members(Machine::isAnswering),
+        members(machine -> machine.hasPower && !machine.isAnswering),
+        members(machine -> !machine.hasPower),
+        List.copyOf(sides.values()),
+        runningServices());
+  }
+
+  private List<String> members(Predicate<Machine> condition) {
+    return machines.values().stream()
+        .filter(Machine::isMember)
+        .filter(condition)
+        .map(Machine::name)
+        .toList();
   }
 
   /** Returns and removes all changes of the running services since the last call. */

@@ -52,17 +52,27 @@ public final class SimulatedMonitors {
    *     unchanged
    */
   @Nullable Runnable advanceToNextChange(Instant until) {
-    List<DueMonitor> changing =
-        findActiveMonitors().stream()
-            .filter(due -> !due.time.isAfter(until))
-            .filter(due -> hasFailed(due) || !changingWrites(due).isEmpty())
-            .toList();
+    List<DueMonitor> changing = findChangingMonitors(until);
     Optional<Instant> next = changing.stream().map(DueMonitor::time).min(Comparator.naturalOrder());
     if (next.isEmpty()) {
       return null;
     }
     machines.setClock(next.get());
     return () -> changing.stream().filter(due -> due.time.equals(next.get())).forEach(this::run);
+  }
+
+  /** Returns the time to which {@link #advanceToNextChange} would advance. */
+  public Optional<Instant> nextChangeTime(Instant until) {
+    return findChangingMonitors(until).stream()
+        .map(DueMonitor::time)
+        .min(Comparator.naturalOrder());
+  }
+
+  private List<DueMonitor> findChangingMonitors(Instant until) {
+    return findActiveMonitors().stream()
+        .filter(due -> !due.time.isAfter(until))
+        .filter(due -> hasFailed(due) || !changingWrites(due).isEmpty())
+        .toList();
   }
 
   private boolean hasFailed(DueMonitor due) {

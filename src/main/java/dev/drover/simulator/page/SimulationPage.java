@@ -63,14 +63,19 @@ public final class SimulationPage {
             "script-hash", hash(script),
             // only texts contain this character, and with it the data could end too early
             "data", data.replace("<", "\\u003c"));
+    return fill("page.html", parts);
+  }
+
+  /** Replaces the placeholders of a template by parts that are escaped already. */
+  static String fill(String template, Map<String, String> parts) {
     return PLACEHOLDER
-        .matcher(read("page.html"))
+        .matcher(read(template))
         .replaceAll(
             found -> Matcher.quoteReplacement(Objects.requireNonNull(parts.get(found.group(1)))));
   }
 
   /** Returns the hash by which a browser recognizes the only style or script that it may use. */
-  private static String hash(String text) {
+  static String hash(String text) {
     try {
       byte[] digest =
           MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
@@ -80,7 +85,7 @@ public final class SimulationPage {
     }
   }
 
-  private static String read(String name) {
+  static String read(String name) {
     try (InputStream text =
         Objects.requireNonNull(SimulationPage.class.getResourceAsStream(name), name)) {
       return new String(text.readAllBytes(), StandardCharsets.UTF_8);

@@ -230,7 +230,10 @@ final class ScenarioEventReader {
   private List<ScenarioEvent> readDuring(YamlNode node) {
     MapReader mapReader =
         MapReader.open(
-            node, "events during an action", List.of("action", "event"), problemCollector);
+            node,
+            "events during an action",
+            List.of("action", "event", "occurrence", "optional"),
+            problemCollector);
     ActionPattern action =
         new ActionPatternReader(problemCollector, names)
             .read(
@@ -247,7 +250,11 @@ final class ScenarioEventReader {
       }
       events.addAll(read);
     }
-    return action == null ? List.of() : List.of(new ScenarioEvent.During(action, events));
+    int occurrence = mapReader.integer("occurrence", 1, 1_000_000, 1);
+    boolean isOptional = mapReader.booleanValue("optional", false);
+    return action == null
+        ? List.of()
+        : List.of(new ScenarioEvent.During(action, events, occurrence, isOptional));
   }
 
   private ScenarioEvent readReportedAttribute(YamlNode node) {

@@ -11,7 +11,6 @@ import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.format.yaml.YamlTreeReader;
-import dev.drover.model.NodeKind;
 import dev.drover.model.status.ClusterState;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.InitialStatus;
@@ -45,7 +44,7 @@ public final class ScenarioReader {
           "scenario", "about", "tags", "cluster", "start", "quorum", "clock", "always", "steps");
 
   /** The start time of a scenario without the key {@code clock}. */
-  private static final Instant DEFAULT_START_TIME = Instant.parse("2026-01-01T00:00:00Z");
+  public static final Instant DEFAULT_START_TIME = Instant.parse("2026-01-01T00:00:00Z");
 
   private final ProblemCollector problemCollector;
   private final Path folder;
@@ -284,11 +283,7 @@ public final class ScenarioReader {
         default -> QuorumRule.AS_REPORTED;
       };
     }
-    long members =
-        cluster.configuration().nodes().stream()
-            .filter(node -> node.kind() == NodeKind.MEMBER)
-            .count();
-    return members == 2 ? QuorumRule.TWO_NODE : QuorumRule.MAJORITY;
+    return QuorumRule.defaultFor(cluster.configuration());
   }
 
   private Instant readStartTime(MapReader mapReader) {

@@ -1,5 +1,7 @@
 package dev.drover.simulator.scenario;
 
+import dev.drover.model.NodeKind;
+import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -96,7 +98,14 @@ public record Scenario(
      */
     TWO_NODE,
     /** Quorum is as the reported status says, and changes only if a step changes it. */
-    AS_REPORTED
+    AS_REPORTED;
+
+    /** Returns the rule of a cluster whose scenario names none. */
+    public static QuorumRule defaultFor(Configuration configuration) {
+      long members =
+          configuration.nodes().stream().filter(node -> node.kind() == NodeKind.MEMBER).count();
+      return members == 2 ? TWO_NODE : MAJORITY;
+    }
   }
 
   /**

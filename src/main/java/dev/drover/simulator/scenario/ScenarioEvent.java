@@ -33,8 +33,17 @@ public sealed interface ScenarioEvent
     }
   }
 
-  /** Events happen while the next matching action of the step is running. */
-  record During(Expectation.ActionPattern action, List<ScenarioEvent> events)
+  /**
+   * Events happen while a matching action of the step is running.
+   *
+   * @param occurrence 1 for the next such action, 2 for the one after it, and so on
+   * @param isOptional whether the step may pass although that action does not start
+   */
+  record During(
+      Expectation.ActionPattern action,
+      List<ScenarioEvent> events,
+      int occurrence,
+      boolean isOptional)
       implements ScenarioEvent {
     @Override
     public String description() {

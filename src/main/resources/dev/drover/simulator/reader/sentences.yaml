@@ -188,6 +188,12 @@
 - event: {during: {action: $1, event: $2}}
   sentence: "during {string}, {event}"
   example: during "start web on node1", node "node1" loses power
+- event: {during: {occurrence: $1, action: $2, event: $3}}
+  sentence: "during occurrence {int} of {string}, {event}"
+  example: during occurrence 2 of "fence node1", node "node1" loses power
+- event: {during: {action: $1, optional: true, event: $2}}
+  sentence: "if {string} occurs, meanwhile {event}"
+  example: if "start web on node1" occurs, meanwhile node "node1" loses power
 - event: {leader: changes}
   sentence: the leader changes
   example: the leader changes

@@ -1,0 +1,166 @@
+package dev.drover.cli.simulation;
+
+import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.Highlighter;
+import dev.drover.cli.common.SiteOption;
+import dev.drover.format.InputException;
+import dev.drover.format.PrintableText;
+import dev.drover.model.DurationParser;
+import dev.drover.simulator.exploration.Exploration;
+import dev.drover.simulator.exploration.Explorer;
+import dev.drover.simulator.page.ExplorationPage;
+import dev.drover.simulator.reader.InvariantsFile;
+import dev.drover.simulator.report.ExplorationJson;
+import dev.drover.simulator.report.ExplorationReport;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Implements {@code drover explore}, which tries sequences of faults in the simulator. */
+@Command(
+    name = "explore",
+    description = {
+      "Try every sequence of faults, and report what each does to each service.",
+      "The faults are simulated, also during transitions: lost and returning nodes, network splits, failing and hanging operations, and failing fencing. Each violation of a safety check or an invariant is written as a scenario, and gives the exit code 1.",
+      "Without a file, the command reads the state and the rules of the running cluster, and changes nothing."
+    },
+    sortOptions = false,
+    footerHeading = "%nExamples:%n",
+    footer = {"  drover explore cluster.yaml", "  drover explore --faults 2 --max-sequences 50"})
+public final class ExploreCommand implements Callable<Integer> {
+  private static final int MAX_FAULTS = 10;
+  private static final int MAX_SEQUENCES = 5_000_000;
+  private static final int MAX_THREADS = 256;
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "FILE",
+      description =
+          "A cluster file, a CIB, or a scenario to continue (default: the running cluster).")
+  private @Nullable Path file;
+
+  @Option(
+      names = "--faults",
+      paramLabel = "COUNT",
+      description = "The number of faults in a sequence, at most (default: 1).")
+  private int faults = 1;
+
+  @Option(
+      names = "--invariants",
+      paramLabel = "FILE",
+      description = "A file with expectations under `always`, as in a scenario.")
+  private @Nullable Path invariantsFile;
+
+  @Option(
+      names = "--rules",
+      paramLabel = "DIR",
+      description =
+          "A directory of rules (default: the built-in rules, or those of the running cluster).")
+  private @Nullable Path rulesFolder;
+
+  @Option(
+      names = "--output-as",
+      paramLabel = "text|json|html",
+      description = "The output format (default: text).")
+  private SimulationFormat format = SimulationFormat.TEXT;
+
+  @Option(
+      names = "--output-dir",
+      paramLabel = "DIR",
+      description =
+          "Where to write the scenarios of violations (default: violations). No file is replaced.")
+  private Path outputFolder = Path.of("violations");
+
+  @Option(
+      names = "--time-limit",
+      paramLabel = "TIME",
+      description = "Stop the search after this time (default: 10min).")
+  private String timeLimit = "10min";
+
+  @Option(
+      names = "--max-sequences",
+      paramLabel = "COUNT",
+      description = "Stop the search after this number of sequences (default: 500000).")
+  private int maxSequences = 500_000;
+
+  @Option(
+      names = "--threads",
+      paramLabel = "COUNT",
+      description = "The number of threads (default: one for each processor).")
+  private int threads = Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors());
+
+  @Mixin private SiteOption site = new SiteOption();
+  @Spec private CommandSpec spec;
+
+  @Override
+  public Integer call() throws IOException, InputException {
+    Explorer.Limits limits = readLimits();
+    PrintWriter err = spec.commandLine().getErr();
+    ExploredCluster cluster =
+        file == null
+            ? ExploredCluster.readLive(site, rulesFolder, err)
+            : ExploredCluster.readFile(file, rulesFolder, err);
+    if (invariantsFile != null) {
+      cluster =
+          cluster.withInvariants(
+              InvariantsFile.read(
+                  invariantsFile, cluster.start().scenario().cluster().configuration()));
+    }
+    Exploration exploration;
+    try (ExplorationProgress progress = new ExplorationProgress(err)) {
+      exploration = Explorer.explore(cluster.planner(), cluster.start(), limits, progress);
+    }
+    print(new FindingFiles(outputFolder, cluster, rulesFolder, err).save(exploration));
+    return (exploration.findings().isEmpty() ? ExitCode.OK : ExitCode.EXPECTATION_FAILED).number();
+  }
+
+  private Explorer.Limits readLimits() {
+    Duration time =
+        DurationParser.parse(timeLimit)
+            .filter(limit -> !limit.isZero())
+            .orElseThrow(
+                () ->
+                    new ParameterException(
+                        spec.commandLine(),
+                        "found `"
+                            + timeLimit
+                            + "`, expected --time-limit to be a duration such as `30s`"));
+    return new Explorer.Limits(
+        checkRange("--faults", faults, MAX_FAULTS),
+        checkRange("--max-sequences", maxSequences, MAX_SEQUENCES),
+        time,
+        checkRange("--threads", threads, MAX_THREADS));
+  }
+
+  private int checkRange(String option, int value, int maximum) {
+    if (value < 1 || value > maximum) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "found `%d`, expected %s to be from 1 to %d".formatted(value, option, maximum));
+    }
+    return value;
+  }
+
+  private void print(Exploration exploration) {
+    PrintWriter out = spec.commandLine().getOut();
+    out.print(
+        switch (format) {
+          case TEXT ->
+              Highlighter.EXPLORATION.apply(
+                  PrintableText.of(ExplorationReport.of(exploration)), out);
+          case JSON -> ExplorationJson.of(exploration);
+          case HTML -> ExplorationPage.of(exploration);
+        });
+    out.flush();
+  }
+}

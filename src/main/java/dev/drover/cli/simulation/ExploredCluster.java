@@ -1,0 +1,270 @@
+package dev.drover.cli.simulation;
+
+import dev.drover.cli.common.DefaultScheduler;
+import dev.drover.cli.common.Diagnostics;
+import dev.drover.cli.common.FailedCommandException;
+import dev.drover.cli.common.SchedulerLoader;
+import dev.drover.cli.common.ShownConfiguration;
+import dev.drover.cli.common.SimulationInput;
+import dev.drover.cli.common.SiteOption;
+import dev.drover.controller.TransitionPlanner;
+import dev.drover.controller.protocol.MessageCodec;
+import dev.drover.controller.protocol.OperatorRequest.ExportState;
+import dev.drover.controller.state.ClusterStateMachine;
+import dev.drover.controller.state.ClusterStateSnapshot;
+import dev.drover.daemon.command.client.CommandClient.CommandSession;
+import dev.drover.daemon.core.ConfigurationTextReader;
+import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.rules.DecisionTimeLimit;
+import dev.drover.daemon.rules.PlannerLoader;
+import dev.drover.format.InputException;
+import dev.drover.format.yaml.ProblemCollector;
+import dev.drover.format.yaml.YamlNode;
+import dev.drover.format.yaml.YamlTreeReader;
+import dev.drover.model.AgentId;
+import dev.drover.model.NodeKind;
+import dev.drover.model.config.Secrets;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
+import dev.drover.model.status.OperationRecord;
+import dev.drover.model.status.ReportedClusterStatus;
+import dev.drover.model.status.ResourceHistory;
+import dev.drover.rules.source.StoredRules;
+import dev.drover.scheduler.Scheduler;
+import dev.drover.simulator.exploration.ScenarioWriter;
+import dev.drover.simulator.exploration.StartingPoint;
+import dev.drover.simulator.reader.FeatureReader;
+import dev.drover.simulator.reader.InvariantsFile;
+import dev.drover.simulator.reader.ScenarioReader;
+import dev.drover.transport.peer.SiteConfiguration;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiPredicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The input of {@code drover explore}.
+ *
+ * @param planner is thread-safe
+ * @param origin where the scenarios of violations find the cluster
+ */
+record ExploredCluster(
+    TransitionPlanner planner, StartingPoint start, ScenarioWriter writer, Origin origin) {
+  /** Where a cluster is described. */
+  sealed interface Origin {}
+
+  /** A file that scenarios can name. */
+  record InFile(Path file) implements Origin {}
+
+  /** The explored scenario contains the cluster. */
+  record Inline() implements Origin {}
+
+  /**
+   * A running cluster or a pipe, which must be saved for scenarios.
+   *
+   * @param state has no secrets
+   * @param rules text by path; empty unless the cluster's own rules decide
+   */
+  record Unsaved(ClusterState state, Map<String, String> rules) implements Origin {}
+
+  /** Reads a cluster file, a CIB or a scenario. */
+  static ExploredCluster readFile(Path file, @Nullable Path rulesFolder, PrintWriter err)
+      throws IOException, InputException {
+    if (Files.isDirectory(file) || FeatureReader.isFeature(file)) {
+      throw new InputException(
+          file.toString(),
+          Files.isDirectory(file) ? "a directory" : "a feature",
+          "a cluster file, a CIB or a scenario file",
+          null);
+    }
+    Supplier<Scheduler> scheduler = SchedulerLoader.loadInBackground(rulesFolder, err);
+    SimulationInput input = SimulationInput.read(file);
+    input.warnings().forEach(warning -> Diagnostics.warning(err, warning.toString()));
+    TransitionPlanner planner = planner(scheduler.get());
+    if (input instanceof SimulationInput.ScenarioInput scenario) {
+      Origin origin =
+          ScenarioReader.findClusterFile(scenario.text(), file)
+              .<Origin>map(InFile::new)
+              .orElseGet(Inline::new);
+      YamlNode root = YamlTreeReader.parse(scenario.text(), new ProblemCollector(file.toString()));
+      return new ExploredCluster(
+          planner,
+          StartingPoint.of(scenario.scenario()),
+          ScenarioWriter.forScenario((YamlNode.Mapping) root),
+          origin);
+    }
+    ClusterState state = input.cluster();
+    if (Files.isRegularFile(file) && !file.startsWith("/dev")) {
+      return of(
+          SimulationInput.baseName(file), state, recordedTime(state), planner, new InFile(file));
+    }
+    ClusterState masked = withoutSecrets(state, Secrets.WITHOUT_METADATA);
+    return of("cluster", masked, recordedTime(state), planner, new Unsaved(masked, Map.of()));
+  }
+
+  /** Reads the state of the running cluster, and its rules unless others are given. */
+  static ExploredCluster readLive(SiteOption site, @Nullable Path rulesFolder, PrintWriter err)
+      throws IOException, InputException {
+    ClusterStateSnapshot snapshot;
+    ClusterState state;
+    try (CommandSession session = site.createSender().openSession()) {
+      snapshot =
+          MessageCodec.decodeSnapshot(
+              FailedCommandException.requireSuccess(session.send(new ExportState()))
+                  .text()
+                  .getBytes(StandardCharsets.UTF_8));
+      ClusterStateMachine replicated = new ClusterStateMachine(ConfigurationTextReader::read);
+      replicated.restore(snapshot);
+      state =
+          withoutSecrets(
+              replicated.state(),
+              ShownConfiguration.findPrivateParameters(
+                  session::send, replicated.state().configuration()));
+    }
+    SiteConfiguration operator = site.readOperatorSite();
+    TransitionPlanner planner =
+        rulesFolder != null
+            ? planner(SchedulerLoader.loadInBackground(rulesFolder, err).get())
+            : new PlannerLoader(
+                    DefaultScheduler.installationFolder().resolve("rules"),
+                    new SchedulerLoader.TransitionPlannerLoader(operator.timeouts().restart()),
+                    new DaemonLogger(err))
+                .loadAccepted(snapshot.rules());
+    // The clock of this machine may be behind those of the members.
+    Instant now =
+        Collections.max(
+            List.of(Instant.now().truncatedTo(ChronoUnit.SECONDS), recordedTime(state)));
+    return of(
+        operator.cluster(),
+        state,
+        now,
+        planner,
+        new Unsaved(
+            state, rulesFolder == null ? new StoredRules(snapshot.rules()).toFiles() : Map.of()));
+  }
+
+  private static ExploredCluster of(
+      String name, ClusterState state, Instant time, TransitionPlanner planner, Origin origin)
+      throws InputException {
+    if (state.configuration().nodes().stream().noneMatch(node -> node.kind() == NodeKind.MEMBER)) {
+      throw new InputException(name, "no member", "a configuration with nodes", null);
+    }
+    StartingPoint start = StartingPoint.of(name, state, time, planner);
+    return new ExploredCluster(
+        planner,
+        start,
+        ScenarioWriter.forCluster(start.scenario(), StartingPoint.hasStatus(state)),
+        origin);
+  }
+
+  ExploredCluster withInvariants(InvariantsFile file) {
+    return new ExploredCluster(
+        planner,
+        start.withInvariants(file.invariants()),
+        writer.withInvariants(file.written()),
+        origin);
+  }
+
+  private static TransitionPlanner planner(Scheduler scheduler) {
+    return scheduler.hasOwnRules()
+        ? (state, now) ->
+            DecisionTimeLimit.decideOffline(() -> scheduler.decideWithAgentCalls(state, now))
+        : scheduler::decideWithAgentCalls;
+  }
+
+  /**
+   * Returns the time of a status or of its last operation, so that its failures have not expired.
+   */
+  private static Instant recordedTime(ClusterState state) {
+    Long recorded = state.status().executionDate();
+    return recorded != null
+        ? Instant.ofEpochSecond(recorded)
+        : state.status().nodes().stream()
+            .flatMap(node -> node.history().stream())
+            .flatMap(history -> history.operations().stream())
+            .map(OperationRecord::lastChange)
+            .filter(seconds -> seconds > 0)
+            .max(Comparator.naturalOrder())
+            .map(Instant::ofEpochSecond)
+            .orElse(ScenarioReader.DEFAULT_START_TIME);
+  }
+
+  /** Masks secrets. Digests are removed, because masked parameters would count as changed. */
+  private static ClusterState withoutSecrets(
+      ClusterState state, BiPredicate<AgentId, String> isPrivate) {
+    ReportedClusterStatus status = state.status();
+    Secrets secrets =
+        Secrets.of(
+            state.configuration(),
+            status.nodes().stream().map(NodeState::attributes).toList(),
+            isPrivate);
+    return new ClusterState(
+        Secrets.replace(state.configuration(), isPrivate, secret -> Secrets.MASK),
+        status.with(
+            status.quorate(),
+            status.nodes().stream().map(node -> withoutSecrets(node, secrets)).toList(),
+            status.tickets()));
+  }
+
+  private static NodeState withoutSecrets(NodeState node, Secrets secrets) {
+    Map<String, String> attributes = new LinkedHashMap<>(node.attributes());
+    attributes.keySet().removeIf(name -> name.startsWith("#digests-"));
+    attributes.replaceAll(Secrets::maskValue);
+    List<ResourceHistory> histories =
+        node.history().stream()
+            .map(
+                history ->
+                    new ResourceHistory(
+                        history.resource(),
+                        history.agent(),
+                        history.attributes(),
+                        history.operations().stream()
+                            .map(operation -> withoutSecrets(operation, secrets))
+                            .toList()))
+            .toList();
+    return new NodeState(
+        node.id(),
+        node.name(),
+        node.remote(),
+        node.membershipStatus(),
+        node.daemonStatus(),
+        node.join(),
+        node.expected(),
+        node.flags(),
+        attributes,
+        node.utilization(),
+        histories);
+  }
+
+  private static OperationRecord withoutSecrets(OperationRecord operation, Secrets secrets) {
+    Map<String, String> attributes = new LinkedHashMap<>(operation.attributes());
+    attributes.keySet().removeIf(name -> name.endsWith("-digest"));
+    return new OperationRecord(
+        operation.id(),
+        operation.key(),
+        operation.operation(),
+        operation.intervalMs(),
+        operation.callId(),
+        operation.status(),
+        operation.exitCode(),
+        operation.expectedExitCode(),
+        operation.transitionKey(),
+        operation.lastRun(),
+        operation.lastChange(),
+        secrets.maskText(operation.exitReason()),
+        operation.migrateSource(),
+        operation.migrateTarget(),
+        attributes);
+  }
+}

@@ -1,0 +1,82 @@
+package dev.drover.simulator;
+
+import dev.drover.model.NodeKind;
+import dev.drover.model.plan.Action;
+import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.task.Task;
+import dev.drover.scheduler.conditions.ConditionContext;
+import dev.drover.scheduler.conditions.SettingResolver;
+import dev.drover.simulator.StepReport.DecisionRound;
+import dev.drover.simulator.cluster.PerformedAction;
+import dev.drover.simulator.scenario.ConfigurationChange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Checks that a partition without quorum neither fences a lost member nor starts a stopped
+ * resource, unless the configuration allows that. It reads the options itself, because it checks
+ * the rules that read them.
+ */
+final class QuorumCheck {
+  private QuorumCheck() {}
+
+  static List<Violation> findViolations(StepReport step) {
+    // The report has only the last configuration of the step.
+    if (step.appliedEvents().stream()
+        .anyMatch(
+            applied ->
+                applied.time().isAfter(step.startTime())
+                    && applied.event() instanceof ConfigurationChange.ClusterOptions)) {
+      return List.of();
+    }
+    List<Violation> violations = new ArrayList<>();
+    for (DecisionRound round : step.rounds()) {
+      if (!round.decision().assessment().quorate() && !isQuorumIgnored(step, round)) {
+        round
+            .performedActions()
+            .forEach(performed -> check(round, performed).ifPresent(violations::add));
+      }
+    }
+    return violations;
+  }
+
+  private static boolean isQuorumIgnored(StepReport step, DecisionRound round) {
+    Map<String, String> options =
+        SettingResolver.resolve(
+            step.configuration().options(), ConditionContext.atTime(round.time()));
+    return options.getOrDefault("no-quorum-policy", "").strip().equalsIgnoreCase("ignore");
+  }
+
+  private static Optional<Violation> check(DecisionRound round, PerformedAction performed) {
+    Action action = performed.executed().action();
+    ClusterAssessment assessment = round.decision().assessment();
+    String text =
+        "%s began although the partition of %s has no quorum"
+            .formatted(PerformedActionLog.describe(action), String.join(" and ", round.members()));
+    if (action.kind() == ExecutorKind.FENCE
+        && assessment.nodes().stream()
+            .anyMatch(
+                node ->
+                    node.name().equals(action.node())
+                        && node.kind() == NodeKind.MEMBER
+                        && !node.online()
+                        && !round.members().contains(node.name()))) {
+      return Optional.of(new Violation(Violation.Kind.ACTION_WITHOUT_QUORUM, "", List.of(), text));
+    }
+    if (action.kind() == ExecutorKind.RESOURCE
+        && action.task() == Task.START
+        && !performed.meta().getOrDefault("requires", "").equalsIgnoreCase("nothing")
+        && assessment
+            .primitives()
+            .anyMatch(
+                resource ->
+                    resource.id().equals(action.resource()) && resource.activeOn().isEmpty())) {
+      return Optional.of(
+          Violation.ofResource(Violation.Kind.ACTION_WITHOUT_QUORUM, action.resource(), text));
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,89 @@
+package dev.drover.simulator;
+
+import dev.drover.model.status.ResourceHistory;
+import dev.drover.simulator.scenario.Expectation;
+import dev.drover.simulator.scenario.Expectation.ActionPattern.ActionType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Something that a cluster must never do, as it happened in a step.
+ *
+ * @param subject the resource, node or invariant; it tells violations of one kind apart
+ * @param resources the resources that are at risk; empty if all are
+ * @param text what happened, as a sentence without a full stop
+ */
+public record Violation(Kind kind, String subject, List<String> resources, String text) {
+  /** The guarantees that a cluster can violate. */
+  public enum Kind {
+    ACTIVE_TWICE,
+    PROMOTED_TOO_OFTEN,
+    START_ON_UNCLEAN_NODE,
+    BROKEN_ORDER,
+    MISSING_NOTIFICATION,
+    ACTION_WITHOUT_QUORUM,
+    NEVER_SETTLES,
+    /** An expectation under {@code always} has failed. */
+    INVARIANT;
+
+    /** Returns the name in reports and file names. */
+    public String label() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  /** Identifies a violation regardless of its nodes and time. */
+  public record Key(Kind kind, String subject) {}
+
+  public Key key() {
+    return new Key(kind, subject);
+  }
+
+  static Violation ofResource(Kind kind, @Nullable String resource, String text) {
+    String name = ResourceHistory.withoutInstanceNumber(Objects.requireNonNullElse(resource, ""));
+    return new Violation(kind, name, List.of(name), text);
+  }
+
+  /** Returns everything for which a step without expectations of its own fails. */
+  public static List<Violation> findAll(StepReport step, List<Expectation> invariants) {
+    List<Violation> violations = new ArrayList<>(SafetyChecks.find(step));
+    for (String error : step.errors()) {
+      violations.add(new Violation(Kind.NEVER_SETTLES, "", List.of(), error));
+    }
+    ExpectationChecker checker = new ExpectationChecker(step);
+    for (Expectation invariant : invariants) {
+      String actual = checker.check(invariant).actual();
+      if (actual != null) {
+        String subject = invariant.description();
+        violations.add(
+            new Violation(
+                Kind.INVARIANT,
+                subject,
+                resourcesOf(invariant),
+                "expected that %s, but %s".formatted(subject, actual)));
+      }
+    }
+    return violations;
+  }
+
+  private static List<String> resourcesOf(Expectation invariant) {
+    if (invariant instanceof Expectation.NeverActiveTwice twice) {
+      return List.of(twice.resource());
+    } else if (invariant instanceof Expectation.NeverTogether together) {
+      return List.of(together.resource(), together.other());
+    } else if (invariant instanceof Expectation.AtMostOnNode limit) {
+      return limit.resources();
+    } else if (invariant instanceof Expectation.Runs runs) {
+      return List.of(runs.resource());
+    } else if (invariant instanceof Expectation.Stopped stopped) {
+      return List.of(stopped.resource());
+    } else if (invariant instanceof Expectation.ActionNotDone never
+        && never.action().type() != ActionType.FENCE) {
+      return List.of(never.action().target());
+    }
+    return List.of();
+  }
+}

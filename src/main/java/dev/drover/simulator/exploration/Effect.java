@@ -1,0 +1,58 @@
+package dev.drover.simulator.exploration;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a fault does to a service.
+ *
+ * @param nodes where the service runs afterwards; of a promotable clone, where it is promoted
+ * @param downtime how long it was unavailable; zero if it stays down
+ * @param reason why it stays down, is blocked or is unsafe; otherwise null
+ */
+public record Effect(
+    String service, Kind kind, List<String> nodes, Duration downtime, @Nullable String reason) {
+  /** The kinds of effects. */
+  public enum Kind {
+    UNAFFECTED,
+    /** The service ran neither before nor after the fault. */
+    NOT_RUNNING,
+    STARTS,
+    /** A clone stays available with fewer instances. */
+    LOSES_INSTANCE,
+    RESTARTS,
+    MOVES,
+    /** The service has failed, and the cluster may not recover it. */
+    BLOCKED,
+    STAYS_DOWN,
+    UNSAFE;
+
+    /** Returns the name in JSON. */
+    public String label() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  /** Whether the fault changes anything for the service. */
+  public boolean isChange() {
+    return kind != Kind.UNAFFECTED && kind != Kind.NOT_RUNNING;
+  }
+
+  /** Describes the effect in a few words, without the reason. */
+  public String description() {
+    String seconds = downtime.plusMillis(999).toSeconds() + " s";
+    return switch (kind) {
+      case UNAFFECTED -> "unaffected";
+      case NOT_RUNNING -> "not running";
+      case STARTS -> "starts on " + String.join(", ", nodes);
+      case LOSES_INSTANCE -> "loses an instance";
+      case RESTARTS -> "restarts, " + seconds;
+      case MOVES -> "moves to " + String.join(", ", nodes) + ", " + seconds;
+      case BLOCKED -> "blocked";
+      case STAYS_DOWN -> "stays down";
+      case UNSAFE -> "UNSAFE";
+    };
+  }
+}

@@ -1,0 +1,217 @@
+package dev.drover.simulator.exploration;
+
+import dev.drover.model.Role;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.plan.Action;
+import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.model.plan.DecisionExplanation;
+import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.plan.StoppedResource;
+import dev.drover.model.plan.SubjectExplanation;
+import dev.drover.simulator.StepReport;
+import dev.drover.simulator.StepReport.PartitionView;
+import dev.drover.simulator.Violation;
+import dev.drover.simulator.cluster.PerformedAction;
+import dev.drover.simulator.cluster.ServiceNames;
+import dev.drover.simulator.cluster.SimulatedMachines;
+import dev.drover.simulator.cluster.SimulatedMachines.StateChange;
+import dev.drover.simulator.exploration.Effect.Kind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds what some steps have done to one service, by the true state of the machines. */
+final class EffectFinder {
+  private final ResourceConfig service;
+  private final List<StepReport> steps;
+  private final StepReport last;
+  private final List<String> primitives;
+  private final Map<String, Map<String, Role>> before;
+
+  /** The primitives that were promoted. The service is available only while they are. */
+  private final Set<String> promoted;
+
+  EffectFinder(ResourceConfig service, List<StepReport> steps) {
+    this.service = service;
+    this.steps = steps;
+    last = steps.get(steps.size() - 1);
+    before = steps.get(0).servicesBefore();
+    List<ResourceConfig> parts = service.members().isEmpty() ? List.of(service) : service.members();
+    primitives =
+        parts.stream()
+            .flatMap(part -> ServiceNames.primitivesOf(last.configuration(), part.id()))
+            .toList();
+    promoted =
+        primitives.stream()
+            .filter(
+                primitive ->
+                    SimulatedMachines.rolesByMachine(before, primitive)
+                        .containsValue(Role.PROMOTED))
+            .collect(Collectors.toSet());
+  }
+
+  Effect find(List<Violation> violations) {
+    List<String> from = servingNodes(before);
+    List<String> to = servingNodes(last.servicesAfter());
+    Optional<Violation> violation = violations.stream().filter(this::concernsService).findFirst();
+    if (violation.isPresent()) {
+      return new Effect(service.id(), Kind.UNSAFE, to, Duration.ZERO, violation.get().text());
+    }
+    if (from.isEmpty()) {
+      return effect(to.isEmpty() ? Kind.NOT_RUNNING : Kind.STARTS, to, Duration.ZERO);
+    }
+    if (to.isEmpty()) {
+      return new Effect(service.id(), Kind.STAYS_DOWN, to, Duration.ZERO, explainOutage());
+    }
+    Optional<ResourceAssessment> blocked =
+        last.views().stream()
+            .flatMap(this::assessedParts)
+            .filter(part -> part.blocked() && part.failed())
+            .findFirst();
+    if (blocked.isPresent()) {
+      return new Effect(
+          service.id(),
+          Kind.BLOCKED,
+          to,
+          Duration.ZERO,
+          blocked.get().baseName()
+              + " has failed, and the cluster waits for an operator to stop it and clean up");
+    }
+    Optional<Duration> downtime = findDowntime(from);
+    if (!from.containsAll(to)) {
+      return effect(Kind.MOVES, to, downtime.orElse(Duration.ZERO));
+    }
+    if (downtime.isPresent()) {
+      return effect(Kind.RESTARTS, to, downtime.get());
+    }
+    return effect(
+        countInstances(last.servicesAfter()) < countInstances(before)
+            ? Kind.LOSES_INSTANCE
+            : Kind.UNAFFECTED,
+        to,
+        Duration.ZERO);
+  }
+
+  private Effect effect(Kind kind, List<String> nodes, Duration downtime) {
+    return new Effect(service.id(), kind, nodes, downtime, null);
+  }
+
+  private boolean concernsService(Violation violation) {
+    return violation.resources().isEmpty()
+        || violation.resources().stream()
+            .anyMatch(
+                name ->
+                    service
+                        .selfAndDescendants()
+                        .anyMatch(part -> ServiceNames.isInstanceOf(name, part.id())));
+  }
+
+  /** Returns the nodes of the last primitive; empty unless all primitives are available. */
+  private List<String> servingNodes(Map<String, Map<String, Role>> running) {
+    List<String> nodes = List.of();
+    for (String primitive : primitives) {
+      // The members of a group that were stopped on purpose do not count.
+      if (!nodes.isEmpty() && SimulatedMachines.rolesByMachine(before, primitive).isEmpty()) {
+        continue;
+      }
+      nodes =
+          SimulatedMachines.rolesByMachine(running, primitive).entrySet().stream()
+              .filter(place -> place.getValue() == Role.PROMOTED || !promoted.contains(primitive))
+              .map(Map.Entry::getKey)
+              .toList();
+      if (nodes.isEmpty()) {
+        break;
+      }
+    }
+    return nodes;
+  }
+
+  private int countInstances(Map<String, Map<String, Role>> running) {
+    return primitives.stream()
+        .mapToInt(primitive -> SimulatedMachines.rolesByMachine(running, primitive).size())
+        .sum();
+  }
+
+  /** Returns the time from the first outage, or the stop that led to it, to the end of the last. */
+  private Optional<Duration> findDowntime(List<String> formerNodes) {
+    Instant lost = null;
+    Instant restored = null;
+    boolean isAvailable = true;
+    for (StepReport step : steps) {
+      for (StateChange change : step.stateChanges()) {
+        boolean wasAvailable = isAvailable;
+        isAvailable = !servingNodes(change.runningServices()).isEmpty();
+        lost = lost == null && !isAvailable ? change.time() : lost;
+        restored = isAvailable && !wasAvailable ? change.time() : restored;
+      }
+    }
+    if (lost == null || restored == null) {
+      return Optional.empty();
+    }
+    Stream<Instant> stops =
+        steps.stream()
+            .flatMap(step -> step.performedActions().stream())
+            .filter(performed -> stopsService(performed, formerNodes))
+            .map(PerformedAction::startTime);
+    return Optional.of(
+        Duration.between(
+            stops.reduce(lost, (one, other) -> one.isBefore(other) ? one : other), restored));
+  }
+
+  private boolean stopsService(PerformedAction performed, List<String> nodes) {
+    Action action = performed.executed().action();
+    String name = performed.service();
+    return action.kind() == ExecutorKind.RESOURCE
+        && action.task().isStopOrDemote()
+        && nodes.contains(action.node())
+        && name != null
+        && primitives.stream().anyMatch(primitive -> ServiceNames.isInstanceOf(name, primitive));
+  }
+
+  private Stream<ResourceAssessment> assessedParts(PartitionView view) {
+    return view.assessment().resourcesNamed(service.id()).flatMap(ResourceAssessment::primitives);
+  }
+
+  private String explainOutage() {
+    Optional<PartitionView> found =
+        last.views().stream()
+            .filter(view -> view.assessment().quorate())
+            .findFirst()
+            .or(() -> last.views().stream().findFirst());
+    if (found.isEmpty()) {
+      return "no node is left";
+    }
+    PartitionView view = found.get();
+    Optional<ResourceAssessment> unnoticed =
+        assessedParts(view)
+            .filter(
+                part ->
+                    !part.failed()
+                        && part.activeOn().stream()
+                            .anyMatch(
+                                node ->
+                                    view.members().contains(node)
+                                        && !SimulatedMachines.rolesByMachine(
+                                                last.servicesAfter(), part.baseName())
+                                            .containsKey(node)))
+            .findFirst();
+    if (unnoticed.isPresent()) {
+      return "no monitor notices that " + unnoticed.get().baseName() + " has died";
+    }
+    DecisionExplanation explanation = view.decision().explanation();
+    Optional<String> stopped =
+        promoted.isEmpty()
+            ? explanation.stoppedPartsOf(service.id()).stream()
+                .findFirst()
+                .map(StoppedResource::sentence)
+            : Optional.empty();
+    return stopped
+        .or(() -> explanation.explainBriefly(service.id()).map(SubjectExplanation::sentence))
+        .orElse("the cluster does not recover " + service.id());
+  }
+}

@@ -1,0 +1,267 @@
+package dev.drover.simulator.exploration;
+
+import dev.drover.controller.TransitionPlanner;
+import dev.drover.format.DaemonThreads;
+import dev.drover.format.DurationFormat;
+import dev.drover.model.NodeKind;
+import dev.drover.simulator.ScenarioSimulator;
+import dev.drover.simulator.StepReport;
+import dev.drover.simulator.Violation;
+import dev.drover.simulator.cluster.MachineSnapshot;
+import dev.drover.simulator.exploration.SequenceRunner.Trial;
+import dev.drover.simulator.scenario.Expectation;
+import dev.drover.simulator.scenario.Scenario;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+
+/**
+ * Tries every sequence of faults up to a length, the shorter ones first. Threads simulate the
+ * sequences, but their results are used in a fixed order. So only the time limit can change the
+ * result.
+ */
+public final class Explorer {
+  /** How many sequences each thread may be ahead of the result that is used next. */
+  private static final int QUEUED_FOR_EACH_THREAD = 16;
+
+  /** The limits of a search. */
+  public record Limits(int faults, int sequences, Duration time, int threads) {}
+
+  /** Learns how far a search is. It is called by the thread that searches. */
+  @FunctionalInterface
+  public interface ProgressListener {
+    /** Reports that {@code done} of the {@code total} sequences of a length have been tried. */
+    void progressed(int faults, int done, long total, int findings);
+  }
+
+  private final Limits limits;
+  private final ProgressListener listener;
+  private final FaultCatalogue catalogue;
+  private final ThreadLocal<SequenceRunner> runners;
+  private final FindingCollector findings;
+  private final long startNanos;
+  private final Set<String> knownStates = new HashSet<>();
+  private final List<FaultTable.Entry> entries = new ArrayList<>();
+  private final List<String> gaps = new ArrayList<>();
+
+  /** The sequences of the next length, as far as the limit lets them be tried. */
+  private List<FaultSequence> queued = new ArrayList<>();
+
+  private long queuedTotal;
+  private int tried;
+  private int repeatedStates;
+
+  private Explorer(
+      Scenario start,
+      Limits limits,
+      ProgressListener listener,
+      FaultCatalogue catalogue,
+      Supplier<SequenceRunner> runner,
+      List<Expectation> invariants,
+      long startNanos) {
+    this.limits = limits;
+    this.listener = listener;
+    this.catalogue = catalogue;
+    this.startNanos = startNanos;
+    runners = ThreadLocal.withInitial(runner);
+    findings = new FindingCollector(runner.get(), start, invariants);
+  }
+
+  /**
+   * Explores a cluster.
+   *
+   * @param planner must be thread-safe
+   */
+  public static Exploration explore(
+      TransitionPlanner planner,
+      StartingPoint startingPoint,
+      Limits limits,
+      ProgressListener listener) {
+    long startNanos = System.nanoTime();
+    Scenario start = startingPoint.scenario();
+    ScenarioSimulator simulator =
+        new ScenarioSimulator(planner, start.cluster(), start.quorumRule(), start.startTime());
+    List<StepReport> setup = start.steps().stream().map(simulator::runUnchecked).toList();
+    List<Violation> violations =
+        setup.stream()
+            .flatMap(step -> Violation.findAll(step, start.permanentExpectations()).stream())
+            .toList();
+    // An invariant that fails without any fault would hide what the faults do.
+    List<Expectation> invariants =
+        start.permanentExpectations().stream()
+            .filter(
+                invariant ->
+                    violations.stream()
+                        .noneMatch(
+                            violation ->
+                                violation
+                                    .key()
+                                    .equals(
+                                        new Violation.Key(
+                                            Violation.Kind.INVARIANT, invariant.description()))))
+            .toList();
+    StepReport settled = setup.get(setup.size() - 1);
+    FaultCatalogue catalogue = new FaultCatalogue(settled.configuration());
+
+    Explorer explorer =
+        new Explorer(
+            start,
+            limits,
+            listener,
+            catalogue,
+            () -> new SequenceRunner(planner, start, catalogue, invariants),
+            invariants,
+            startNanos);
+    explorer.findings.add(FaultSequence.EMPTY, violations);
+    int completed = explorer.searchFrom(simulator, settled);
+    return new Exploration(
+        start.name(),
+        FaultTable.of(settled.configuration(), explorer.entries),
+        explorer.findings.findings(),
+        new Exploration.Coverage(
+            limits.faults(),
+            completed,
+            explorer.tried,
+            explorer.repeatedStates,
+            List.copyOf(explorer.gaps)),
+        assumptions(startingPoint));
+  }
+
+  private static List<String> assumptions(StartingPoint start) {
+    List<String> assumptions = new ArrayList<>();
+    assumptions.add(
+        "An operation takes 1 s, or its timeout if it hangs. Fencing takes 2 s after its delay.");
+    assumptions.add("A lost node is noticed at once, and a fenced one stays off.");
+    assumptions.addAll(start.assumptions());
+    return List.copyOf(assumptions);
+  }
+
+  /** Returns the length up to which all sequences were tried. */
+  private int searchFrom(ScenarioSimulator simulator, StepReport settled) {
+    MachineSnapshot machines = simulator.machines();
+    if (!settled.errors().isEmpty()) {
+      gaps.add("No fault was tried, because the cluster does not settle without one.");
+      return 0;
+    }
+    if (machines.answering().size() > NetworkSplits.MAX_MEMBERS_FOR_ALL) {
+      gaps.add("The network was split only into halves, around each node, and between all nodes.");
+    }
+    if (settled.views().stream()
+        .flatMap(view -> view.assessment().nodes().stream())
+        .anyMatch(node -> node.kind() != NodeKind.MEMBER)) {
+      gaps.add("No fault was tried on remote nodes, guest nodes and the containers of bundles.");
+    }
+    knownStates.add(StateFingerprint.of(settled, machines, simulator.activeFaults()));
+    catalogue
+        .whileIdle(machines, FaultSequence.EMPTY)
+        .forEach(fault -> enqueue(FaultSequence.EMPTY.plus(fault)));
+    ExecutorService threads =
+        Executors.newFixedThreadPool(limits.threads(), DaemonThreads.named("explore"));
+    try {
+      for (int length = 1; queuedTotal > 0; length++) {
+        if (!tryQueued(length, threads)) {
+          return Math.min(length - 1, limits.faults());
+        }
+      }
+      return limits.faults();
+    } finally {
+      threads.shutdownNow();
+      if (findings.hasOmitted()) {
+        gaps.add(
+            "Only the first %d violations are reported.".formatted(FindingCollector.MAX_FINDINGS));
+      }
+    }
+  }
+
+  /** Tries the queued sequences, and queues the longer ones. Returns false if a limit ends that. */
+  private boolean tryQueued(int length, ExecutorService threads) {
+    Iterator<FaultSequence> sequences =
+        queued.subList(0, Math.min(queued.size(), limits.sequences() - tried)).iterator();
+    long total = queuedTotal;
+    queued = new ArrayList<>();
+    queuedTotal = 0;
+    // The table needs the faults that only a first one reveals.
+    boolean continues = length < limits.faults() || length == 1;
+    Deque<Future<List<Trial>>> running = new ArrayDeque<>();
+    int done = 0;
+    while ((sequences.hasNext() || !running.isEmpty()) && !isTimeUp()) {
+      while (sequences.hasNext() && running.size() < QUEUED_FOR_EACH_THREAD * limits.threads()) {
+        FaultSequence sequence = sequences.next();
+        running.add(threads.submit(() -> runners.get().run(sequence, continues)));
+      }
+      await(running.remove()).forEach(this::record);
+      tried++;
+      listener.progressed(length, ++done, total, findings.findings().size());
+    }
+    if (done < total) {
+      gaps.add(
+          "The search reached its %s. It did not try %d of the %d sequences of %s%s."
+              .formatted(
+                  tried == limits.sequences()
+                      ? "limit of " + tried + " sequences"
+                      : "time limit of " + DurationFormat.format(limits.time()),
+                  total - done,
+                  total,
+                  length > limits.faults()
+                      ? "a fault and its trigger"
+                      : length == 1 ? "1 fault" : length + " faults",
+                  length < limits.faults() ? ", nor any longer one" : ""));
+    }
+    return done == total;
+  }
+
+  private boolean isTimeUp() {
+    return Duration.ofNanos(System.nanoTime() - startNanos).compareTo(limits.time()) >= 0;
+  }
+
+  private void record(Trial trial) {
+    findings.add(trial.sequence(), trial.violations());
+    if (trial.entry() != null) {
+      entries.add(trial.entry());
+    }
+    trial.duringStep().forEach(fault -> enqueue(trial.sequence().plus(fault)));
+    if (trial.fingerprint() != null && trial.sequence().count() < limits.faults()) {
+      if (knownStates.add(trial.fingerprint())) {
+        trial.whileIdle().forEach(fault -> enqueue(trial.sequence().plus(fault)));
+      } else {
+        repeatedStates++;
+      }
+    }
+  }
+
+  private void enqueue(FaultSequence sequence) {
+    if (sequence.count() <= limits.faults() || FaultTable.shows(sequence, catalogue)) {
+      queuedTotal++;
+      if (queued.size() < limits.sequences()) {
+        queued.add(sequence);
+      }
+    }
+  }
+
+  private static List<Trial> await(Future<List<Trial>> trials) {
+    try {
+      return trials.get();
+    } catch (ExecutionException failed) {
+      if (failed.getCause() instanceof RuntimeException problem) {
+        throw problem;
+      }
+      if (failed.getCause() instanceof Error error) {
+        throw error;
+      }
+      throw new IllegalStateException(failed.getCause());
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(stopped);
+    }
+  }
+}

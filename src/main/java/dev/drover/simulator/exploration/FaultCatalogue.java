@@ -1,0 +1,337 @@
+package dev.drover.simulator.exploration;
+
+import dev.drover.controller.transition.FencingEffects;
+import dev.drover.model.DurationParser;
+import dev.drover.model.ResourceKind;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.FencingTargetOptions;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.plan.Action;
+import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
+import dev.drover.simulator.StepReport;
+import dev.drover.simulator.cluster.InjectedFaults;
+import dev.drover.simulator.cluster.MachineSnapshot;
+import dev.drover.simulator.cluster.ServiceNames;
+import dev.drover.simulator.cluster.SimulatedAgents;
+import dev.drover.simulator.exploration.Fault.Kind;
+import dev.drover.simulator.exploration.StepObserver.Observed;
+import dev.drover.simulator.scenario.ConfigurationChange;
+import dev.drover.simulator.scenario.Expectation.ActionPattern.ActionType;
+import dev.drover.simulator.scenario.ScenarioEvent;
+import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
+import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/** Lists the faults that can happen to a cluster next. */
+final class FaultCatalogue {
+  /** Two devices that end within this time of each other have both been called. */
+  private static final Duration RACE_WINDOW = Duration.ofSeconds(2);
+
+  private final Configuration configuration;
+  private final List<FencingTargetOptions> devices;
+
+  /** The outermost resource of each configured primitive. */
+  private final Map<String, String> servicesByPrimitive = new HashMap<>();
+
+  FaultCatalogue(Configuration configuration) {
+    this.configuration = configuration;
+    devices = FencingTargetOptions.allOf(configuration);
+    for (ResourceConfig service : configuration.resources()) {
+      service
+          .selfAndDescendants()
+          .filter(part -> part.kind() == ResourceKind.PRIMITIVE)
+          .forEach(part -> servicesByPrimitive.put(part.id(), service.id()));
+    }
+  }
+
+  /**
+   * Whether scenarios can name a service. They cannot name the parts that Drover adds to a bundle.
+   */
+  boolean isConfigured(String service) {
+    return servicesByPrimitive.containsKey(ResourceHistory.withoutInstanceNumber(service));
+  }
+
+  boolean isFencingDevice(String service) {
+    return devices.stream().anyMatch(device -> ServiceNames.isInstanceOf(service, device.id()));
+  }
+
+  /** Returns the faults of an idle cluster. */
+  List<Fault> whileIdle(MachineSnapshot machines, FaultSequence earlier) {
+    List<Fault> faults = machineFaults(machines);
+    forEachService(
+        machines,
+        (service, node) -> {
+          faults.add(
+              serviceFailure(
+                  service, node, "%s dies on %s", new AgentEvent.ServiceDies(service, node)));
+          faults.add(monitorFailure(service, node));
+          faults.add(
+              serviceFailure(
+                  service,
+                  node,
+                  "monitor of %s hangs on %s",
+                  new AgentEvent.OperationHangs(service, Task.MONITOR.text(), node, 1)));
+        });
+    if (!earlier.kinds().contains(Kind.PLANNED_MOVE)) {
+      for (String node : machines.answering()) {
+        if (!machines.services().getOrDefault(node, Map.of()).isEmpty()) {
+          faults.add(
+              Fault.of(
+                  Kind.PLANNED_MOVE,
+                  node + " enters standby",
+                  List.of(
+                      new ConfigurationChange.NodeAttributes(node, Map.of("standby", "true")))));
+        }
+      }
+    }
+    return faults;
+  }
+
+  /** Returns the faults that can affect an observed step, no earlier than its last fault. */
+  List<Fault> duringStep(StepObserver step, FaultSequence earlier) {
+    Fault last = earlier.faults().get(earlier.faults().size() - 1);
+    Instant since = last.timing() == null ? Instant.MIN : last.timing().time();
+    Set<Fault> faults = new LinkedHashSet<>();
+    for (Observed action : step.actions()) {
+      if (!action.started().startTime().isBefore(since)) {
+        faults.addAll(
+            action.started().action().kind() == ExecutorKind.FENCE
+                ? fencingFailures(action)
+                : operationFailures(action));
+      }
+    }
+    for (StepObserver.Moment moment : step.moments()) {
+      if (!moment.timing().time().isBefore(since)) {
+        List<Fault> possible = machineFaults(moment.machines());
+        forEachService(
+            moment.machines(), (service, node) -> possible.add(monitorFailure(service, node)));
+        possible.add(Fault.of(Kind.LEADER_CHANGE, new ScenarioEvent.LeaderChanges()));
+        possible.forEach(fault -> faults.add(fault.at(moment.timing())));
+      }
+    }
+    earlier.faults().forEach(faults::remove);
+    return List.copyOf(faults);
+  }
+
+  private static List<Fault> machineFaults(MachineSnapshot machines) {
+    List<Fault> faults = new ArrayList<>();
+    List<String> powered =
+        Stream.concat(machines.answering().stream(), machines.withoutDaemon().stream()).toList();
+    powered.forEach(node -> faults.add(Fault.of(Kind.POWER_LOSS, new NodeEvent.LosesPower(node))));
+    machines
+        .answering()
+        .forEach(node -> faults.add(Fault.of(Kind.DAEMON_LOSS, new NodeEvent.DaemonFails(node))));
+    if (machines.network().isEmpty()) {
+      for (List<List<String>> sides : NetworkSplits.of(machines.answering())) {
+        faults.add(
+            Fault.of(
+                Kind.SPLIT,
+                NetworkSplits.describe(sides),
+                List.of(new ScenarioEvent.NetworkSplits(sides))));
+      }
+    } else {
+      faults.add(Fault.of(Kind.RETURN, new ScenarioEvent.NetworkHeals()));
+    }
+    machines
+        .withoutDaemon()
+        .forEach(node -> faults.add(Fault.of(Kind.RETURN, new NodeEvent.AnswersAgain(node))));
+    machines
+        .poweredOff()
+        .forEach(node -> faults.add(Fault.of(Kind.RETURN, new NodeEvent.Boots(node))));
+    return faults;
+  }
+
+  private void forEachService(MachineSnapshot machines, BiConsumer<String, String> serviceOnNode) {
+    for (String node : machines.answering()) {
+      machines.services().getOrDefault(node, Map.of()).keySet().stream()
+          .filter(service -> isConfigured(service) && !isFencingDevice(service))
+          .forEach(service -> serviceOnNode.accept(service, node));
+    }
+  }
+
+  private Fault monitorFailure(String service, String node) {
+    return serviceFailure(
+        service, node, "monitor of %s fails on %s", failure(service, Task.MONITOR.text(), node));
+  }
+
+  private Fault serviceFailure(String service, String node, String name, ScenarioEvent event) {
+    String summary =
+        event instanceof AgentEvent.ServiceDies ? "%s dies on %s" : "monitor of %s fails on %s";
+    return new Fault(
+        Kind.SERVICE_FAILURE,
+        List.of(
+            summary.formatted(outermost(service), node),
+            summary.formatted(service, node),
+            name.formatted(service, node)),
+        List.of(event),
+        null);
+  }
+
+  private String outermost(String service) {
+    return servicesByPrimitive.getOrDefault(
+        ResourceHistory.withoutInstanceNumber(service), service);
+  }
+
+  private static ScenarioEvent failure(String service, String operation, String node) {
+    return new AgentEvent.OperationFails(
+        service, operation, node, InjectedFaults.GENERIC_ERROR, 1, "");
+  }
+
+  private List<Fault> operationFailures(Observed observed) {
+    Action action = observed.started().action();
+    String service = observed.started().service();
+    String node = action.node();
+    Fault.Point point = observed.point();
+    boolean canFail =
+        point == null
+            ? action.task().isMigration()
+            : point.action().type() != ActionType.MONITOR
+                && point.occurrence() <= StepObserver.MAX_OCCURRENCES;
+    if (service == null || node == null || !canFail || !isConfigured(service)) {
+      return List.of();
+    }
+    // A fault affects the next operation, so a later attempt is made to fail during the one before.
+    Fault.Timing timing =
+        new Fault.Timing(
+            observed.started().startTime(),
+            point == null || point.occurrence() == 1
+                ? null
+                : new Fault.Point(point.action(), point.occurrence() - 1));
+    String operation = SimulatedAgents.operationName(action);
+    String fails = "%s of %s fails on %s".formatted(operation, service, node);
+    String summary = "%s of %s fails on %s".formatted(operation, outermost(service), node);
+    return List.of(
+        new Fault(
+            Kind.OPERATION_FAILURE,
+            List.of(summary, fails),
+            List.of(failure(service, operation, node)),
+            timing),
+        new Fault(
+            Kind.OPERATION_FAILURE,
+            List.of(summary, fails, "%s of %s hangs on %s".formatted(operation, service, node)),
+            List.of(new AgentEvent.OperationHangs(service, operation, node, 1)),
+            timing));
+  }
+
+  /** Returns the failure of all devices of the target, and of each one if there are several. */
+  private List<Fault> fencingFailures(Observed fencing) {
+    Fault.Point point = Objects.requireNonNull(fencing.point());
+    List<String> usable = devicesOf(point.action().target());
+    if (point.occurrence() > 1
+        || usable.isEmpty()
+        || FencingEffects.isUnfencing(fencing.started().action())) {
+      return List.of();
+    }
+    List<Fault> faults = new ArrayList<>();
+    faults.add(
+        Fault.of(
+            Kind.FENCING_FAILURE,
+            "fencing of " + point.action().target() + " fails",
+            usable.stream().<ScenarioEvent>map(AgentEvent.FencingDeviceFails::new).toList()));
+    if (usable.size() > 1) {
+      usable.forEach(
+          device ->
+              faults.add(
+                  Fault.of(Kind.FENCING_FAILURE, new AgentEvent.FencingDeviceFails(device))));
+    }
+    return faults.stream()
+        .map(fault -> fault.at(new Fault.Timing(fencing.started().startTime(), null)))
+        .toList();
+  }
+
+  private List<String> devicesOf(String node) {
+    return devices.stream()
+        .filter(device -> device.mayFence(node))
+        .map(FencingTargetOptions::id)
+        .toList();
+  }
+
+  /**
+   * Returns the other outcomes if two partitions fence each other at about the same time. In the
+   * simulator the first one always wins.
+   */
+  List<Fault> raceOutcomes(StepObserver step, StepReport report) {
+    List<Observed> fencing =
+        step.actions().stream()
+            .filter(each -> each.started().action().kind() == ExecutorKind.FENCE)
+            .toList();
+    for (Observed winner : fencing) {
+      for (Observed loser : fencing) {
+        if (targetsPartitionOf(winner, loser)
+            && targetsPartitionOf(loser, winner)
+            && hasSucceeded(winner, report)) {
+          return raceOutcomes(winner, loser);
+        }
+      }
+    }
+    return List.of();
+  }
+
+  private List<Fault> raceOutcomes(Observed winner, Observed loser) {
+    String first = target(winner);
+    String second = target(loser);
+    Duration lead = Duration.between(winner.endTime(), loser.endTime());
+    Duration randomDelay = longestRandomDelay(first);
+    if (lead.isNegative() || lead.compareTo(RACE_WINDOW.plus(randomDelay)) >= 0) {
+      return List.of();
+    }
+    Fault.Timing timing = new Fault.Timing(winner.halfway(), winner.point());
+    List<Fault> outcomes = new ArrayList<>();
+    outcomes.add(
+        Fault.of(
+                Kind.FENCING_RACE,
+                second + " is fenced first",
+                List.of(new NodeEvent.LosesPower(second)))
+            .at(timing));
+    if (randomDelay.isZero() && longestRandomDelay(second).isZero()) {
+      outcomes.add(
+          Fault.of(
+                  Kind.FENCING_RACE,
+                  "the nodes fence each other",
+                  List.of(new NodeEvent.LosesPower(first), new NodeEvent.LosesPower(second)))
+              .at(timing));
+    }
+    return outcomes;
+  }
+
+  private static String target(Observed fencing) {
+    return Objects.requireNonNull(fencing.started().action().node());
+  }
+
+  private static boolean targetsPartitionOf(Observed fencing, Observed other) {
+    return other.started().decision().members().contains(target(fencing))
+        && !fencing.started().decision().members().contains(target(fencing));
+  }
+
+  private static boolean hasSucceeded(Observed fencing, StepReport report) {
+    return report.performedActions().stream()
+        .anyMatch(
+            performed ->
+                performed.succeeded()
+                    && performed.startTime().equals(fencing.started().startTime())
+                    && performed.executed().action().equals(fencing.started().action()));
+  }
+
+  private Duration longestRandomDelay(String node) {
+    return devices.stream()
+        .filter(device -> device.mayFence(node))
+        .flatMap(device -> configuration.findResource(device.id()).stream())
+        .map(FencingTargetOptions::delayMax)
+        .map(text -> Duration.ofMillis(DurationParser.parseMillisOrZero(text)))
+        .max(Comparator.naturalOrder())
+        .orElse(Duration.ZERO);
+  }
+}

@@ -1,0 +1,144 @@
+package dev.drover.simulator.exploration;
+
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.task.TaskName;
+import dev.drover.simulator.StepReport;
+import dev.drover.simulator.Violation;
+import dev.drover.simulator.scenario.ScenarioEvent;
+import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Shows what each single fault does to each service. A group or clone is one service.
+ *
+ * @param services the outermost resources, without fencing devices
+ */
+public record FaultTable(List<String> services, List<Row> rows) {
+  /** Similar faults are first those of a service, then those of a primitive. */
+  private static final int TITLE_LEVELS = 2;
+
+  /**
+   * Faults with the same effects.
+   *
+   * @param title describes all of the faults
+   * @param effects one for each service, with the longest downtime of the faults
+   */
+  public record Row(String title, List<String> faults, List<Effect> effects) {}
+
+  /** A fault of the table, and its effect on each service. */
+  record Entry(FaultSequence faults, List<Effect> effects) {
+    static Entry of(FaultSequence faults, List<StepReport> steps, List<Violation> violations) {
+      return new Entry(
+          faults,
+          findServices(steps.get(0).configuration())
+              .map(service -> new EffectFinder(service, steps).find(violations))
+              .toList());
+    }
+
+    private String join(Function<Fault, String> text) {
+      return faults.faults().stream().map(text).collect(Collectors.joining(", "));
+    }
+
+    private List<String> outcome() {
+      return effects.stream().map(effect -> effect.kind() + " " + effect.nodes()).toList();
+    }
+  }
+
+  static FaultTable of(Configuration configuration, List<Entry> entries) {
+    return new FaultTable(
+        findServices(configuration).map(ResourceConfig::id).toList(), createRows(entries, 0));
+  }
+
+  /**
+   * Creates one row for similar faults if they have the same effects, otherwise more exact rows.
+   */
+  private static List<Row> createRows(List<Entry> entries, int level) {
+    boolean isExact = level == TITLE_LEVELS;
+    Map<String, List<Entry>> byTitle =
+        entries.stream()
+            .collect(
+                Collectors.groupingBy(
+                    entry ->
+                        entry.join(fault -> isExact ? fault.description() : fault.title(level)),
+                    LinkedHashMap::new,
+                    Collectors.toList()));
+    List<Row> rows = new ArrayList<>();
+    byTitle.forEach(
+        (title, similar) -> {
+          if (isExact || similar.stream().map(Entry::outcome).distinct().count() == 1) {
+            rows.add(
+                new Row(
+                    title,
+                    similar.stream().map(entry -> entry.join(Fault::description)).toList(),
+                    similar.stream().map(Entry::effects).reduce(FaultTable::longer).orElseThrow()));
+          } else {
+            rows.addAll(createRows(similar, level + 1));
+          }
+        });
+    return List.copyOf(rows);
+  }
+
+  /** Returns each distinct reason of the effects, in the order of the table. */
+  public List<String> reasons() {
+    return rows.stream()
+        .flatMap(row -> row.effects().stream())
+        .filter(effect -> effect.kind() != Effect.Kind.UNSAFE)
+        .flatMap(effect -> Stream.ofNullable(effect.reason()))
+        .distinct()
+        .toList();
+  }
+
+  private static List<Effect> longer(List<Effect> one, List<Effect> other) {
+    return IntStream.range(0, one.size())
+        .mapToObj(
+            i ->
+                other.get(i).downtime().compareTo(one.get(i).downtime()) > 0
+                    ? other.get(i)
+                    : one.get(i))
+        .toList();
+  }
+
+  /**
+   * Whether a sequence is a single fault. A failure of fencing is shown with the loss of power that
+   * reveals it, and that of a service's operation with a planned move.
+   */
+  static boolean shows(FaultSequence sequence, FaultCatalogue catalogue) {
+    List<Fault.Kind> kinds = sequence.kinds();
+    if (sequence.faultsByStep().size() > 1) {
+      return false;
+    }
+    return kinds.size() == 1
+        || kinds.equals(List.of(Fault.Kind.POWER_LOSS, Fault.Kind.FENCING_FAILURE))
+        || (kinds.equals(List.of(Fault.Kind.PLANNED_MOVE, Fault.Kind.OPERATION_FAILURE))
+            && sequence.faults().get(1).events().stream()
+                .allMatch(event -> changesRole(event, catalogue)));
+  }
+
+  private static boolean changesRole(ScenarioEvent event, FaultCatalogue catalogue) {
+    String operation =
+        event instanceof AgentEvent.OperationFails fails
+            ? fails.operation()
+            : ((AgentEvent.OperationHangs) event).operation();
+    TaskName task = TaskName.of(operation);
+    return (task.isStartOrPromote() || task.isStopOrDemote() || task.isMigration())
+        && !catalogue.isFencingDevice(((AgentEvent) event).resource());
+  }
+
+  private static Stream<ResourceConfig> findServices(Configuration configuration) {
+    return configuration.resources().stream()
+        .filter(
+            service ->
+                service.container() != null
+                    || service
+                        .selfAndDescendants()
+                        .anyMatch(part -> part.agent() != null && !part.agent().isFenceDevice()));
+  }
+}

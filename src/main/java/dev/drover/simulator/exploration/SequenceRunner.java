@@ -1,0 +1,168 @@
+package dev.drover.simulator.exploration;
+
+import dev.drover.controller.TransitionPlanner;
+import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.model.plan.Decision;
+import dev.drover.simulator.ScenarioSimulator;
+import dev.drover.simulator.StepReport;
+import dev.drover.simulator.Violation;
+import dev.drover.simulator.cluster.MachineSnapshot;
+import dev.drover.simulator.scenario.Expectation;
+import dev.drover.simulator.scenario.Scenario;
+import dev.drover.simulator.scenario.Scenario.Step;
+import dev.drover.simulator.scenario.ScenarioEvent;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Simulates sequences of faults, each from the beginning of a scenario. It is not thread-safe. */
+final class SequenceRunner {
+  /** How long the cluster may wait after the last fault before it counts as settled. */
+  static final Duration MAX_WAIT = Duration.ofHours(2);
+
+  private static final int MAX_WAITS = 10;
+
+  /**
+   * What a sequence led to.
+   *
+   * @param fingerprint identifies the final state; null if no further fault is to be tried there
+   * @param duringStep the faults that could also have affected the last step
+   * @param whileIdle the faults that can follow
+   * @param entry null unless the table shows the sequence, and the cluster has settled
+   */
+  record Trial(
+      FaultSequence sequence,
+      List<Violation> violations,
+      @Nullable String fingerprint,
+      List<Fault> duringStep,
+      List<Fault> whileIdle,
+      FaultTable.@Nullable Entry entry) {}
+
+  private final TransitionPlanner planner;
+  private final Scenario start;
+  private final FaultCatalogue catalogue;
+  private final List<Expectation> invariants;
+
+  SequenceRunner(
+      TransitionPlanner planner,
+      Scenario start,
+      FaultCatalogue catalogue,
+      List<Expectation> invariants) {
+    this.planner = new DecisionCache(planner, start.cluster().configuration());
+    this.start = start;
+    this.catalogue = catalogue;
+    this.invariants = invariants;
+  }
+
+  /**
+   * Simulates a sequence, the waits after it, and the other outcomes of its fencing race.
+   *
+   * @param continues whether to list the faults that can be added
+   */
+  List<Trial> run(FaultSequence faults, boolean continues) {
+    ScenarioSimulator simulator = createSimulator();
+    List<Step> steps = faults.steps();
+    start.steps().forEach(simulator::runUnchecked);
+    steps.subList(0, steps.size() - 1).forEach(simulator::runUnchecked);
+
+    List<Trial> trials = new ArrayList<>();
+    List<FaultSequence> races = new ArrayList<>();
+    List<StepReport> reports = new ArrayList<>();
+    for (FaultSequence sequence = faults; sequence != null; ) {
+      StepObserver observer = new StepObserver(catalogue, continues ? simulator::machines : null);
+      simulator.observeActions(observer);
+      steps = sequence.steps();
+      StepReport report = simulator.runUnchecked(steps.get(steps.size() - 1));
+      reports.add(report);
+      if (sequence.faults().get(sequence.faults().size() - 1).kind() != Fault.Kind.FENCING_RACE) {
+        for (Fault outcome : catalogue.raceOutcomes(observer, report)) {
+          races.add(sequence.plus(outcome));
+        }
+      }
+      List<Violation> violations = Violation.findAll(report, invariants);
+      Optional<Fault> wait = violations.isEmpty() ? findWait(simulator, reports) : Optional.empty();
+      FaultTable.Entry entry =
+          wait.isEmpty() && FaultTable.shows(faults, catalogue)
+              ? FaultTable.Entry.of(faults, reports, violations)
+              : null;
+      if (continues && violations.isEmpty()) {
+        MachineSnapshot machines = simulator.machines();
+        trials.add(
+            new Trial(
+                sequence,
+                violations,
+                StateFingerprint.of(report, machines, simulator.activeFaults()),
+                catalogue.duringStep(observer, sequence),
+                catalogue.whileIdle(machines, sequence),
+                entry));
+      } else {
+        trials.add(new Trial(sequence, violations, null, List.of(), List.of(), entry));
+      }
+      sequence = wait.map(sequence::plus).orElse(null);
+    }
+    races.forEach(race -> trials.addAll(run(race, continues)));
+    return trials;
+  }
+
+  /** Returns the violations in any of these steps, which replace those of the scenario. */
+  List<Violation> findViolations(List<Step> steps, List<Expectation> checked) {
+    ScenarioSimulator simulator = createSimulator();
+    List<Violation> violations = new ArrayList<>();
+    steps.forEach(
+        step -> violations.addAll(Violation.findAll(simulator.runUnchecked(step), checked)));
+    return violations;
+  }
+
+  private ScenarioSimulator createSimulator() {
+    return new ScenarioSimulator(planner, start.cluster(), start.quorumRule(), start.startTime());
+  }
+
+  /** Returns a wait after which a monitor or a rule has reacted; empty if time changes nothing. */
+  private Optional<Fault> findWait(ScenarioSimulator simulator, List<StepReport> reports) {
+    StepReport last = reports.get(reports.size() - 1);
+    Duration left = MAX_WAIT.minus(Duration.between(reports.get(0).endTime(), last.endTime()));
+    if (reports.size() > MAX_WAITS || left.toSeconds() <= 0) {
+      return Optional.empty();
+    }
+    return simulator
+        .nextMonitorChange(last.endTime().plus(left))
+        .map(time -> Duration.between(last.endTime(), time))
+        .or(() -> findPlanChange(last, left))
+        .map(
+            time ->
+                Fault.of(
+                    Fault.Kind.WAIT,
+                    new ScenarioEvent.TimePasses(Duration.ofSeconds(time.toSeconds() + 1))));
+  }
+
+  /** Asks the rules about later times, which is much faster than letting that time pass. */
+  private Optional<Duration> findPlanChange(StepReport step, Duration limit) {
+    if (!plansDiffer(step, limit)) {
+      return Optional.empty();
+    }
+    Duration time = Duration.ofMinutes(1);
+    while (time.compareTo(limit) < 0 && !plansDiffer(step, time)) {
+      time = time.multipliedBy(2);
+    }
+    return Optional.of(time.compareTo(limit) < 0 ? time : limit);
+  }
+
+  private boolean plansDiffer(StepReport step, Duration later) {
+    return step.views().stream()
+        .anyMatch(
+            view ->
+                !actions(view.decision())
+                    .equals(
+                        actions(
+                            planner.plan(view.state(), step.endTime().plus(later)).decision())));
+  }
+
+  private static List<String> actions(Decision decision) {
+    return decision.transition().executedActions().stream()
+        .filter(action -> action.kind() != ExecutorKind.PSEUDO)
+        .map(action -> action.key() + " " + action.node())
+        .toList();
+  }
+}

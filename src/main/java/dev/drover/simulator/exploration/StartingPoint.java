@@ -1,0 +1,109 @@
+package dev.drover.simulator.exploration;
+
+import dev.drover.controller.TransitionPlanner;
+import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.task.Task;
+import dev.drover.simulator.scenario.Expectation;
+import dev.drover.simulator.scenario.InitialStatus;
+import dev.drover.simulator.scenario.Scenario;
+import dev.drover.simulator.scenario.Scenario.QuorumRule;
+import dev.drover.simulator.scenario.Scenario.Step;
+import dev.drover.simulator.scenario.ScenarioEvent;
+import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The scenario after whose last step the faults happen.
+ *
+ * @param assumptions what was added to the user's input, as sentences
+ */
+public record StartingPoint(Scenario scenario, List<String> assumptions) {
+  private static final String PROMOTION_SCORE_PREFIX = "master-";
+  private static final String PROMOTION_SCORE = "100";
+
+  /** Starts after the last step of a scenario. */
+  public static StartingPoint of(Scenario scenario) {
+    return new StartingPoint(scenario, List.of());
+  }
+
+  /**
+   * Starts when a cluster has settled. Without a status, all members are online at first. If agents
+   * have set no promotion scores yet, they do so when they start.
+   */
+  public static StartingPoint of(
+      String name, ClusterState cluster, Instant time, TransitionPlanner planner) {
+    ClusterState state = hasStatus(cluster) ? cluster : InitialStatus.allOnline(cluster);
+    List<String> withoutScores =
+        planner.plan(state, time).decision().assessment().resources().stream()
+            .flatMap(ResourceAssessment::selfAndDescendants)
+            .filter(ResourceAssessment::promotable)
+            .flatMap(ResourceAssessment::primitives)
+            .collect(
+                Collectors.groupingBy(
+                    ResourceAssessment::baseName, LinkedHashMap::new, Collectors.toList()))
+            .entrySet()
+            .stream()
+            .filter(
+                instances ->
+                    instances.getValue().stream()
+                        .allMatch(instance -> instance.activeOn().isEmpty()))
+            .map(Map.Entry::getKey)
+            .filter(primitive -> state.configuration().findResource(primitive).isPresent())
+            .toList();
+    List<ScenarioEvent> events =
+        withoutScores.stream()
+            .<ScenarioEvent>map(
+                primitive ->
+                    new AgentEvent.AgentSetsAttribute(
+                        primitive,
+                        Task.START.text(),
+                        null,
+                        null,
+                        PROMOTION_SCORE_PREFIX + primitive,
+                        PROMOTION_SCORE,
+                        false))
+            .toList();
+    return new StartingPoint(
+        new Scenario(
+            name,
+            "",
+            state,
+            QuorumRule.defaultFor(state.configuration()),
+            time,
+            List.of(),
+            List.of(new Step("the cluster settles", events, List.of()))),
+        withoutScores.stream()
+            .map(
+                primitive ->
+                    "Each instance of %s gets the promotion score %s when it starts."
+                        .formatted(primitive, PROMOTION_SCORE))
+            .toList());
+  }
+
+  /** Whether anything is known of the nodes. */
+  public static boolean hasStatus(ClusterState cluster) {
+    return !cluster.status().nodes().isEmpty();
+  }
+
+  /** Adds expectations that must pass after every step. */
+  public StartingPoint withInvariants(List<Expectation> invariants) {
+    return new StartingPoint(
+        new Scenario(
+            scenario.name(),
+            scenario.description(),
+            scenario.cluster(),
+            scenario.quorumRule(),
+            scenario.startTime(),
+            Stream.concat(scenario.permanentExpectations().stream(), invariants.stream())
+                .distinct()
+                .toList(),
+            scenario.steps()),
+        assumptions);
+  }
+}

@@ -1,0 +1,126 @@
+package dev.drover.simulator.exploration;
+
+import dev.drover.controller.protocol.NodeReport;
+import dev.drover.model.status.NodeState;
+import dev.drover.model.status.OperationRecord;
+import dev.drover.model.status.ReportedClusterStatus;
+import dev.drover.model.status.ResourceHistory;
+import dev.drover.simulator.StepReport;
+import dev.drover.simulator.StepReport.PartitionView;
+import dev.drover.simulator.cluster.MachineSnapshot;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * Computes a hash of an idle cluster. It is the same for states that differ only in serial numbers,
+ * in the times of successful operations, or by seconds in the age of anything else.
+ */
+final class StateFingerprint {
+  /** A time in seconds or milliseconds since 1970, in any part of the status. */
+  private static final Pattern TIME = Pattern.compile("\\b(\\d{10})(\\d{3})?\\b");
+
+  private static final Set<String> START_ID_FLAGS =
+      Set.of(
+          NodeReport.DAEMON_START_ID,
+          NodeReport.FENCED_START_ID,
+          NodeReport.START_ID_DURING_FENCING);
+
+  private StateFingerprint() {}
+
+  /**
+   * Returns the hash.
+   *
+   * @param activeFaults describes the failures that will affect later actions
+   */
+  static String of(StepReport step, MachineSnapshot machines, List<String> activeFaults) {
+    StringBuilder text =
+        new StringBuilder()
+            .append(activeFaults)
+            .append(machines.answering())
+            .append(machines.withoutDaemon())
+            .append(machines.network());
+    machines
+        .services()
+        .forEach((node, services) -> text.append(node).append(new TreeMap<>(services)));
+    // Faults change no other part of the configuration.
+    text.append(step.configuration().nodes());
+    for (PartitionView view : step.views()) {
+      ReportedClusterStatus status = view.state().status();
+      text.append(view.members())
+          .append(status.with(status.quorate(), List.of(), status.tickets()));
+      status.nodes().stream()
+          .sorted(Comparator.comparing(NodeState::name))
+          .forEach(node -> append(text, node));
+    }
+    long now = step.endTime().getEpochSecond();
+    return hash(
+        TIME.matcher(text)
+            .replaceAll(
+                time -> {
+                  long seconds = Long.parseLong(time.group(1));
+                  return seconds < step.startTime().minus(Duration.ofDays(1)).getEpochSecond()
+                          || seconds > now
+                      ? time.group()
+                      : (now - seconds) / 60 + "min";
+                }));
+  }
+
+  private static void append(StringBuilder text, NodeState node) {
+    Map<String, String> flags = new TreeMap<>(node.flags());
+    String startId = flags.get(NodeReport.DAEMON_START_ID);
+    flags.replaceAll(
+        (name, value) ->
+            START_ID_FLAGS.contains(name) ? Boolean.toString(value.equals(startId)) : value);
+    text.append(
+            String.join(
+                " ",
+                node.name(),
+                node.membershipStatus(),
+                node.daemonStatus(),
+                node.join(),
+                node.expected()))
+        .append(flags)
+        .append(new TreeMap<>(node.attributes()))
+        .append(new TreeMap<>(node.privateAttributes()));
+    node.history().stream()
+        .sorted(Comparator.comparing(ResourceHistory::resource))
+        .forEach(history -> append(text, history));
+  }
+
+  private static void append(StringBuilder text, ResourceHistory history) {
+    text.append(history.resource()).append(new TreeMap<>(history.attributes()));
+    for (OperationRecord operation :
+        history.operations().stream()
+            .sorted(Comparator.comparingInt(OperationRecord::callId))
+            .toList()) {
+      text.append(
+          List.of(
+              operation.id(),
+              operation.key(),
+              operation.status(),
+              operation.exitCode(),
+              operation.expectedExitCode(),
+              operation.recordsLastFailure() ? operation.lastChange() : 0,
+              new TreeMap<>(operation.attributes())));
+    }
+  }
+
+  private static String hash(String text) {
+    try {
+      return HexFormat.of()
+          .formatHex(
+              MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
+    } catch (NoSuchAlgorithmException missing) {
+      throw new IllegalStateException("every Java has SHA-256", missing);
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package dev.drover.simulator.report;
+
+import dev.drover.format.report.JsonObjectWriter;
+import dev.drover.simulator.Violation;
+import dev.drover.simulator.exploration.Effect;
+import dev.drover.simulator.exploration.Exploration;
+import dev.drover.simulator.exploration.Fault;
+import dev.drover.simulator.exploration.FaultTable.Row;
+import dev.drover.simulator.exploration.Finding;
+import java.io.IOException;
+
+/** Writes the result of an exploration as JSON. */
+public final class ExplorationJson {
+  private static final int FORMAT = 1;
+
+  private final JsonObjectWriter json;
+
+  private ExplorationJson(JsonObjectWriter json) {
+    this.json = json;
+  }
+
+  /** Creates the JSON document. */
+  public static String of(Exploration exploration) {
+    return JsonObjectWriter.toJsonWithInlineLists(
+        json -> new ExplorationJson(json).write(exploration));
+  }
+
+  private void write(Exploration exploration) throws IOException {
+    json.writeNumber("format", FORMAT);
+    json.writeText("name", exploration.name());
+    json.writeTextList("services", exploration.table().services());
+    json.writeList("table", exploration.table().rows(), this::writeRow);
+    json.writeList("violations", exploration.findings(), this::writeFinding);
+    json.writeTextList("assumptions", exploration.assumptions());
+    Exploration.Coverage coverage = exploration.coverage();
+    json.startObject("coverage");
+    json.writeBoolean("complete", coverage.isComplete());
+    json.writeNumber("maxFaults", coverage.maxFaults());
+    json.writeNumber("completedFaults", coverage.completedFaults());
+    json.writeNumber("sequences", coverage.sequences());
+    json.writeNumber("knownStates", coverage.knownStates());
+    json.writeTextList("notCovered", coverage.gaps());
+    json.endObject();
+  }
+
+  private void writeRow(Row row) throws IOException {
+    json.writeText("title", row.title());
+    json.writeTextList("faults", row.faults());
+    json.writeList("effects", row.effects(), this::writeEffect);
+  }
+
+  private void writeEffect(Effect effect) throws IOException {
+    json.writeText("service", effect.service());
+    json.writeText("effect", effect.kind().label());
+    json.writeTextList("nodes", effect.nodes());
+    if (effect.kind() == Effect.Kind.MOVES || effect.kind() == Effect.Kind.RESTARTS) {
+      json.writeNumber("downtimeMs", effect.downtime().toMillis());
+    }
+    json.writeText("reason", effect.reason());
+  }
+
+  private void writeFinding(Finding finding) throws IOException {
+    json.writeTextList(
+        "faults", finding.faults().faults().stream().map(Fault::description).toList());
+    json.writeNumber("steps", finding.stepCount());
+    json.writeList("problems", finding.violations(), this::writeViolation);
+    json.writeText("scenario", finding.saved() == null ? null : finding.saved().file());
+  }
+
+  private void writeViolation(Violation violation) throws IOException {
+    json.writeText("kind", violation.kind().label());
+    json.writeTextList("resources", violation.resources());
+    json.writeText("text", violation.text());
+  }
+}

@@ -1,0 +1,128 @@
+package dev.drover.simulator.report;
+
+import dev.drover.simulator.Violation;
+import dev.drover.simulator.exploration.Effect;
+import dev.drover.simulator.exploration.Exploration;
+import dev.drover.simulator.exploration.FaultTable;
+import dev.drover.simulator.exploration.FaultTable.Row;
+import dev.drover.simulator.exploration.Finding;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Writes the result of an exploration as text. */
+public final class ExplorationReport {
+  /** A wider table is written as a list of the affected services. */
+  private static final int MAX_WIDTH = 130;
+
+  private static final int MAX_LISTED = 8;
+
+  private final StringBuilder text = new StringBuilder();
+  private final FaultTable table;
+  private final List<String> reasons;
+
+  private ExplorationReport(FaultTable table) {
+    this.table = table;
+    reasons = table.reasons();
+  }
+
+  /** Creates the report. */
+  public static String of(Exploration exploration) {
+    ExplorationReport report = new ExplorationReport(exploration.table());
+    StringBuilder text = report.text;
+    if (!exploration.table().rows().isEmpty()) {
+      report.appendTable();
+      text.append(
+          "The times are simulated downtimes. A failed operation includes one that hangs.\n");
+    }
+    exploration.assumptions().forEach(assumption -> text.append(assumption).append('\n'));
+    exploration.findings().forEach(report::append);
+    text.append('\n');
+    exploration
+        .coverage()
+        .gaps()
+        .forEach(gap -> text.append("Not covered: ").append(gap).append('\n'));
+    return text.append(exploration.summary()).append(".\n").toString();
+  }
+
+  private void appendTable() {
+    List<List<String>> lines = new ArrayList<>();
+    lines.add(Stream.concat(Stream.of("Fault"), table.services().stream()).toList());
+    table
+        .rows()
+        .forEach(
+            row ->
+                lines.add(
+                    Stream.concat(Stream.of(row.title()), row.effects().stream().map(this::cell))
+                        .toList()));
+    int[] widths =
+        IntStream.range(0, lines.get(0).size())
+            .map(
+                column ->
+                    2 + lines.stream().mapToInt(line -> line.get(column).length()).max().orElse(0))
+            .toArray();
+    if (IntStream.of(widths).sum() <= MAX_WIDTH) {
+      for (List<String> line : lines) {
+        text.append(
+                IntStream.range(0, widths.length)
+                    .mapToObj(
+                        column ->
+                            line.get(column)
+                                + " ".repeat(widths[column] - line.get(column).length()))
+                    .collect(Collectors.joining())
+                    .stripTrailing())
+            .append('\n');
+      }
+    } else {
+      table.rows().forEach(this::appendAsList);
+    }
+    text.append('\n');
+    for (int i = 0; i < reasons.size(); i++) {
+      text.append("[%d] %s\n".formatted(i + 1, reasons.get(i)));
+    }
+    text.append(reasons.isEmpty() ? "" : "\n");
+  }
+
+  private void appendAsList(Row row) {
+    Map<String, List<String>> servicesByEffect =
+        row.effects().stream()
+            .filter(Effect::isChange)
+            .collect(
+                Collectors.groupingBy(
+                    this::cell,
+                    LinkedHashMap::new,
+                    Collectors.mapping(Effect::service, Collectors.toList())));
+    text.append(row.title())
+        .append(servicesByEffect.isEmpty() ? ": no service is affected\n" : ":\n");
+    servicesByEffect.forEach(
+        (effect, services) ->
+            text.append("  %s: %s\n".formatted(String.join(", ", limit(services)), effect)));
+  }
+
+  private String cell(Effect effect) {
+    int reason = effect.reason() == null ? -1 : reasons.indexOf(effect.reason());
+    return effect.description() + (reason < 0 ? "" : " [" + (reason + 1) + "]");
+  }
+
+  private void append(Finding finding) {
+    text.append("\nVIOLATION: ").append(finding.title()).append('\n');
+    limit(finding.violations().stream().map(Violation::text).toList())
+        .forEach(line -> text.append("  ").append(line).append('\n'));
+    if (finding.saved() != null) {
+      text.append("  To reproduce it: ").append(finding.saved().command()).append('\n');
+    }
+  }
+
+  private static List<String> limit(List<String> items) {
+    return items.size() <= MAX_LISTED
+        ? items
+        : Stream.concat(
+                items.stream().limit(MAX_LISTED),
+                Stream.of("and " + (items.size() - MAX_LISTED) + " more"))
+            .toList();
+  }
+}

@@ -1,0 +1,275 @@
+package dev.drover.simulator.exploration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.cli.common.SchedulerLoader;
+import dev.drover.controller.TransitionPlanner;
+import dev.drover.format.InputException;
+import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.format.yaml.ProblemCollector;
+import dev.drover.format.yaml.YamlNode;
+import dev.drover.format.yaml.YamlNodes;
+import dev.drover.format.yaml.YamlTreeReader;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.model.status.ClusterState;
+import dev.drover.scheduler.Scheduler;
+import dev.drover.simulator.ScenarioSimulator;
+import dev.drover.simulator.StepReport;
+import dev.drover.simulator.Violation;
+import dev.drover.simulator.cluster.PerformedAction;
+import dev.drover.simulator.exploration.FaultTable.Row;
+import dev.drover.simulator.reader.ScenarioReader;
+import dev.drover.simulator.scenario.Scenario;
+import dev.drover.simulator.scenario.Scenario.Step;
+import dev.drover.simulator.scenario.ScenarioEvent;
+import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
+import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Tests the search, with clusters that are small enough to be explored in moments. */
+class ExplorerTest {
+  private static final Scheduler SCHEDULER = SchedulerLoader.create(Path.of("rules"));
+  private static final TransitionPlanner PLANNER = SCHEDULER::decideWithAgentCalls;
+
+  private static final String PAIR =
+      """
+      nodes: [a, b]
+      resources:
+        - {primitive: web, agent: "systemd:web", operations: {monitor: 10s}}
+        - {primitive: power, agent: "stonith:fence_ipmilan", parameters: {pcmk_host_list: a b}}
+      constraints:
+        - {locate: web, on: a, score: 50}
+      """;
+
+  private static final String TRIO = PAIR.replace("[a, b]", "[a, b, c]").replace("a b", "a b c");
+
+  private static Exploration explore(
+      TransitionPlanner planner, String cluster, Explorer.Limits limits) throws InputException {
+    StartingPoint start =
+        StartingPoint.of(
+            "test",
+            ClusterFileReader.read(cluster, "test"),
+            ScenarioReader.DEFAULT_START_TIME,
+            planner);
+    return Explorer.explore(planner, start, limits, (faults, done, total, findings) -> {});
+  }
+
+  private static Exploration explore(String cluster, int sequences) throws InputException {
+    return explore(PLANNER, cluster, limits(1, sequences, 2));
+  }
+
+  private static Explorer.Limits limits(int faults, int sequences, int threads) {
+    return new Explorer.Limits(faults, sequences, Duration.ofHours(1), threads);
+  }
+
+  private static Map<String, String> effects(Exploration exploration) {
+    return exploration.table().rows().stream()
+        .collect(Collectors.toMap(Row::title, row -> row.effects().get(0).description()));
+  }
+
+  @Test
+  void tableShowsSingleFaultsAndThoseThatNeedATrigger() throws InputException {
+    Exploration result = explore(PAIR, 1000);
+
+    assertThat(result.table().services()).containsExactly("web");
+    assertThat(effects(result))
+        .containsEntry("a loses power", "moves to b, 3 s")
+        .containsEntry("b loses power", "unaffected")
+        .containsEntry("monitor of web fails on a", "restarts, 2 s")
+        .containsEntry("web dies on a", "restarts, 12 s")
+        .containsEntry("the network splits", "unaffected")
+        .containsEntry("the network splits, a is fenced first", "moves to b, 2 s")
+        .containsEntry("the network splits, the nodes fence each other", "stays down")
+        .containsEntry("a loses power, fencing of a fails", "stays down")
+        .containsEntry("a enters standby, start of web fails on b", "stays down");
+    assertThat(result.findings()).isEmpty();
+    assertThat(result.coverage().isComplete()).isTrue();
+  }
+
+  @Test
+  void fencingDelayDecidesTheRace() throws InputException {
+    assertThat(effects(explore(PAIR.replace("a b}", "a b, pcmk_delay_base: 'a:5s'}"), 5)).keySet())
+        .filteredOn(title -> title.contains("network"))
+        .containsExactly("the network splits");
+    assertThat(effects(explore(PAIR.replace("a b}", "a b, pcmk_delay_max: 5s}"), 5)).keySet())
+        .filteredOn(title -> title.contains("network"))
+        .containsExactlyInAnyOrder("the network splits", "the network splits, a is fenced first");
+  }
+
+  @Test
+  void serviceWithoutMonitorStaysDown() throws InputException {
+    assertThat(explore(PAIR.replace(", operations: {monitor: 10s}", ""), 6).table().reasons())
+        .contains("no monitor notices that web has died");
+  }
+
+  @Test
+  void waitsForRulesThatDependOnTheTime() throws InputException {
+    String cluster =
+        PAIR.replace("10s}}", "10s}, options: {migration-threshold: 1, failure-timeout: 5min}}")
+            + "  - {locate: web, on: b, score: -INFINITY}\n";
+
+    assertThat(effects(explore(cluster, 7)).get("monitor of web fails on a"))
+        .matches("restarts, 3\\d\\d s");
+  }
+
+  @Test
+  void resultDoesNotDependOnTheNumberOfThreads() throws InputException {
+    String unfenced = "options: {fencing-enabled: false}\n" + PAIR;
+    Exploration alone = explore(PLANNER, unfenced, limits(2, 60, 1));
+
+    assertThat(explore(PLANNER, unfenced, limits(2, 60, 3))).isEqualTo(alone);
+    assertThat(alone.findings())
+        .extracting(Finding::title)
+        .containsExactly("a stops answering", "the network splits");
+    assertThat(alone.coverage().completedFaults()).isEqualTo(1);
+    assertThat(alone.coverage().gaps())
+        .singleElement()
+        .asString()
+        .contains("limit of 60 sequences", "sequences of 2 faults");
+  }
+
+  @Test
+  void stateIsExploredOnce() throws InputException {
+    // A node that is fenced ends in the same state, however it was lost.
+    assertThat(explore(PLANNER, PAIR, limits(2, 5, 2)).coverage().knownStates())
+        .isGreaterThanOrEqualTo(2);
+  }
+
+  @Test
+  void timeLimitEndsTheSearch() throws InputException {
+    Exploration result = explore(PLANNER, PAIR, new Explorer.Limits(2, 1000, Duration.ZERO, 1));
+
+    assertThat(result.summary()).endsWith("the search is incomplete");
+    assertThat(result.coverage().gaps())
+        .singleElement()
+        .asString()
+        .contains("time limit", "nor any longer one");
+  }
+
+  @Test
+  void partitionWithoutQuorumMustNotActUnlessThatIsConfigured() throws InputException {
+    String ignoring = "options: {no-quorum-policy: ignore}\n" + TRIO;
+    Configuration withoutQuorum = ClusterFileReader.read(ignoring, "test").configuration();
+    TransitionPlanner careless =
+        (state, now) -> PLANNER.plan(new ClusterState(withoutQuorum, state.status()), now);
+
+    assertThat(explore(careless, TRIO, limits(1, 9, 2)).findings())
+        .flatExtracting(Finding::violations)
+        .extracting(Violation::kind)
+        .containsOnly(Violation.Kind.ACTION_WITHOUT_QUORUM);
+    assertThat(explore(ignoring, 9).findings()).isEmpty();
+  }
+
+  @Test
+  void networkSplitsInEachDistinctWay() {
+    assertThat(NetworkSplits.of(List.of("a"))).isEmpty();
+    assertThat(NetworkSplits.of(List.of("a", "b", "c", "d"))).hasSize(8).doesNotHaveDuplicates();
+    assertThat(NetworkSplits.of(List.of("a", "b", "c", "d", "e", "f"))).hasSize(8);
+  }
+
+  @Test
+  void shrinkingRemovesFaultsThatAreNotNeeded() throws InputException {
+    Scenario start =
+        StartingPoint.of(
+                "test",
+                ClusterFileReader.read("options: {fencing-enabled: false}\n" + TRIO, "test"),
+                ScenarioReader.DEFAULT_START_TIME,
+                PLANNER)
+            .scenario();
+    SequenceRunner runner =
+        new SequenceRunner(
+            PLANNER, start, new FaultCatalogue(start.cluster().configuration()), List.of());
+    FaultSequence sequence =
+        FaultSequence.EMPTY
+            .plus(
+                Fault.of(
+                    Fault.Kind.SERVICE_FAILURE,
+                    new AgentEvent.OperationFails("web", "monitor", "a", 1, 1, "")))
+            .plus(Fault.of(Fault.Kind.DAEMON_LOSS, new NodeEvent.DaemonFails("a")));
+    FindingCollector collector = new FindingCollector(runner, start, List.of());
+
+    collector.add(sequence, runner.run(sequence, false).get(0).violations());
+
+    assertThat(collector.findings())
+        .extracting(Finding::title)
+        .containsExactly("a stops answering");
+  }
+
+  @Test
+  void everyEventOfASearchSurvivesItsScenarioFile() throws InputException {
+    Scenario start =
+        StartingPoint.of(
+                "test",
+                ClusterFileReader.read(PAIR, "test"),
+                ScenarioReader.DEFAULT_START_TIME,
+                PLANNER)
+            .scenario();
+    SequenceRunner runner =
+        new SequenceRunner(
+            PLANNER, start, new FaultCatalogue(start.cluster().configuration()), List.of());
+    ScenarioWriter writer = ScenarioWriter.forCluster(start, true);
+    YamlNode cluster = YamlTreeReader.parse(PAIR, new ProblemCollector("test"));
+    writer =
+        new ScenarioWriter(
+            YamlNodes.with(writer.settings(), "cluster", cluster), List.of(), writer.setupSteps());
+    List<Violation> violations =
+        List.of(new Violation(Violation.Kind.NEVER_SETTLES, "", List.of(), "a: \"text\""));
+
+    for (Fault first :
+        List.of(
+            Fault.of(Fault.Kind.DAEMON_LOSS, new NodeEvent.DaemonFails("a")),
+            Fault.of(
+                Fault.Kind.SPLIT,
+                new ScenarioEvent.NetworkSplits(List.of(List.of("a"), List.of("b")))),
+            Fault.of(Fault.Kind.SERVICE_FAILURE, new AgentEvent.ServiceDies("web", "a")))) {
+      for (SequenceRunner.Trial trial : runner.run(FaultSequence.EMPTY.plus(first), true)) {
+        FaultSequence all =
+            new FaultSequence(
+                Stream.of(trial.sequence().faults(), trial.duringStep(), trial.whileIdle())
+                    .flatMap(List::stream)
+                    .toList());
+        Scenario read =
+            ScenarioReader.read(
+                writer.write("test", new Finding(List.of(0), all, violations, null)),
+                "test",
+                Path.of(""));
+
+        assertThat(read.steps().stream().skip(1).map(Step::events).toList())
+            .isEqualTo(all.steps().stream().map(Step::events).toList());
+      }
+    }
+  }
+
+  @Test
+  void interruptionWaitsForItsOccurrence() throws InputException {
+    String scenario =
+        """
+        scenario: test
+        cluster: %s
+        steps:
+          - step: start
+          - when:
+              - fence-device-fails: power
+              - during: {action: fence a, occurrence: 2, event: {fence-device-repaired: power}}
+              - during: {action: fence b, optional: true, event: {loses-power: b}}
+              - loses-power: a
+        """
+            .formatted(YamlNodes.toLine(YamlTreeReader.parse(PAIR, new ProblemCollector("test"))));
+
+    StepReport step =
+        ScenarioSimulator.run(PLANNER, ScenarioReader.read(scenario, "test", Path.of(""))).get(1);
+
+    assertThat(step.errors()).isEmpty();
+    assertThat(step.performedActions())
+        .filteredOn(performed -> performed.executed().action().kind() == ExecutorKind.FENCE)
+        .extracting(PerformedAction::succeeded)
+        .containsExactly(false, false, true);
+  }
+}

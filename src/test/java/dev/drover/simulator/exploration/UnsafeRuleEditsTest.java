@@ -1,0 +1,188 @@
+package dev.drover.simulator.exploration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.cli.common.SchedulerLoader;
+import dev.drover.controller.TransitionPlanner;
+import dev.drover.format.InputException;
+import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.rules.ShippedRules;
+import dev.drover.simulator.ScenarioSimulator;
+import dev.drover.simulator.StepReport;
+import dev.drover.simulator.reader.ScenarioReader;
+import dev.drover.simulator.scenario.Scenario;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Tests that a search finds unsafe edits of the built-in rules in the shipped examples. Each edit
+ * compiles the rules, so the test runs only with {@code -Ddrover.edits=REGEX}, which selects edits.
+ */
+@EnabledIfSystemProperty(named = "drover.edits", matches = ".+")
+class UnsafeRuleEditsTest {
+  private static final String PAIR = "validator-pair";
+  private static final int MAX_STEPS = 4;
+
+  /**
+   * An edit of one rule file.
+   *
+   * @param example the directory of the cluster that is explored
+   * @param replacements pairs of a regular expression and its replacement
+   */
+  record Edit(String name, String example, String file, List<String> replacements) {
+    @Override
+    public String toString() {
+      return name;
+    }
+  }
+
+  private static Edit edit(String name, String example, String file, String... replacements) {
+    return new Edit(name, example, file, List.of(replacements));
+  }
+
+  private static String rule(String beginning) {
+    return "(?s)rule \"" + beginning + ".*?\nend\n";
+  }
+
+  static Stream<Edit> edits() {
+    return Stream.of(
+            edit(
+                "recovery does not wait for fencing",
+                PAIR,
+                "6-order/fencing.drl",
+                rule("A resource that needs fencing starts only"),
+                "",
+                "onceConfirmed",
+                "withoutConfirmation"),
+            edit(
+                "quorum is not needed",
+                "redis",
+                "1-assess/quorum.drl",
+                "Quorum\\(held\\)",
+                "Quorum()",
+                rule("Without quorum, no-quorum-policy says"),
+                ""),
+            edit(
+                "a minority may fence",
+                "redis",
+                "2-fence/who-is-fenced.drl",
+                "QuorumPolicy\\(policy == \"ignore\"\\)",
+                ""),
+            edit(
+                "a lost node is clean",
+                PAIR,
+                "2-fence/unclean-nodes.drl",
+                rule("A suspect node is unclean"),
+                ""),
+            edit(
+                "a failed stop is ignored",
+                PAIR,
+                "1-assess/failure-response.drl",
+                "(?s)(A failed stop has the node fenced.*?)OnFail.FENCE",
+                "$1OnFail.IGNORE"),
+            edit(
+                "a start does not wait for the stop",
+                PAIR,
+                "6-order/restart.drl",
+                rule("A resource is stopped before it is started again"),
+                ""),
+            edit(
+                "members of a group are not ordered",
+                PAIR,
+                "6-order/groups.drl",
+                rule("A member of an ordered group starts after"),
+                ""),
+            edit(
+                "an order without inverse is dropped",
+                "postgresql",
+                "6-order/configured.drl",
+                rule("A mandatory order without an inverse"),
+                ""),
+            edit(
+                "a promotion does not wait for the demotion",
+                "redis",
+                "6-order/clones.drl",
+                rule("A promotable clone is demoted and stopped before"),
+                ""),
+            edit(
+                "resources need no fencing",
+                PAIR,
+                "1-assess/requires.drl",
+                "Requires\\(\\$r, \"fencing\"\\)",
+                "Requires(\\$r, \"quorum\")"))
+        .filter(
+            edit ->
+                Pattern.compile(System.getProperty("drover.edits")).matcher(edit.name()).find());
+  }
+
+  @ParameterizedTest
+  @MethodSource("edits")
+  void searchFindsTheEdit(Edit edit, @TempDir Path folder) throws IOException, InputException {
+    TransitionPlanner planner =
+        SchedulerLoader.create(writeRules(edit, folder))::decideWithAgentCalls;
+    Path file = Path.of("scenarios", edit.example(), "cluster.yaml").toAbsolutePath();
+    StartingPoint start =
+        StartingPoint.of(
+            "edit", ClusterFileReader.read(file), ScenarioReader.DEFAULT_START_TIME, planner);
+
+    List<Finding> findings = List.of();
+    for (int faults = 1; faults <= 2 && findings.isEmpty(); faults++) {
+      findings =
+          Explorer.explore(
+                  planner,
+                  start,
+                  new Explorer.Limits(faults, 100_000, Duration.ofHours(1), 2),
+                  (length, done, total, found) -> {})
+              .findings();
+    }
+
+    assertThat(findings).isNotEmpty();
+    Finding first = findings.get(0);
+    System.out.printf(
+        "%s: %d faults, %d steps: %s: %s%n",
+        edit,
+        first.faults().count(),
+        first.stepCount(),
+        first.title(),
+        first.violations().get(0).text());
+    assertThat(findings).allMatch(finding -> finding.stepCount() <= MAX_STEPS);
+    String text =
+        ScenarioWriter.forCluster(start.scenario(), true)
+            .withClusterFile(file.toString())
+            .write("edit", first);
+    Scenario scenario = ScenarioReader.read(text, "edit", folder);
+    assertThat(first.isReproducedBy(scenario, planner)).isTrue();
+    assertThat(
+            ScenarioSimulator.run(
+                SchedulerLoader.create(Path.of("rules"))::decideWithAgentCalls, scenario))
+        .allMatch(StepReport::holds);
+  }
+
+  private static Path writeRules(Edit edit, Path folder) throws IOException {
+    for (Map.Entry<String, String> rules : ShippedRules.files().entrySet()) {
+      Path copy = folder.resolve(rules.getKey());
+      Files.createDirectories(copy.getParent());
+      Files.writeString(copy, rules.getValue());
+    }
+    String text = Files.readString(folder.resolve(edit.file()));
+    for (int i = 0; i < edit.replacements().size(); i += 2) {
+      String edited = text.replaceFirst(edit.replacements().get(i), edit.replacements().get(i + 1));
+      assertThat(edited)
+          .as("the rules after replacing " + edit.replacements().get(i))
+          .isNotEqualTo(text);
+      text = edited;
+    }
+    Files.writeString(folder.resolve(edit.file()), text);
+    return folder;
+  }
+}
