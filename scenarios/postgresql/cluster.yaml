@@ -7,6 +7,8 @@ cluster: postgresql
 options:
   # A fenced primary stays off, because it must be rebuilt before it can be a standby.
   fencing-action: "off"
+  x-suppress-fencing-shares-power: >-
+    The example has only IPMI. Give each machine two power supplies, or add a switched outlet as a second fencing level.
 
 defaults:
   resource: {resource-stickiness: 10, migration-threshold: 5}
@@ -20,6 +22,8 @@ resources:
     of:
       primitive: db
       agent: ocf:heartbeat:pgsqlms
+      options:
+        x-suppress-timeout-too-short: A demotion that hangs ends after 60 s. Give a large database the 120 s that PAF advises.
       parameters:
         bindir: /usr/lib/postgresql/15/bin
         pgdata: /etc/postgresql/15/main

@@ -5,6 +5,8 @@ cluster: redis
 
 options:
   fencing-action: "off"
+  x-suppress-fencing-shares-power: >-
+    The example has only IPMI. Give each machine two power supplies, or add a switched outlet as a second fencing level.
 
 defaults:
   # The agent's promotion scores differ by the number of clients. Stickiness keeps that from moving the primary.

@@ -4,11 +4,13 @@ import dev.drover.rules.RulePrecompiler.PrecompiledRules;
 import dev.drover.rules.compiler.RuleCompiler;
 import dev.drover.rules.compiler.RuleCompiler.Strictness;
 import dev.drover.rules.compiler.RuleParts;
+import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFolder;
+import dev.drover.rules.source.StageNames;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -231,9 +233,15 @@ public final class RuleEngine {
 
   /**
    * Returns the engine for the checks of {@code cluster verify}. They have a network of their own,
-   * so that they do not slow down decisions.
+   * so that they do not slow down decisions. A copy of the rules without checks uses the built-in
+   * ones.
    */
   public synchronized RuleEngine checks() {
+    if (checks == null
+        && !stages.contains(StageNames.VERIFY)
+        && BuiltInRules.read().stages().contains(StageNames.VERIFY)) {
+      checks = load(BuiltInRules.path()).checks();
+    }
     if (checks == null) {
       checks =
           new RuleEngine(

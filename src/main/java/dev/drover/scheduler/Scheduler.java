@@ -141,9 +141,24 @@ public final class Scheduler {
             decision.withDerivations(
                 stages.conclusions.stream().map(Conclusion::toDerivation).toList());
       }
+      decision =
+          decision.withChecks(
+              new CheckRunner(rules, reported -> factsForChecks(state, now, reported)));
       return finish.apply(
           stages, OnDemandExplanation.addTo(decision, state, new TracerAtTime(this, now)));
     }
+  }
+
+  /** Decides, and returns all facts of that decision with those that only checks know. */
+  private List<Object> factsForChecks(ClusterState state, Instant now, List<Object> reported) {
+    DecisionInput decisionInput = new DecisionInput(state, now, defaults);
+    List<Object> facts = new ArrayList<>(reported);
+    try (RuleSession session = rules.openSession()) {
+      DecisionStages stages = new DecisionStages(decisionInput, state, now, session, false, false);
+      stages.afterLastStage = () -> facts.addAll(session.facts(Object.class));
+      decide(stages, session);
+    }
+    return CheckFacts.addTo(facts, state, decisionInput, now);
   }
 
   /** Runs all stages. If that fails because of a conclusion, the error names its rule. */
@@ -201,6 +216,7 @@ public final class Scheduler {
     /** What the rules concluded, and from what; empty unless the decision is traced. */
     private List<Conclusion> conclusions = List.of();
 
+    private Runnable afterLastStage = () -> {};
     private List<OrderPair> orders = List.of();
     private List<Colocation> colocations = List.of();
     private Supplier<ActionOrder> actionOrder = () -> ActionOrder.NONE;
@@ -251,6 +267,7 @@ public final class Scheduler {
         conclusions = waitFacts.addTo(session.conclusions());
       }
       orders = constraintFacts.orders();
+      afterLastStage.run();
       // The facts use most of the memory, and ordering does not need them.
       session.close();
       ActionOrderer.OrderedActions ordered = actionPlanner.order();

@@ -3,6 +3,7 @@ package dev.drover.simulator;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.fact.Finding;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.simulator.StepReport.ExpectationResult;
@@ -12,6 +13,8 @@ import dev.drover.simulator.cluster.SimulatedMachines;
 import dev.drover.simulator.cluster.SimulatedMachines.StateChange;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Expectation.ActionPattern;
+import dev.drover.verification.Observations;
+import dev.drover.verification.Verification;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -107,6 +110,8 @@ final class ExpectationChecker {
           .map(done -> "it did " + PerformedActionLog.describe(done));
     } else if (expectation instanceof Expectation.ActionsInOrder inOrder) {
       return checkOrder(inOrder);
+    } else if (expectation instanceof Expectation.FindingReported finding) {
+      return checkViews(null, view -> checkFinding(view, finding));
     } else if (expectation instanceof Expectation.NoAction) {
       return mismatchUnless(actionLog.actions().isEmpty(), actionLog::describe);
     } else if (expectation instanceof Expectation.NeverActiveTwice twice) {
@@ -141,6 +146,37 @@ final class ExpectationChecker {
 
   private static Optional<String> mismatchUnless(boolean holds, Supplier<String> description) {
     return holds ? Optional.empty() : Optional.of(description.get());
+  }
+
+  private Optional<String> checkFinding(
+      StepReport.PartitionView view, Expectation.FindingReported expected) {
+    Verification verification =
+        Verification.of(
+            view.decision(), view.state(), step.endTime(), Observations.NONE, List.of());
+    if (!verification.checks().contains(expected.check())) {
+      return Optional.of("no check has the id " + expected.check());
+    }
+    List<Finding> ofCheck =
+        verification.findings().stream()
+            .filter(finding -> finding.check().equals(expected.check()))
+            .toList();
+    boolean isReported =
+        ofCheck.stream()
+            .anyMatch(
+                finding ->
+                    expected.subject() == null || finding.subject().equals(expected.subject()));
+    return mismatchUnless(
+        isReported == expected.isReported(),
+        () ->
+            ofCheck.isEmpty()
+                ? "the check finds nothing"
+                : "it reports "
+                    + ofCheck.stream()
+                        .map(
+                            finding ->
+                                (finding.subject().isEmpty() ? "" : finding.subject() + ": ")
+                                    + finding.problem())
+                        .collect(Collectors.joining("; ")));
   }
 
   private List<String> services(String resource) {

@@ -1,5 +1,6 @@
 package dev.drover.docs;
 
+import dev.drover.rules.source.StageNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +60,12 @@ final class RuleOptionIndex {
 
   RuleOptionIndex() throws IOException {
     try (Stream<Path> files = Files.walk(FOLDER)) {
-      for (Path file : files.filter(each -> each.toString().endsWith(".drl")).toList()) {
+      for (Path file :
+          files
+              .filter(each -> each.toString().endsWith(".drl"))
+              // Checks give an option no effect.
+              .filter(each -> !each.startsWith(FOLDER.resolve(StageNames.VERIFY)))
+              .toList()) {
         String text = COMMENTS_AND_RULE_NAMES.matcher(Files.readString(file)).replaceAll("");
         textByFile.put(FOLDER.relativize(file).toString(), text);
       }

@@ -84,9 +84,9 @@ class EveryRuleMattersTest {
 
   private static void none(String what, Predicate<RuleDescription> bad) {
     Map<String, Integer> line = new HashMap<>();
-    ShippedRules.catalogue().rules().forEach(rule -> line.put(rule.name(), line.size()));
+    ShippedRules.decidingRules().forEach(rule -> line.put(rule.name(), line.size()));
     List<RuleDescription> found =
-        ShippedRules.catalogue().rules().parallelStream()
+        ShippedRules.decidingRules().parallelStream()
             .filter(bad)
             .sorted(Comparator.comparing(rule -> line.get(rule.name())))
             .toList();

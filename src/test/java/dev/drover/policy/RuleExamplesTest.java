@@ -148,7 +148,7 @@ class RuleExamplesTest {
             .map(RuleExample::rule)
             .collect(Collectors.toSet());
     List<String> untested =
-        ShippedRules.catalogue().rules().stream()
+        ShippedRules.decidingRules().stream()
             .filter(rule -> !tested.contains(rule.name()))
             .map(rule -> rule.file() + ":" + rule.line() + ": `" + rule.name() + "`")
             .toList();

@@ -3,8 +3,11 @@ package dev.drover.policy;
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.rules.RuleEngine;
 import dev.drover.rules.source.RuleCatalogue;
+import dev.drover.rules.source.RuleCatalogue.RuleDescription;
+import dev.drover.rules.source.StageNames;
 import dev.drover.scheduler.Scheduler;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Loads the rules that ship with Drover. */
 final class ShippedRules {
@@ -21,6 +24,13 @@ final class ShippedRules {
 
   static RuleCatalogue catalogue() {
     return CATALOGUE;
+  }
+
+  /** Returns the rules that decide. {@code BuiltInChecksTest} covers the checks. */
+  static List<RuleDescription> decidingRules() {
+    return CATALOGUE.rules().stream()
+        .filter(rule -> !rule.stage().equals(StageNames.VERIFY))
+        .toList();
   }
 
   /** Creates a scheduler with the given rules and the documented defaults of cluster options. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Consumer;
 
 /** Creates rule engines with settings that only tests need, also for tests of other packages. */
 public final class TestRuleEngines {
@@ -33,6 +34,17 @@ public final class TestRuleEngines {
   public static RuleEngine withShuffledFacts(RuleEngine rules, long seed) {
     return rules.withSettings(
         new RuleSession.SessionSettings(DEFAULT.ruleFilter(), facts -> shuffle(facts, seed)));
+  }
+
+  /** Returns the rules with a listener that receives the name of each rule that fires. */
+  public static RuleEngine withListener(RuleEngine rules, Consumer<String> onFiring) {
+    return rules.withSettings(
+        new RuleSession.SessionSettings(
+            name -> {
+              onFiring.accept(name);
+              return true;
+            },
+            DEFAULT.insertionOrder()));
   }
 
   private static List<Object> shuffle(List<Object> facts, long seed) {

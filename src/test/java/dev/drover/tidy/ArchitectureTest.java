@@ -36,6 +36,7 @@ class ArchitectureTest {
           "fencing",
           "rules",
           "scheduler",
+          "verification",
           "controller",
           "simulator",
           "daemon",

@@ -3,31 +3,63 @@ package dev.drover.cli.configuration;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.FailedCommandException;
 import dev.drover.cli.common.Highlighter;
+import dev.drover.cli.common.LocalAgents;
+import dev.drover.cli.common.OutputOption;
+import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.configuration.ConfigurationStore.ConfigurationText;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.MessageCodec;
+import dev.drover.controller.protocol.OperatorRequest.ExportState;
+import dev.drover.controller.protocol.OperatorRequest.ShowAgentMetadata;
+import dev.drover.controller.protocol.OperatorRequest.VerifyConfiguration;
 import dev.drover.controller.protocol.ResponseData.ChangePreview;
+import dev.drover.controller.state.ClusterStateMachine;
+import dev.drover.daemon.command.check.ObservationCollector;
+import dev.drover.daemon.command.client.CommandClient;
+import dev.drover.daemon.core.ConfigurationTextReader;
+import dev.drover.daemon.rules.DecisionTimeLimit;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.model.status.ClusterState;
+import dev.drover.scheduler.Scheduler;
+import dev.drover.simulator.scenario.InitialStatus;
+import dev.drover.verification.Observations;
+import dev.drover.verification.Suppression;
+import dev.drover.verification.Verification;
+import dev.drover.verification.VerificationReport;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Implements {@code drover cluster verify}, which finds mistakes in a configuration. */
+/**
+ * Implements {@code drover cluster verify}, which finds mistakes and dangers in a configuration.
+ */
 @Command(
     name = "verify",
-    description =
-        "Check the configuration of a running cluster, or a file. Print errors and warnings. The exit code is 65 if there is an error, and 0 if there are only warnings.",
-    footerHeading = "%nExample:%n",
-    footer = "  drover cluster verify cluster.yaml")
+    description = {
+      "Check the configuration of a running cluster, or a file, for errors and dangers.",
+      "The exit code is 65 if there is an error, and 0 if there are only warnings."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  drover cluster verify cluster.yaml",
+      "  drover cluster verify --strict --suppress 'no-monitor:backup=it exits when it is done'"
+    })
 public final class ClusterVerifyCommand implements Callable<Integer> {
   @Mixin private SiteOption site = new SiteOption();
 
@@ -37,33 +69,139 @@ public final class ClusterVerifyCommand implements Callable<Integer> {
       description = "A cluster file or a CIB (default: the running cluster).")
   private @Nullable Path file;
 
+  @Option(
+      names = "--rules",
+      paramLabel = "DIR",
+      description =
+          "A policy or another directory of rules (default: the built-in rules for a file, otherwise those of the cluster).")
+  private @Nullable Path rulesFolder;
+
+  @Option(names = "--strict", description = "Exit with 1 if there is a warning.")
+  private boolean isStrict;
+
+  @Option(
+      names = "--suppress",
+      paramLabel = "CHECK[:SUBJECT]=REASON",
+      description =
+          "Accept the findings of a check, for all or for one resource or node. May be repeated.")
+  private List<String> suppressionTexts = new ArrayList<>();
+
+  @Mixin private OutputOption output = new OutputOption();
+
   @Spec private CommandSpec spec;
 
   @Override
   public Integer call() throws IOException, InputException {
-    Path selected = file;
-    try (ConfigurationStore store =
-        selected == null ? new ClusterStore(site.createClient(), false) : new FileStore(selected)) {
-      ConfigurationText configuration = store.read();
-      List<String> warnings = new ArrayList<>();
-      if (selected == null || configuration.isCib()) {
-        configuration.readState(mistake -> warnings.add("warning: " + mistake));
-      } else {
-        ClusterFileReader.read(configuration.text(), configuration.name());
-      }
-      ChangePreview preview =
-          FailedCommandException.requireSuccess(store.preview(configuration)).result().preview();
-      if (preview != null) {
-        warnings.addAll(preview.warnings());
-      }
-      PrintWriter out = spec.commandLine().getOut();
-      warnings.addAll(PromotedMonitorCheck.findWarnings(configuration.readState().configuration()));
-      warnings.forEach(warning -> out.println(Highlighter.DIAGNOSTICS.apply(warning, out)));
-      out.println(
-          warnings.isEmpty()
-              ? "The configuration is valid."
-              : "The configuration is valid, with warnings.");
-      return ExitCode.OK.number();
+    List<Suppression> suppressions;
+    try {
+      suppressions = suppressionTexts.stream().map(Suppression::parse).toList();
+    } catch (IllegalArgumentException invalid) {
+      throw new ParameterException(spec.commandLine(), "`--suppress`: " + invalid.getMessage());
     }
+    Path selected = file;
+    return selected == null ? verifyCluster(suppressions) : verifyFile(selected, suppressions);
+  }
+
+  private int verifyFile(Path path, List<Suppression> suppressions)
+      throws IOException, InputException {
+    ConfigurationText text = new FileStore(path).read();
+    List<String> mistakes = new ArrayList<>();
+    ClusterState state =
+        text.isCib()
+            ? text.readState(mistake -> mistakes.add(mistake.toString()))
+            : ClusterFileReader.read(text.text(), text.name());
+    Supplier<Scheduler> scheduler = loadRules();
+    Observations observations =
+        LocalObservations.collect(state.configuration(), LocalAgents.inUsualFolders());
+    return print(verify(scheduler.get(), state, observations, suppressions), mistakes, text);
+  }
+
+  private int verifyCluster(List<Suppression> suppressions) throws IOException, InputException {
+    CommandClient client = site.createClient();
+    try (ClusterStore store = new ClusterStore(client, false)) {
+      if (rulesFolder == null) {
+        CommandResponse response =
+            store.request(new VerifyConfiguration(output.isJson(), suppressionTexts));
+        if (!response.result().isUnknownCommand()) {
+          ChangePreview found = FailedCommandException.requireSuccess(response).result().preview();
+          return print(response.text(), found != null && !found.warnings().isEmpty());
+        }
+      }
+      return verifyClusterHere(store, client, suppressions);
+    }
+  }
+
+  /** Runs the checks on this machine, for other rules than the cluster's or for an older leader. */
+  private int verifyClusterHere(
+      ClusterStore store, CommandClient client, List<Suppression> suppressions)
+      throws IOException, InputException {
+    Supplier<Scheduler> scheduler = loadRules();
+    ConfigurationText text = store.read();
+    List<String> mistakes = new ArrayList<>();
+    ClusterState state = text.readState(mistake -> mistakes.add(mistake.toString()));
+    CommandResponse export = store.request(new ExportState());
+    if (export.succeeded()) {
+      ClusterStateMachine withOverrides = new ClusterStateMachine(ConfigurationTextReader::read);
+      withOverrides.restore(
+          MessageCodec.decodeSnapshot(export.text().getBytes(StandardCharsets.UTF_8)));
+      state = InitialStatus.allOnline(withOverrides.state());
+    }
+    ObservationCollector collector = new ObservationCollector(state.configuration());
+    collector.addSite(client.site());
+    for (String agent : collector.agentsWithMetadata()) {
+      CommandResponse metadata = store.request(new ShowAgentMetadata(agent));
+      if (metadata.succeeded()) {
+        collector.addMetadata(agent, metadata.text());
+      }
+    }
+    collector.addUnchecked(
+        rulesFolder == null
+            ? "the nodes' agents and units, and the cluster's own checks: the leader runs an older release"
+            : "the nodes' agents and units: only the cluster's own rules can check them");
+    if (!export.succeeded()) {
+      collector.addUnchecked(
+          "moves, bans and other overrides: reading them needs the role `administer`");
+    }
+    Verification verification =
+        verify(
+            scheduler.get(),
+            state,
+            collector.collect("no node has reported metadata"),
+            suppressions);
+    return print(verification, mistakes, new ConfigurationText("config show", text.text()));
+  }
+
+  private Supplier<Scheduler> loadRules() {
+    return SchedulerLoader.loadInBackground(rulesFolder, spec.commandLine().getErr());
+  }
+
+  private static Verification verify(
+      Scheduler scheduler,
+      ClusterState state,
+      Observations observations,
+      List<Suppression> suppressions) {
+    Instant now = FileStore.timeOf(state);
+    Supplier<Verification> verification =
+        () -> Verification.of(scheduler.decide(state, now), state, now, observations, suppressions);
+    return scheduler.hasOwnRules()
+        ? DecisionTimeLimit.decideOffline(verification)
+        : verification.get();
+  }
+
+  private int print(Verification verification, List<String> mistakes, ConfigurationText text) {
+    VerificationReport report =
+        new VerificationReport(
+            verification,
+            mistakes,
+            ConfigurationTextReader.positions(text.name(), text.text(), text.isCib()));
+    return print(output.isJson() ? report.toJson() : report.toText(), !report.warnings().isEmpty());
+  }
+
+  private int print(String report, boolean hasWarnings) {
+    PrintWriter out = spec.commandLine().getOut();
+    out.println(
+        output.isJson() ? report.stripTrailing() : Highlighter.DIAGNOSTICS.apply(report, out));
+    out.flush();
+    return (isStrict && hasWarnings ? ExitCode.EXPECTATION_FAILED : ExitCode.OK).number();
   }
 }

@@ -94,7 +94,8 @@ final class FileStore implements ConfigurationStore {
     return scheduler.decide(state, now);
   }
 
-  private static Instant timeOf(ClusterState state) {
+  /** Returns the time that a state was recorded at, or else the present time. */
+  static Instant timeOf(ClusterState state) {
     Long recordedTime = state.status().executionDate();
     return recordedTime == null ? Instant.now() : Instant.ofEpochSecond(recordedTime);
   }

@@ -122,6 +122,7 @@ public record DemoFolder(Path root) {
    */
   static String adaptClusterFile(String clusterFile) {
     return clusterFile
+        .replaceAll("(?m)^  x-suppress-.*\\R(    .*\\R)*", "")
         .replaceAll("priority-fencing-delay: \\S+", FENCING_OPTIONS)
         .replaceAll("agent: (ocf|systemd|lsb):\\S+", "agent: ocf:demo:dummy")
         .replaceAll("agent: stonith:\\S+", "agent: stonith:fence_demo")

@@ -23,7 +23,7 @@ final class CoverageReport {
 
   /**
    * Lists rules that never fired, each with its first condition that was not true, and facts that
-   * nobody reads. Built-in rules are last.
+   * nobody reads. Built-in rules are last, and built-in checks are left out.
    *
    * @param folder the tested rules
    * @param shippedFolder the built-in rules
@@ -35,7 +35,12 @@ final class CoverageReport {
         RuleCatalogue.of(shippedRules).rules().stream()
             .map(RuleDescription::text)
             .collect(Collectors.toSet());
-    List<RuleDescription> all = RuleCatalogue.of(rules).rules();
+    List<RuleDescription> all =
+        RuleCatalogue.of(rules).rules().stream()
+            .filter(
+                rule ->
+                    !rule.stage().equals(StageNames.VERIFY) || !shippedTexts.contains(rule.text()))
+            .toList();
     List<RuleDescription> silent =
         all.stream()
             .filter(rule -> !coverage.hasFired(rule))
@@ -46,7 +51,7 @@ final class CoverageReport {
     Map<String, List<WrittenCondition>> conditions = RuleConditions.read(rules);
     for (RuleDescription rule : silent) {
       text.append("  %s:%d: %s\n".formatted(rule.file(), rule.line(), rule.name()));
-      if (StageNames.ALL.contains(rule.stage())) {
+      if (StageNames.WITH_CHECKS.contains(rule.stage())) {
         WrittenCondition condition =
             Objects.requireNonNull(conditions.get(rule.name()))
                 .get(coverage.countTrueConditions(rule));

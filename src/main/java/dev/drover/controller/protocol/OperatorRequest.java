@@ -210,6 +210,32 @@ public sealed interface OperatorRequest {
     }
   }
 
+  /**
+   * Runs the checks of {@code cluster verify}. The preview in the response lists the warnings.
+   *
+   * @param suppressions as the command line gives them
+   */
+  record VerifyConfiguration(boolean isJson, List<String> suppressions) implements OperatorRequest {
+    public static final String VERB = "config-verify";
+
+    @Override
+    public Encoded encode() {
+      CommandArguments arguments = NONE.with("as", isJson ? "json" : null);
+      for (int i = 0; i < suppressions.size(); i++) {
+        arguments = arguments.with("suppress." + i, suppressions.get(i));
+      }
+      return new Encoded(VERB, arguments);
+    }
+
+    public static VerifyConfiguration read(CommandArguments arguments) {
+      List<String> suppressions = new ArrayList<>();
+      for (int i = 0; arguments.has("suppress." + i); i++) {
+        suppressions.add(arguments.require("suppress." + i));
+      }
+      return new VerifyConfiguration("json".equals(arguments.get("as")), suppressions);
+    }
+  }
+
   /** Applies a configuration file if the configuration has the expected index. */
   record ApplyConfiguration(ConfigurationFile file, long expectedIndex) implements OperatorRequest {
     public static final String VERB = "config-apply";

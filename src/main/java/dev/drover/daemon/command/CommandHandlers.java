@@ -26,6 +26,7 @@ final class CommandHandlers {
   final ExplanationHandler explanations;
   final StateExporter exporter;
   final ConfigurationCommandHandler configuration;
+  final VerificationHandler verification;
   final LocationCommandHandler locations;
   final RulesUpdateHandler rulesUpdate;
   final CleanupHandler cleanup;
@@ -61,6 +62,7 @@ final class CommandHandlers {
             replicatedState.configurationReader(),
             versions,
             appender);
+    verification = new VerificationHandler(context, replicatedState, rules, survey);
     configuration =
         new ConfigurationCommandHandler(
             context,
@@ -73,6 +75,7 @@ final class CommandHandlers {
             new AgentAvailabilityCheck(survey),
             new AgentParameterCheck(survey),
             observer.autostartCollector(),
+            verification,
             locations,
             appender);
     rulesUpdate =

@@ -25,6 +25,7 @@ import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.controller.protocol.OperatorRequest.StopNodes;
 import dev.drover.controller.protocol.OperatorRequest.TestDevice;
+import dev.drover.controller.protocol.OperatorRequest.VerifyConfiguration;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.execution.AgentQuestionHandler;
@@ -111,6 +112,12 @@ final class CommandTable {
         OPERATE,
         PreviewConfiguration::read,
         all -> all.configuration::preview);
+    // Positions and findings come from the configuration with its secrets.
+    onLeader(
+        VerifyConfiguration.VERB,
+        OPERATE,
+        VerifyConfiguration::read,
+        all -> all.verification::verify);
     onLeader(
         ApplyConfiguration.VERB,
         ADMINISTER,

@@ -56,6 +56,7 @@ final class ConfigurationCommandHandler {
   private final AgentAvailabilityCheck agentCheck;
   private final AgentParameterCheck parameterCheck;
   private final AutostartCollector autostartCollector;
+  private final VerificationHandler verification;
   private final LocationCommandHandler locations;
   private final LogEntryAppender logEntryAppender;
 
@@ -68,6 +69,7 @@ final class ConfigurationCommandHandler {
       AgentAvailabilityCheck agentCheck,
       AgentParameterCheck parameterCheck,
       AutostartCollector autostartCollector,
+      VerificationHandler verification,
       LocationCommandHandler locations,
       LogEntryAppender logEntryAppender) {
     this.context = context;
@@ -78,6 +80,7 @@ final class ConfigurationCommandHandler {
     this.agentCheck = agentCheck;
     this.parameterCheck = parameterCheck;
     this.autostartCollector = autostartCollector;
+    this.verification = verification;
     this.locations = locations;
     this.logEntryAppender = logEntryAppender;
   }
@@ -121,7 +124,8 @@ final class ConfigurationCommandHandler {
   /** Responds with the actions that a configuration would cause, and with warnings. */
   void preview(PreviewConfiguration command, LeaderCommandContext request) {
     Configuration configuration = read(command.file());
-    Decision decision = decide(configuration, command.overrideChanges(), request);
+    ClusterState after = stateWith(configuration, command.overrideChanges(), request);
+    Decision decision = decide(after);
     checkAgents(
         command.file(),
         configuration,
@@ -132,16 +136,23 @@ final class ConfigurationCommandHandler {
                 configuration,
                 request.requestedBy(),
                 unitWarnings ->
-                    request
-                        .respond()
-                        .accept(
-                            ChangePreview.responseFor(
-                                decision,
-                                Stream.concat(warnings.stream(), unitWarnings.stream())
-                                    .toList()))));
+                    verification.describeNewFindings(
+                        command.file(),
+                        after,
+                        decision,
+                        request,
+                        findings ->
+                            request
+                                .respond()
+                                .accept(
+                                    ChangePreview.responseFor(
+                                        decision,
+                                        Stream.of(warnings, unitWarnings, findings)
+                                            .flatMap(List::stream)
+                                            .toList())))));
   }
 
-  private Decision decide(
+  private ClusterState stateWith(
       Configuration configuration,
       List<ConfigurationOverride> changes,
       LeaderCommandContext request) {
@@ -149,7 +160,10 @@ final class ConfigurationCommandHandler {
         Overrides.change(
             replicatedState.current().snapshot().overrides(), changes, context.currentTimeMillis());
     Configuration overridden = new Overrides(overrides).apply(configuration);
-    ClusterState state = new ClusterState(overridden, request.state().status());
+    return new ClusterState(overridden, request.state().status());
+  }
+
+  private Decision decide(ClusterState state) {
     try {
       return rules.plannerForReports().plan(state, context.clock().instant()).decision();
     } catch (InvalidRulesException failure) {

@@ -70,8 +70,13 @@ public final class ConfigurationTextReader {
    * @return finds nothing if the text is invalid
    */
   public static StatePositionFinder positions(String name, String text) {
+    return positions(name, text, isCibName(name));
+  }
+
+  /** Returns the same for a text whose name does not tell its format. */
+  public static StatePositionFinder positions(String name, String text, boolean isCib) {
     try {
-      return isCibName(name)
+      return isCib
           ? new CibPositionFinder(
               new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), name)
           : new ClusterFilePositionFinder(text, name);

@@ -34,9 +34,17 @@ public final class AgentQuestionHandler {
    */
   public static final String AUTOSTART_COMMAND = "member-autostart";
 
+  /** Asks how units are defined; the arguments are their names, and {@link #NODE}. */
+  public static final String UNITS_COMMAND = "member-units";
+
   /** All questions. */
   public static final List<String> COMMANDS =
-      List.of(InstalledAgentInventory.COMMAND, LIST_COMMAND, METADATA_COMMAND, AUTOSTART_COMMAND);
+      List.of(
+          InstalledAgentInventory.COMMAND,
+          LIST_COMMAND,
+          METADATA_COMMAND,
+          AUTOSTART_COMMAND,
+          UNITS_COMMAND);
 
   /** The argument with the name of an agent. */
   public static final String AGENT = "agent";
@@ -91,13 +99,15 @@ public final class AgentQuestionHandler {
                   installedAgents == null ? "" : String.join("\n", installedAgents.findAll())));
       case METADATA_COMMAND ->
           requestMetadata(request.arguments().getOrDefault(AGENT, ""), respond);
-      case AUTOSTART_COMMAND -> {
+      case AUTOSTART_COMMAND, UNITS_COMMAND -> {
         Set<String> services = new HashSet<>(request.arguments().keySet());
         services.remove(NODE);
-        if (node.equals(request.arguments().get(NODE))) {
-          findAutostartedServices(services, respond);
-        } else {
+        if (!node.equals(request.arguments().get(NODE))) {
           respond.accept(CommandResponse.rejected("the request is for another node"));
+        } else if (request.command().equals(UNITS_COMMAND)) {
+          describeUnits(services, respond);
+        } else {
+          findAutostartedServices(services, respond);
         }
       }
       default -> {
@@ -111,6 +121,24 @@ public final class AgentQuestionHandler {
     resourceAgent.start(
         metadataCall(AgentId.parse(agentName), METADATA_TIMEOUT),
         result -> loop.execute(() -> respond.accept(toResponse(result))));
+  }
+
+  private void describeUnits(Set<String> units, Consumer<CommandResponse> respond) {
+    if (autostartFinder == null) {
+      respond.accept(CommandResponse.ok(""));
+      return;
+    }
+    autostartFinder.queryUnits(
+        units,
+        answer ->
+            loop.execute(
+                () ->
+                    respond.accept(
+                        answer
+                            .map(CommandResponse::ok)
+                            .orElseGet(
+                                () ->
+                                    CommandResponse.unavailable("the query of systemd failed")))));
   }
 
   private void findAutostartedServices(Set<String> services, Consumer<CommandResponse> respond) {

@@ -43,7 +43,8 @@ public final class RulesTrial {
   /** Makes all decisions of a trial, and discards them. */
   static void tryDecisions(
       TransitionPlanner rules, ClusterState state, NodeLossRehearsal losses, Instant now) {
-    rules.plan(state, now);
+    // A check that exhausts the memory must show that here, and not in a daemon.
+    rules.plan(state, now).decision().checks().run(List.of());
     losses.forEachLoss(
         state,
         NodeLossRehearsal.TIME_FOR_WORKER_NODES,

@@ -5,6 +5,7 @@ import dev.drover.executor.compose.ComposeAgent;
 import dev.drover.executor.compose.RestartedProjectFinder;
 import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.systemd.EnabledUnitFinder;
+import dev.drover.executor.systemd.UnitDefinitions;
 import dev.drover.format.ShellCommand;
 import dev.drover.model.AgentId;
 import java.util.Collection;
@@ -17,11 +18,13 @@ import java.util.function.Consumer;
 
 /** Finds the services that this machine starts at boot by itself: units and Compose projects. */
 public final class AutostartFinder {
+  private final ProgramRunner programRunner;
   private final EnabledUnitFinder units;
   private final RestartedProjectFinder projects;
 
   /** Creates a finder that looks for docker in the usual directories. */
   public AutostartFinder(ProgramRunner programRunner) {
+    this.programRunner = programRunner;
     units = new EnabledUnitFinder(programRunner);
     projects = new RestartedProjectFinder(ComposeAgent.DEFAULT_FOLDERS, programRunner);
   }
@@ -69,6 +72,11 @@ public final class AutostartFinder {
                     whenFound.accept(
                         foundUnits.flatMap(
                             some -> foundProjects.map(others -> union(some, others))))));
+  }
+
+  /** Asks how units are defined: see {@link UnitDefinitions#query}. */
+  public void queryUnits(Collection<String> names, Consumer<Optional<String>> whenAnswered) {
+    UnitDefinitions.query(programRunner, names, whenAnswered);
   }
 
   private static Set<String> union(Set<String> some, Set<String> others) {

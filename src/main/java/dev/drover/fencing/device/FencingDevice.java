@@ -105,21 +105,23 @@ public record FencingDevice(
           : maximum;
     }
 
-    /** Returns the delay of a node: its base plus a random number of milliseconds. */
-    public Duration delayFor(String node, RandomGenerator random) {
+    /** Returns the delay of a node without its random part. */
+    public Duration shortestFor(String node) {
       Duration nodeBase =
           baseByNode.entrySet().stream()
               .filter(entry -> entry.getKey().equalsIgnoreCase(node))
               .map(Map.Entry::getValue)
               .findFirst()
               .orElse(base);
-      if (maximum.isZero()) {
-        return nodeBase;
-      }
-      if (nodeBase.compareTo(maximum) >= 0) {
-        return maximum;
-      }
-      return nodeBase.plusMillis(random.nextLong(maximum.minus(nodeBase).toMillis() + 1));
+      return maximum.isZero() || nodeBase.compareTo(maximum) < 0 ? nodeBase : maximum;
+    }
+
+    /** Returns the delay of a node: its base plus a random number of milliseconds. */
+    public Duration delayFor(String node, RandomGenerator random) {
+      Duration shortest = shortestFor(node);
+      return shortest.compareTo(maximum) >= 0
+          ? shortest
+          : shortest.plusMillis(random.nextLong(maximum.minus(shortest).toMillis() + 1));
     }
   }
 

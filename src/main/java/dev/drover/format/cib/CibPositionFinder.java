@@ -5,6 +5,7 @@ import dev.drover.format.StatePositionFinder;
 import dev.drover.format.xml.XmlElement;
 import dev.drover.format.xml.XmlReader;
 import dev.drover.format.xml.XmlReader.XmlLimits;
+import dev.drover.model.fact.Finding;
 import dev.drover.model.plan.StateReference;
 import java.io.IOException;
 import java.io.InputStream;
@@ -73,5 +74,43 @@ public final class CibPositionFinder implements StatePositionFinder {
     return parts
         .flatMap(XmlElement::selfAndDescendants)
         .filter(element -> element.is("nvpair") && option.equals(element.get("name")));
+  }
+
+  @Override
+  public Optional<Position> locate(Finding finding) {
+    String part = finding.partName();
+    Stream<XmlElement> parts =
+        switch (finding.part()) {
+          case SUBJECT -> Stream.empty();
+          case OPTION ->
+              Stream.concat(
+                      subjectOf(finding),
+                      finding.subjectKind() == Finding.SubjectKind.RESOURCE
+                          ? elements("rsc_defaults")
+                          : Stream.empty())
+                  .flatMap(XmlElement::selfAndDescendants)
+                  .filter(
+                      element ->
+                          element.is("nvpair")
+                              && part.equals(
+                                  SettingReader.FormerNames.currentOption(
+                                      element.get("name", ""))));
+          case PARAMETER -> values(subjectOf(finding), part);
+          case OPERATION ->
+              subjectOf(finding)
+                  .flatMap(resource -> resource.grandchildren("operations"))
+                  .filter(operation -> part.equals(operation.get("name")));
+          case CONSTRAINT, RESOURCE -> withId(part);
+        };
+    XmlElement found = parts.findFirst().or(() -> subjectOf(finding).findFirst()).orElse(root);
+    return Optional.of(new Position(name, found.line(), found.column()));
+  }
+
+  private Stream<XmlElement> subjectOf(Finding finding) {
+    return switch (finding.subjectKind()) {
+      case CLUSTER -> elements("crm_config");
+      case NODE -> elements("node").filter(node -> finding.subject().equals(node.get("uname")));
+      case RESOURCE -> withId(finding.subject());
+    };
   }
 }

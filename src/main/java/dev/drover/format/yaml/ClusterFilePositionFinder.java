@@ -9,7 +9,9 @@ import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.OrderConstraint;
 import dev.drover.model.config.ResourceSet;
 import dev.drover.model.config.TicketConstraint;
+import dev.drover.model.fact.Finding;
 import dev.drover.model.plan.StateReference;
+import dev.drover.model.plan.StateReference.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -195,5 +197,59 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
         : node instanceof YamlNode.Sequence list
             ? list.items().stream().flatMap(ClusterFilePositionFinder::mappings)
             : Stream.empty();
+  }
+
+  @Override
+  public Optional<Position> locate(Finding finding) {
+    TextPosition position =
+        findPart(finding).or(() -> findSubject(finding)).orElseGet(root::position);
+    return Optional.of(new Position(name, position.line(), position.column()));
+  }
+
+  private Optional<TextPosition> findPart(Finding finding) {
+    String part = finding.partName();
+    String subject = finding.subject();
+    return switch (finding.part()) {
+      case SUBJECT -> Optional.empty();
+      case OPTION ->
+          switch (finding.subjectKind()) {
+            case CLUSTER -> findPosition(new StateReference(Kind.CLUSTER_OPTION, "", part));
+            case NODE -> findPosition(new StateReference(Kind.NODE_ATTRIBUTE, subject, part));
+            case RESOURCE ->
+                findPosition(new StateReference(Kind.RESOURCE_OPTION, subject, part))
+                    .or(() -> findPosition(new StateReference(Kind.RESOURCE_OPTION, "", part)));
+          };
+      case PARAMETER -> findParameter(subject, part);
+      case OPERATION ->
+          findResource(root, RESOURCE_KEYS, subject)
+              .flatMap(resource -> entry(resource, "operations"))
+              .flatMap(
+                  operations ->
+                      findKey(operations, part)
+                          .or(
+                              () ->
+                                  findResource(operations, List.of("operation"), part)
+                                      .map(YamlNode::position)));
+      case CONSTRAINT -> Optional.ofNullable(constraints.get(part));
+      case RESOURCE -> findResource(root, RESOURCE_KEYS, part).map(YamlNode::position);
+    };
+  }
+
+  private Optional<TextPosition> findSubject(Finding finding) {
+    String subject = finding.subject();
+    return switch (finding.subjectKind()) {
+      case CLUSTER -> findKey(root, entry(root, "options").isPresent() ? "options" : "nodes");
+      case NODE ->
+          entry(root, "nodes")
+              .flatMap(
+                  nodes ->
+                      nodes instanceof YamlNode.Sequence list
+                          ? list.items().stream()
+                              .filter(item -> item.displayText().equals(subject))
+                              .findFirst()
+                              .map(YamlNode::position)
+                          : findKey(nodes, subject));
+      case RESOURCE -> findResource(root, RESOURCE_KEYS, subject).map(YamlNode::position);
+    };
   }
 }

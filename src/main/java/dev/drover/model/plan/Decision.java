@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param scores the scores during the placement
  * @param derivations the rules and facts behind each derived fact; empty unless requested
  * @param explanation answers why a resource runs where it does, or not at all
+ * @param checks finds dangers in the configuration, on demand
  */
 public record Decision(
     ClusterAssessment assessment,
@@ -26,7 +27,8 @@ public record Decision(
     ExecutionPolicy executionPolicy,
     List<AllocationScore> scores,
     List<Derivation> derivations,
-    DecisionExplanation explanation) {
+    DecisionExplanation explanation,
+    ConfigurationChecks checks) {
   /** Creates a decision that cannot be explained. */
   public Decision(
       ClusterAssessment assessment,
@@ -42,19 +44,47 @@ public record Decision(
         executionPolicy,
         scores,
         derivations,
-        DecisionExplanation.NONE);
+        DecisionExplanation.NONE,
+        ConfigurationChecks.NONE);
   }
 
   /** Returns a copy with derivations. */
   public Decision withDerivations(List<Derivation> newDerivations) {
     return new Decision(
-        assessment, placements, transition, executionPolicy, scores, newDerivations, explanation);
+        assessment,
+        placements,
+        transition,
+        executionPolicy,
+        scores,
+        newDerivations,
+        explanation,
+        checks);
   }
 
   /** Returns a copy with an explanation. */
   public Decision withExplanation(DecisionExplanation newExplanation) {
     return new Decision(
-        assessment, placements, transition, executionPolicy, scores, derivations, newExplanation);
+        assessment,
+        placements,
+        transition,
+        executionPolicy,
+        scores,
+        derivations,
+        newExplanation,
+        checks);
+  }
+
+  /** Returns a copy with checks. */
+  public Decision withChecks(ConfigurationChecks newChecks) {
+    return new Decision(
+        assessment,
+        placements,
+        transition,
+        executionPolicy,
+        scores,
+        derivations,
+        explanation,
+        newChecks);
   }
 
   /**

@@ -41,15 +41,22 @@ final class FactFlowCheck {
   FactFlowCheck(
       List<RuleOutline> rules, List<RuleOutline> shippedRules, Set<String> declaredFacts) {
     this.rules = rules;
-    this.shippedRules = shippedRules;
+    // Rules without checks get the built-in ones, and checks have no effect on a decision.
+    this.shippedRules = shippedRules.stream().filter(rule -> !isCheck(rule)).toList();
     this.declaredFacts = declaredFacts;
-    this.concludedByShippedRules = conclusions(shippedRules).collect(Collectors.toSet());
-    this.readByShippedRules = conditions(shippedRules).collect(Collectors.toSet());
+    this.concludedByShippedRules = conclusions(this.shippedRules).collect(Collectors.toSet());
+    this.readByShippedRules = conditions(this.shippedRules).collect(Collectors.toSet());
     for (RuleOutline rule : rules) {
       int moment = moment(rule.stage());
       conclusions(List.of(rule)).forEach(fact -> firstConclusions.merge(fact, moment, Math::min));
-      conditions(List.of(rule)).forEach(fact -> lastConditions.merge(fact, moment, Math::max));
+      conditions(List.of(rule))
+          .filter(fact -> !isCheck(rule) || declaredFacts.contains(fact))
+          .forEach(fact -> lastConditions.merge(fact, moment, Math::max));
     }
+  }
+
+  private static boolean isCheck(RuleOutline rule) {
+    return rule.stage().equals(StageNames.VERIFY);
   }
 
   private static Stream<String> conclusions(List<RuleOutline> rules) {
@@ -62,7 +69,8 @@ final class FactFlowCheck {
 
   /** Returns the position of a stage. The first two run alternately, so they count as one. */
   private static int moment(String stage) {
-    return Math.max(StageNames.ALL.indexOf(StageNames.FENCE), StageNames.ALL.indexOf(stage));
+    return Math.max(
+        StageNames.WITH_CHECKS.indexOf(StageNames.FENCE), StageNames.WITH_CHECKS.indexOf(stage));
   }
 
   /** Finds rules in the wrong stage. */
@@ -81,7 +89,7 @@ final class FactFlowCheck {
                   known == Integer.MAX_VALUE
                       ? "add a rule that concludes it"
                       : "move the rule to `%s`, the first stage that knows `%s`"
-                          .formatted(StageNames.ALL.get(known), condition.fact())));
+                          .formatted(StageNames.WITH_CHECKS.get(known), condition.fact())));
         }
       }
       for (FactConclusion conclusion : rule.conclusions()) {
@@ -93,7 +101,7 @@ final class FactFlowCheck {
                   conclusion.fact(),
                   "a fact that is read in `" + rule.stage() + "` or later",
                   "move the rule to `%s`, the last stage that can conclude `%s`"
-                      .formatted(StageNames.ALL.get(lastRead), conclusion.fact())));
+                      .formatted(StageNames.WITH_CHECKS.get(lastRead), conclusion.fact())));
         }
       }
     }
@@ -106,6 +114,9 @@ final class FactFlowCheck {
     int concluded = firstConclusions.getOrDefault(fact, Integer.MAX_VALUE);
     if (declaredFacts.contains(fact)) {
       return concluded;
+    }
+    if (SchedulerFacts.ONLY_FOR_CHECKS.contains(fact)) {
+      return moment(StageNames.VERIFY);
     }
     if (SchedulerFacts.INSERTED_AFTER_PLACEMENT.contains(fact)) {
       return Math.min(moment(StageNames.ACT), concluded);

@@ -112,10 +112,30 @@ final class SchedulerFacts {
               "Unclean",
               "UnrecoverableRemoteNode"));
 
+  /** The facts that exist only for the checks of {@code cluster verify}. */
+  static final Set<String> ONLY_FOR_CHECKS =
+      Set.of(
+          "AdvisedTimeout",
+          "ConfiguredAgent",
+          "DeviceForNode",
+          "ExcludedNode",
+          "Finding",
+          "LocationCondition",
+          "ManagementController",
+          "MissingAgent",
+          "ParameterMistake",
+          "ReportedUnit",
+          "Service",
+          "StartsAtBoot",
+          "Voters");
+
   private SchedulerFacts() {}
 
   /** Returns the last stage after which the scheduler reads a fact; empty if none is listed. */
   static Optional<String> lastReadAfter(String fact) {
+    if (ONLY_FOR_CHECKS.contains(fact)) {
+      return Optional.of(StageNames.VERIFY);
+    }
     return LAST_READ_AFTER.entrySet().stream()
         .filter(entry -> entry.getValue().contains(fact))
         .map(Map.Entry::getKey)

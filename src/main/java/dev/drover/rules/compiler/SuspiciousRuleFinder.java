@@ -52,7 +52,7 @@ public final class SuspiciousRuleFinder {
             .forEach(rule -> rules.add(rule.inFile(file)));
       }
     }
-    rules.removeIf(rule -> !StageNames.ALL.contains(rule.stage()));
+    rules.removeIf(rule -> !StageNames.WITH_CHECKS.contains(rule.stage()));
     FactFlowCheck factFlow = new FactFlowCheck(rules, shippedRules, simpleNames(declaredFacts));
     problems.addAll(factFlow.findMisplacedRules());
     problems.addAll(new EndlessRuleCheck(rules).check());
@@ -111,15 +111,15 @@ public final class SuspiciousRuleFinder {
   private static List<RuleProblem> checkStages(RuleFolder folder) {
     List<RuleProblem> problems = new ArrayList<>();
     List<String> unknownStages =
-        folder.stages().stream().filter(stage -> !StageNames.ALL.contains(stage)).toList();
+        folder.stages().stream().filter(stage -> !StageNames.WITH_CHECKS.contains(stage)).toList();
     for (String stage : unknownStages) {
-      Optional<String> closest = SpellingSuggestion.closest(stage, StageNames.ALL);
+      Optional<String> closest = SpellingSuggestion.closest(stage, StageNames.WITH_CHECKS);
       problems.add(
           RuleProblem.of(
               folder.path().resolve(stage).toString(),
               stage,
               "a stage whose rules Drover runs: one of `"
-                  + String.join("`, `", StageNames.ALL)
+                  + String.join("`, `", StageNames.WITH_CHECKS)
                   + "`",
               closest.map(SpellingSuggestion::didYouMean).orElse(null)));
     }

@@ -1,6 +1,7 @@
 package dev.drover.rules.source;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Names the stages of a decision. Each is a directory of rule files. */
 public final class StageNames {
@@ -12,11 +13,15 @@ public final class StageNames {
   public static final String ORDER = "6-order";
   public static final String EXECUTE = "7-execute";
 
-  /** All stages, in the order in which their rules run. Rules in other directories never run. */
+  /** The stages of a decision, in the order in which their rules run. */
   public static final List<String> ALL = List.of(ASSESS, FENCE, SCORE, PLACE, ACT, ORDER, EXECUTE);
 
   /** The checks of {@code cluster verify}, which are no part of a decision. */
   public static final String VERIFY = "8-verify";
+
+  /** The stages of a decision, followed by that of the checks. */
+  public static final List<String> WITH_CHECKS =
+      Stream.concat(ALL.stream(), Stream.of(VERIFY)).toList();
 
   private StageNames() {}
 }

@@ -41,6 +41,8 @@ final class ExpectationReader {
           Map.entry("never-together", List.of("by")),
           Map.entry("at-most", List.of("of", "on")),
           Map.entry("because", List.of("says")),
+          Map.entry("finding", List.of("for")),
+          Map.entry("no-finding", List.of("for")),
           Map.entry("quorum", List.of("seen-by")));
 
   private final ProblemCollector problemCollector;
@@ -97,6 +99,7 @@ final class ExpectationReader {
       case "never-together" -> readNeverTogether(mapReader);
       case "at-most" -> readLimit(mapReader);
       case "because" -> readReason(mapReader);
+      case "finding", "no-finding" -> readFindings(mapReader, type);
       default ->
           List.of(
               new Expectation.HasQuorum(
@@ -243,6 +246,18 @@ final class ExpectationReader {
   }
 
   /** Reads an expected reason, whose subject is an action, a resource or a node. */
+  private List<Expectation> readFindings(MapReader mapReader, String type) {
+    String subject = mapReader.text("for");
+    if (subject != null) {
+      names.checkResourceOrNode(subject, mapReader.valuePosition("for"));
+    }
+    return mapReader.texts(type).stream()
+        .<Expectation>map(
+            check ->
+                new Expectation.FindingReported(check.value(), subject, type.equals("finding")))
+        .toList();
+  }
+
   private List<Expectation> readReason(MapReader mapReader) {
     String subject = mapReader.requiredText("because");
     TextPosition textPosition = mapReader.valuePosition("because");

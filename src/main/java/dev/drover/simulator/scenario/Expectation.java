@@ -254,6 +254,22 @@ public sealed interface Expectation {
   }
 
   /**
+   * A check of {@code cluster verify} reports a finding, or reports none.
+   *
+   * @param subject the resource or node that the finding is about; null for any
+   */
+  record FindingReported(String check, @Nullable String subject, boolean isReported)
+      implements Expectation {
+    @Override
+    public String description() {
+      return "verify "
+          + (isReported ? "reports " : "does not report ")
+          + check
+          + (subject == null ? "" : " for " + subject);
+    }
+  }
+
+  /**
    * A partition has quorum, or has none.
    *
    * @param seenBy a node of the partition; null for all partitions

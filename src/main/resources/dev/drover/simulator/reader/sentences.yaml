@@ -333,6 +333,18 @@
 - expectation: {because: $1, says: $2}
   sentence: the reason for {string} contains {string}
   example: the reason for "fence node1" contains "no longer part of the cluster"
+- expectation: {finding: $1}
+  sentence: verify reports {names}
+  example: verify reports "fencing-disabled"
+- expectation: {finding: $1, for: $2}
+  sentence: verify reports {names} for {string}
+  example: verify reports "no-monitor" for "web"
+- expectation: {no-finding: $1}
+  sentence: verify does not report {names}
+  example: verify does not report "fencing-disabled"
+- expectation: {no-finding: $1, for: $2}
+  sentence: verify does not report {names} for {string}
+  example: verify does not report "no-monitor" for "web"
 
 - expectation: {never-active-twice: $1}
   sentence: "{names} was/were never active twice"

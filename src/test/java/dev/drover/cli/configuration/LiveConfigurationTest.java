@@ -2,6 +2,7 @@ package dev.drover.cli.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.cli.Drover;
@@ -140,6 +141,13 @@ class LiveConfigurationTest {
     cluster.waitUntil(
         "the status says so",
         () -> run("status --check").contains("ssh a systemctl disable signer"));
+    assertOutput(1, "[starts-at-boot] at config show:", "cluster verify --strict");
+    assertOutput(
+        0,
+        "suppressed: [starts-at-boot] signer: known",
+        "cluster verify --suppress starts-at-boot:signer=known");
+    assertOutput(0, "\"id\" : \"starts-at-boot\"", "cluster verify --output-as=json");
+    assertOutput(0, "not checked: the nodes' agents and units", "cluster verify --rules rules");
   }
 
   @Test
@@ -162,6 +170,8 @@ class LiveConfigurationTest {
     assertOutput(0, "interval: 30\n        role: Promoted", "config show");
     assertOutput(0, "interval: 31s", "config show");
     assertOutput(0, "{OCF_CHECK_LEVEL: 10}", "config show");
+    assertOutput(0, "but the agent advises 420s", "resource update slow op stop timeout=1min");
+    assertFalse(run("resource meta slow priority=1").contains("the agent advises"));
     assertOutput(0, "applied", "resource delete slow");
   }
 

@@ -30,11 +30,13 @@ public final class ParameterProblemFinder {
    * An unknown or missing parameter.
    *
    * @param parameter the name of the parameter if it is unknown; empty if one is missing
+   * @param missing the name of the parameter if it is missing; empty if one is unknown
    * @param suggestion a possible correction, as the text of a hint; null if there is none
    */
   public record ParameterProblem(
       String resource,
       String parameter,
+      String missing,
       String found,
       String expected,
       @Nullable String suggestion) {}
@@ -70,6 +72,7 @@ public final class ParameterProblemFinder {
             new ParameterProblem(
                 resource.id(),
                 parameter,
+                "",
                 parameter,
                 "a parameter of %s for %s".formatted(agent, resource.id()),
                 closest.map(SpellingSuggestion::didYouMean).orElse(null)));
@@ -91,6 +94,7 @@ public final class ParameterProblemFinder {
             new ParameterProblem(
                 resource.id(),
                 "",
+                parameter.name(),
                 "%s without %s".formatted(resource.id(), parameter.name()),
                 "that parameter too, which %s requires".formatted(agent),
                 null));

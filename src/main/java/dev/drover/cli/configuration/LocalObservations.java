@@ -1,0 +1,87 @@
+package dev.drover.cli.configuration;
+
+import dev.drover.cli.common.LocalAgents;
+import dev.drover.daemon.command.check.ObservationCollector;
+import dev.drover.executor.InstalledAgents;
+import dev.drover.format.SpellingSuggestion;
+import dev.drover.format.xml.InvalidMetadataException;
+import dev.drover.model.AgentId;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.fact.FindingText;
+import dev.drover.verification.Observations;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds out what the agents on this machine tell about the configuration in a file. */
+final class LocalObservations {
+  private LocalObservations() {}
+
+  static Observations collect(Configuration configuration, LocalAgents agents) {
+    ObservationCollector collector = new ObservationCollector(configuration);
+    InstalledAgents installed = agents.installed();
+    Set<String> withMetadata = collector.agentsWithMetadata();
+    for (String name : withMetadata) {
+      AgentId agent = AgentId.parse(name);
+      if (installed.isInstalled(agent)) {
+        addMetadata(agent, agents, collector);
+      } else {
+        addIfMissing(agent, installed.findAgents(agent.standard()), collector);
+      }
+    }
+    Set<String> others = collector.agents();
+    others.removeAll(withMetadata);
+    if (!others.isEmpty()) {
+      collector.addUnchecked(
+          "%s: only the nodes of a running cluster know them".formatted(FindingText.names(others)));
+    }
+    return collector.collect("this machine has no metadata for them");
+  }
+
+  private static void addMetadata(
+      AgentId agent, LocalAgents agents, ObservationCollector collector) {
+    try {
+      collector.addMetadata(agent.toString(), agents.printMetadata(agent));
+    } catch (InvalidMetadataException invalid) {
+      // The agent is listed as not checked.
+    }
+  }
+
+  /**
+   * This machine need not be a node. An agent therefore counts as missing only if others of its
+   * provider are here, or one with nearly its name.
+   */
+  private static void addIfMissing(
+      AgentId agent, Set<String> installed, ObservationCollector collector) {
+    boolean hasProvider =
+        agent.provider() != null
+            && installed.stream()
+                .map(AgentId::parse)
+                .anyMatch(other -> Objects.equals(other.provider(), agent.provider()));
+    Optional<String> similar =
+        installed.stream()
+            .filter(other -> AgentId.parse(other).type().equals(agent.type()))
+            .findFirst()
+            .or(
+                () ->
+                    SpellingSuggestion.closest(
+                            ownName(agent),
+                            installed.stream()
+                                .map(AgentId::parse)
+                                .map(LocalObservations::ownName)
+                                .toList())
+                        .flatMap(
+                            name ->
+                                installed.stream()
+                                    .filter(other -> ownName(AgentId.parse(other)).equals(name))
+                                    .findFirst()));
+    if (hasProvider || similar.isPresent()) {
+      collector.addMissing(agent.toString(), "", similar.orElse(""));
+    }
+  }
+
+  /** Leaves out what many agents have in common, which would make all of them similar. */
+  private static String ownName(AgentId agent) {
+    return agent.type().replaceFirst("^fence_", "");
+  }
+}

@@ -1,0 +1,185 @@
+package dev.drover.daemon.command;
+
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.daemon.command.NodeSurvey.Question;
+import dev.drover.daemon.command.check.ObservationCollector;
+import dev.drover.daemon.diagnosis.SingleNodeServices;
+import dev.drover.daemon.execution.AgentQuestionHandler;
+import dev.drover.daemon.execution.InstalledAgentInventory;
+import dev.drover.executor.UnitName;
+import dev.drover.executor.local.AutostartFinder;
+import dev.drover.executor.systemd.UnitDefinitions;
+import dev.drover.model.AgentId;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.NodeConfig;
+import dev.drover.model.fact.FindingText;
+import dev.drover.model.fact.StartsAtBoot;
+import dev.drover.transport.peer.SiteConfiguration;
+import dev.drover.verification.Observations;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** Lists what the checks need to know from the nodes, and turns the answers into facts. */
+final class ObservationSurvey {
+  /** Beyond this limit, the checks say that they are incomplete. */
+  private static final int MAX_QUESTIONS = 300;
+
+  private static final Set<String> UNIT_STANDARDS = Set.of("systemd", "service");
+
+  private final List<String> nodes;
+  private final List<Question> questions = new ArrayList<>();
+
+  /**
+   * Creates a survey without questions.
+   *
+   * @param nodes the nodes that can answer
+   */
+  ObservationSurvey(List<String> nodes) {
+    this.nodes = nodes;
+  }
+
+  /** Adds the questions which agents are missing, and which services start at boot. */
+  void askAboutInstallation(Configuration configuration) {
+    Set<String> agents = new ObservationCollector(configuration).agents();
+    Set<String> services = SingleNodeServices.find(configuration).keySet();
+    for (String node : nodes) {
+      if (!agents.isEmpty()) {
+        questions.add(new Question(node, InstalledAgentInventory.COMMAND, asArguments(agents)));
+      }
+      if (!services.isEmpty()) {
+        addQuestionAbout(services, node, AgentQuestionHandler.AUTOSTART_COMMAND);
+      }
+    }
+  }
+
+  /** Adds the questions about the units and metadata of some agents of a configuration. */
+  void askAboutAgents(Configuration configuration, Predicate<String> isWanted) {
+    ObservationCollector all = new ObservationCollector(configuration);
+    List<String> units =
+        all.agents().stream()
+            .filter(isWanted.and(ObservationSurvey::isUnit))
+            .map(ObservationSurvey::unitOf)
+            .distinct()
+            .toList();
+    for (String node : nodes) {
+      for (int i = 0; i < units.size(); i += UnitDefinitions.MAX_UNITS) {
+        addQuestionAbout(
+            units.subList(i, Math.min(units.size(), i + UnitDefinitions.MAX_UNITS)),
+            node,
+            AgentQuestionHandler.UNITS_COMMAND);
+      }
+    }
+    List<String> agents = all.agentsWithMetadata().stream().filter(isWanted).toList();
+    for (String node : nodes) {
+      agents.forEach(
+          agent ->
+              questions.add(
+                  new Question(
+                      node,
+                      AgentQuestionHandler.METADATA_COMMAND,
+                      Map.of(AgentQuestionHandler.AGENT, agent))));
+    }
+  }
+
+  private void addQuestionAbout(Collection<String> services, String node, String command) {
+    Map<String, String> arguments = asArguments(services);
+    arguments.put(AgentQuestionHandler.NODE, node);
+    questions.add(new Question(node, command, arguments));
+  }
+
+  private static Map<String, String> asArguments(Collection<String> names) {
+    Map<String, String> arguments = new TreeMap<>();
+    names.forEach(name -> arguments.put(name, ""));
+    return arguments;
+  }
+
+  private static boolean isUnit(String agent) {
+    return UNIT_STANDARDS.contains(AgentId.parse(agent).standard());
+  }
+
+  private static String unitOf(String agent) {
+    return UnitName.complete(AgentId.parse(agent).type());
+  }
+
+  List<Question> questions() {
+    return questions.subList(0, Math.min(MAX_QUESTIONS, questions.size()));
+  }
+
+  /** Evaluates the answers for a configuration. */
+  Observations evaluate(
+      Map<Question, CommandResponse> answers, Configuration configuration, SiteConfiguration site) {
+    ObservationCollector collector = new ObservationCollector(configuration);
+    collector.addSite(site);
+    Set<String> silentNodes = new TreeSet<>();
+    for (Question question : questions) {
+      CommandResponse answer = answers.get(question);
+      if (answer != null) {
+        add(question, answer, configuration, collector);
+      } else if (!question.command().equals(AgentQuestionHandler.METADATA_COMMAND)) {
+        silentNodes.add(question.node());
+      }
+    }
+    List<String> unreachable =
+        configuration.nodes().stream()
+            .map(NodeConfig::name)
+            .filter(node -> !nodes.contains(node))
+            .toList();
+    if (!unreachable.isEmpty()) {
+      collector.addUnchecked(
+          "the agents and units on %s: unreachable, or running the first release"
+              .formatted(FindingText.names(unreachable)));
+    }
+    if (!silentNodes.isEmpty()) {
+      collector.addUnchecked(
+          "the units on %s: no answer from systemd, or from a daemon of release 0.2.0"
+              .formatted(FindingText.names(silentNodes)));
+    }
+    return collector.collect("no node has reported metadata");
+  }
+
+  private static void add(
+      Question question,
+      CommandResponse answer,
+      Configuration configuration,
+      ObservationCollector collector) {
+    String node = question.node();
+    switch (question.command()) {
+      case InstalledAgentInventory.COMMAND ->
+          InstalledAgentInventory.readMissingAgents(answer)
+              .forEach((agent, similar) -> collector.addMissing(agent, node, similar));
+      case AgentQuestionHandler.METADATA_COMMAND ->
+          collector.addMetadata(
+              question.arguments().getOrDefault(AgentQuestionHandler.AGENT, ""), answer.text());
+      case AgentQuestionHandler.AUTOSTART_COMMAND ->
+          SingleNodeServices.find(configuration)
+              .forEach(
+                  (service, resource) -> {
+                    if (answer.text().lines().anyMatch(service::equals)) {
+                      collector.addFact(
+                          new StartsAtBoot(
+                              resource, node, AutostartFinder.disableCommand(service)));
+                    }
+                  });
+      default -> {
+        UnitDefinitions units = new UnitDefinitions(answer.text());
+        collector.agents().stream()
+            .filter(ObservationSurvey::isUnit)
+            .forEach(
+                agent ->
+                    collector
+                        .resourcesOf(agent)
+                        .forEach(
+                            resource ->
+                                units
+                                    .describe(unitOf(agent), resource, node)
+                                    .ifPresent(collector::addFact)));
+      }
+    }
+  }
+}

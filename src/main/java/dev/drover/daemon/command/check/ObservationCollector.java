@@ -1,0 +1,168 @@
+package dev.drover.daemon.command.check;
+
+import dev.drover.format.xml.AgentMetadata;
+import dev.drover.format.xml.AgentMetadata.Flag;
+import dev.drover.format.xml.AgentMetadataReader;
+import dev.drover.format.xml.InvalidMetadataException;
+import dev.drover.model.AgentId;
+import dev.drover.model.DurationParser;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.fact.AdvisedTimeout;
+import dev.drover.model.fact.FindingText;
+import dev.drover.model.fact.MissingAgent;
+import dev.drover.model.fact.ParameterMistake;
+import dev.drover.model.fact.Voters;
+import dev.drover.transport.peer.SiteConfiguration;
+import dev.drover.transport.peer.SiteConfiguration.Member;
+import dev.drover.verification.Observations;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Turns what is known of the agents of a configuration into facts for the checks. */
+public final class ObservationCollector {
+  private final Configuration configuration;
+  private final Map<String, List<String>> resourcesByAgent = new TreeMap<>();
+  private final Map<String, Set<AgentMetadata>> metadata = new HashMap<>();
+  private final Set<String> missingAgents = new HashSet<>();
+  private final List<Object> facts = new ArrayList<>();
+  private final List<String> unchecked = new ArrayList<>();
+
+  public ObservationCollector(Configuration configuration) {
+    this.configuration = configuration;
+    for (ResourceConfig resource : configuration.allResources().toList()) {
+      AgentId agent = resource.agent();
+      if (agent != null && !agent.isRemoteConnection()) {
+        resourcesByAgent
+            .computeIfAbsent(agent.toString(), name -> new ArrayList<>())
+            .add(resource.id());
+      }
+    }
+  }
+
+  /** Returns the names of the agents that the configuration uses. */
+  public SortedSet<String> agents() {
+    return new TreeSet<>(resourcesByAgent.keySet());
+  }
+
+  /** Returns those agents whose standard has metadata. */
+  public SortedSet<String> agentsWithMetadata() {
+    SortedSet<String> agents = ChangedResources.find(Configuration.EMPTY, configuration).agents();
+    agents.retainAll(resourcesByAgent.keySet());
+    return agents;
+  }
+
+  /** Returns the resources that use an agent. */
+  public List<String> resourcesOf(String agent) {
+    return resourcesByAgent.getOrDefault(agent, List.of());
+  }
+
+  /** Adds what an agent has printed as its metadata. Each node may have another version. */
+  public void addMetadata(String agent, String text) {
+    try {
+      AgentMetadata read = AgentMetadataReader.read(agent, text);
+      metadata.computeIfAbsent(agent, name -> new LinkedHashSet<>()).add(read);
+    } catch (InvalidMetadataException invalid) {
+      // The agent is listed as not checked.
+    }
+  }
+
+  /**
+   * Adds that an agent is not installed.
+   *
+   * @param node the node's name; empty for this machine
+   * @param similar an installed agent with a similar name; may be empty
+   */
+  public void addMissing(String agent, String node, String similar) {
+    missingAgents.add(agent);
+    resourcesOf(agent).forEach(resource -> facts.add(new MissingAgent(resource, node, similar)));
+  }
+
+  /** Adds which machines vote. */
+  public void addSite(SiteConfiguration site) {
+    facts.add(
+        new Voters(
+            site.members().stream()
+                .filter(member -> !member.isWitness())
+                .map(Member::name)
+                .toList(),
+            site.members().stream().filter(Member::isWitness).map(Member::name).toList(),
+            false));
+  }
+
+  public void addFact(Object fact) {
+    facts.add(fact);
+  }
+
+  /** Adds something that could not be checked, with the reason. */
+  public void addUnchecked(String line) {
+    unchecked.add(line);
+  }
+
+  /**
+   * Returns all that was added.
+   *
+   * @param whyNoMetadata ends the line about agents without metadata
+   */
+  public Observations collect(String whyNoMetadata) {
+    List<Object> all = new ArrayList<>(facts);
+    for (ParameterProblemFinder.ParameterProblem problem :
+        ChangedResources.find(Configuration.EMPTY, configuration).findProblems(metadata)) {
+      boolean isMissing = !problem.missing().isEmpty();
+      all.add(
+          new ParameterMistake(
+              problem.resource(),
+              isMissing ? problem.missing() : problem.parameter(),
+              isMissing,
+              Objects.requireNonNullElse(problem.suggestion(), "")));
+    }
+    metadata.forEach(
+        (agent, versions) ->
+            advisedTimeouts(versions)
+                .forEach(
+                    (operation, millis) ->
+                        resourcesOf(agent)
+                            .forEach(
+                                resource ->
+                                    all.add(new AdvisedTimeout(resource, operation, millis)))));
+    List<String> lines = new ArrayList<>(unchecked);
+    Set<String> unknown = agentsWithMetadata();
+    unknown.removeAll(metadata.keySet());
+    unknown.removeAll(missingAgents);
+    if (!unknown.isEmpty()) {
+      lines.add(
+          0,
+          "the parameters and timeouts of %s: %s"
+              .formatted(FindingText.names(unknown), whyNoMetadata));
+    }
+    return new Observations(all, lines, this::isPrivate);
+  }
+
+  private static Map<String, Long> advisedTimeouts(Set<AgentMetadata> versions) {
+    Map<String, Long> shortest = new TreeMap<>();
+    versions.stream()
+        .flatMap(version -> version.actions().stream())
+        .forEach(
+            action ->
+                shortest.merge(
+                    action.name(),
+                    DurationParser.parseMillisOrZero(action.get("timeout")),
+                    Math::min));
+    shortest.values().removeIf(millis -> millis <= 0);
+    return shortest;
+  }
+
+  private boolean isPrivate(AgentId agent, String parameter) {
+    return metadata.getOrDefault(agent.toString(), Set.of()).stream()
+        .anyMatch(version -> version.parameterNames(Flag.PRIVATE, true).contains(parameter));
+  }
+}

@@ -1,0 +1,42 @@
+package dev.drover.model.fact;
+
+import java.util.Map;
+
+/**
+ * Names the agent of a configured primitive, for checks. Parameters that differ between nodes give
+ * several facts.
+ *
+ * @param resource the primitive's name without instance number
+ * @param name the full name, such as {@code ocf:heartbeat:IPaddr2}
+ * @param type the last part of the name
+ * @param parameters the parameters in force by name
+ */
+public record ConfiguredAgent(
+    String resource, String name, String type, Map<String, String> parameters) {
+
+  /** The value of a parameter; empty if it is not set. */
+  public String parameter(String parameter) {
+    return parameters.getOrDefault(parameter, "");
+  }
+
+  /** The value of a parameter; the fallback if it is not set. */
+  public String parameter(String parameter, String fallback) {
+    return parameters.getOrDefault(parameter, fallback);
+  }
+
+  /** The value of a parameter as a whole number; the fallback if it is not set or no number. */
+  public long number(String parameter, int fallback) {
+    return ValueParser.parseLong(parameter(parameter), fallback);
+  }
+
+  /** The number of words in the value of a parameter. */
+  public int countWords(String parameter) {
+    return parameter(parameter).strip().split("\\s+", -1).length;
+  }
+
+  /** Leaves out the parameters, which may be secret. */
+  @Override
+  public String toString() {
+    return "agent " + name + " of " + resource;
+  }
+}

@@ -1,0 +1,141 @@
+package dev.drover.model.fact;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+
+/**
+ * A check of {@code cluster verify} has found a danger.
+ *
+ * @param check the id of the check, by which operators suppress the finding
+ * @param subjectKind what the finding is about
+ * @param subject the name of the resource or node; empty for the cluster
+ * @param problem what is wrong
+ * @param consequence what happens because of it; may be empty
+ * @param remedy what to do about it; may be empty
+ * @param command the words of a command that fixes it; empty if there is none
+ * @param part the kind of the part of the configuration that causes it
+ * @param partName the name of that part
+ */
+public record Finding(
+    String check,
+    SubjectKind subjectKind,
+    String subject,
+    String problem,
+    String consequence,
+    String remedy,
+    List<String> command,
+    Part part,
+    String partName) {
+
+  /** Lists what a finding can be about. */
+  public enum SubjectKind {
+    CLUSTER,
+    NODE,
+    RESOURCE
+  }
+
+  /** Lists the parts of a configuration whose position a finding can have. */
+  public enum Part {
+    /** The subject as a whole. */
+    SUBJECT,
+    /** An option of the cluster or resource, or an attribute of the node. */
+    OPTION,
+    /** A parameter of the resource. */
+    PARAMETER,
+    /** An operation of the resource. */
+    OPERATION,
+    /** A constraint. */
+    CONSTRAINT,
+    /** A resource other than the subject. */
+    RESOURCE
+  }
+
+  /** The finding is about the whole cluster. */
+  public static Finding ofCluster(String check, String problem, String consequence) {
+    return of(check, SubjectKind.CLUSTER, "", problem, consequence);
+  }
+
+  /** The finding is about a node, given by its name. */
+  public static Finding ofNode(String check, String name, String problem, String consequence) {
+    return of(check, SubjectKind.NODE, name, problem, consequence);
+  }
+
+  /** The finding is about a resource, given by its name without instance number. */
+  public static Finding ofResource(String check, String name, String problem, String consequence) {
+    return of(check, SubjectKind.RESOURCE, name, problem, consequence);
+  }
+
+  private static Finding of(
+      String check, SubjectKind kind, String subject, String problem, String consequence) {
+    return new Finding(check, kind, subject, problem, consequence, "", List.of(), Part.SUBJECT, "");
+  }
+
+  /** Returns this finding with advice, which begins with an imperative. */
+  public Finding withRemedy(String advice) {
+    return new Finding(
+        check, subjectKind, subject, problem, consequence, advice, command, part, partName);
+  }
+
+  /**
+   * Returns this finding with a command. Each {@code %s} stands for the next value; reports quote
+   * it for the shell.
+   */
+  public Finding withCommand(String template, Object... values) {
+    Iterator<Object> remaining = List.of(values).iterator();
+    List<String> words = new ArrayList<>();
+    for (String word : template.split(" ", -1)) {
+      words.add(
+          word.contains("%s") && remaining.hasNext()
+              ? word.replace("%s", remaining.next().toString())
+              : word);
+    }
+    return new Finding(
+        check,
+        subjectKind,
+        subject,
+        problem,
+        consequence,
+        remedy,
+        List.copyOf(words),
+        part,
+        partName);
+  }
+
+  /**
+   * Returns this finding with the position of an option of its subject, or of a node's attribute.
+   */
+  public Finding atOption(String name) {
+    return at(Part.OPTION, name);
+  }
+
+  /** Returns this finding with the position of a parameter of its resource. */
+  public Finding atParameter(String name) {
+    return at(Part.PARAMETER, name);
+  }
+
+  /** Returns this finding with the position of an operation of its resource. */
+  public Finding atOperation(String name) {
+    return at(Part.OPERATION, name);
+  }
+
+  /** Returns this finding with the position of a constraint. */
+  public Finding atConstraint(String id) {
+    return at(Part.CONSTRAINT, id);
+  }
+
+  /** Returns this finding with the position of another resource. */
+  public Finding atResource(String name) {
+    return at(Part.RESOURCE, name);
+  }
+
+  private Finding at(Part newPart, String name) {
+    return new Finding(
+        check, subjectKind, subject, problem, consequence, remedy, command, newPart, name);
+  }
+
+  /** The problem with its consequence. */
+  public String text() {
+    return consequence.isEmpty() ? problem : problem + ": " + consequence;
+  }
+}

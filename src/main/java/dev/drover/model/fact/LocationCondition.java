@@ -1,0 +1,17 @@
+package dev.drover.model.fact;
+
+import dev.drover.model.Score;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A location constraint depends on a node attribute, whether or not a node meets the condition now.
+ * Only checks know this.
+ *
+ * @param id the rule, as in {@link LocationPreference}
+ * @param resource the resource's id, as configured
+ * @param attribute the attribute's name
+ * @param changing whether nodes report the attribute, or nothing configures it
+ * @param score the score; null if the attribute is the score
+ */
+public record LocationCondition(
+    String id, String resource, String attribute, boolean changing, @Nullable Score score) {}

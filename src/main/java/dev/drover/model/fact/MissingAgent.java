@@ -1,0 +1,10 @@
+package dev.drover.model.fact;
+
+/**
+ * The agent of a primitive is not installed. Only checks know this.
+ *
+ * @param resource the primitive's name without instance number
+ * @param nodeName the node's name; empty for the machine that checks a file
+ * @param similar an installed agent with a similar name; empty if there is none
+ */
+public record MissingAgent(String resource, String nodeName, String similar) {}

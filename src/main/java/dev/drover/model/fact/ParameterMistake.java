@@ -1,0 +1,13 @@
+package dev.drover.model.fact;
+
+/**
+ * A primitive sets a parameter that its agent does not have, or lacks a required one. Only checks
+ * know this.
+ *
+ * @param resource the primitive's name without instance number
+ * @param parameter the parameter's name
+ * @param missing whether it is required and not set
+ * @param suggestion a question that suggests a similar name; empty if there is none
+ */
+public record ParameterMistake(
+    String resource, String parameter, boolean missing, String suggestion) {}

@@ -1,0 +1,28 @@
+package dev.drover.model.fact;
+
+/**
+ * Describes the systemd unit of a primitive on a node. Only checks know this.
+ *
+ * @param resource the primitive's name without instance number
+ * @param nodeName the node's name
+ * @param type the unit's {@code Type}, such as {@code oneshot}
+ * @param remainsAfterExit its {@code RemainAfterExit}
+ * @param startCommands the commands of its start, each after a space; they may contain secrets
+ * @param stopCommands the commands of its stop, likewise
+ * @param stopTimeoutMs its {@code TimeoutStopSec} in milliseconds; 0 if there is no limit
+ */
+public record ReportedUnit(
+    String resource,
+    String nodeName,
+    String type,
+    boolean remainsAfterExit,
+    String startCommands,
+    String stopCommands,
+    long stopTimeoutMs) {
+
+  /** Leaves out the commands, which may contain secrets. */
+  @Override
+  public String toString() {
+    return "unit of " + resource + " on " + nodeName;
+  }
+}

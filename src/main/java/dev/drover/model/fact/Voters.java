@@ -1,0 +1,18 @@
+package dev.drover.model.fact;
+
+import java.util.List;
+
+/**
+ * Names the machines that vote. Only checks know this.
+ *
+ * @param members the members that can run resources
+ * @param witnesses the witnesses
+ * @param assumed true for a file, which does not tell: all its nodes then count as members
+ */
+public record Voters(List<String> members, List<String> witnesses, boolean assumed) {
+
+  /** Whether there are two votes, so that no majority is left after a split. */
+  public boolean isPair() {
+    return members.size() == 2 && witnesses.isEmpty();
+  }
+}

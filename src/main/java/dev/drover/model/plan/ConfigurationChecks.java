@@ -1,0 +1,28 @@
+package dev.drover.model.plan;
+
+import dev.drover.model.fact.Finding;
+import java.util.List;
+import java.util.Set;
+
+/** Runs the checks of {@code cluster verify} on the state that a decision was made for. */
+@FunctionalInterface
+public interface ConfigurationChecks {
+  /** Has no checks. */
+  ConfigurationChecks NONE = reportedFacts -> new Result(List.of(), Set.of(), Set.of());
+
+  /**
+   * Runs all checks.
+   *
+   * @param reportedFacts what agents, nodes and site files tell, which the state does not contain
+   */
+  Result run(List<Object> reportedFacts);
+
+  /**
+   * What the checks have found.
+   *
+   * @param findings in no particular order
+   * @param checks the ids of all checks
+   * @param checksOfReports the ids of those that need what agents or nodes report
+   */
+  record Result(List<Finding> findings, Set<String> checks, Set<String> checksOfReports) {}
+}

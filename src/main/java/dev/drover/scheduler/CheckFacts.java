@@ -1,0 +1,230 @@
+package dev.drover.scheduler;
+
+import dev.drover.fencing.FencingTopology;
+import dev.drover.fencing.device.FencingDevice.DeviceDelay;
+import dev.drover.fencing.device.FencingDeviceReader;
+import dev.drover.model.AgentId;
+import dev.drover.model.DurationParser;
+import dev.drover.model.NodeKind;
+import dev.drover.model.Score;
+import dev.drover.model.config.ConditionExpression;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.FencingTargetOptions;
+import dev.drover.model.config.LocationConstraint;
+import dev.drover.model.config.LocationConstraint.LocationRule;
+import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.fact.ConfiguredAgent;
+import dev.drover.model.fact.DeviceForNode;
+import dev.drover.model.fact.LocationCondition;
+import dev.drover.model.fact.LocationPreference;
+import dev.drover.model.fact.Voters;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.task.Task;
+import dev.drover.scheduler.constraints.ConstraintNameResolver;
+import dev.drover.scheduler.constraints.LocationFacts;
+import dev.drover.scheduler.constraints.LocationFacts.LocationRuleContext;
+import dev.drover.scheduler.facts.DecisionInput;
+import dev.drover.scheduler.facts.FencingTopologyBuilder;
+import dev.drover.scheduler.facts.NodeTable.NodeEntry;
+import dev.drover.scheduler.facts.PrimitiveDefinition;
+import dev.drover.scheduler.resources.ScheduledResource;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Creates the facts about a configuration that checks need, but decisions do not. */
+final class CheckFacts {
+  private static final List<Task> STATE_CHANGES =
+      List.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE);
+
+  private final ClusterState state;
+  private final Configuration configuration;
+  private final DecisionInput input;
+  private final Instant now;
+  private final LocationRuleContext context;
+  private final Set<Object> facts = new LinkedHashSet<>();
+
+  private CheckFacts(ClusterState state, DecisionInput input, Instant now) {
+    this.state = state;
+    this.configuration = state.configuration();
+    this.input = input;
+    this.now = now;
+    this.context = input.ruleContext();
+  }
+
+  /**
+   * Returns all facts for the checks, each once.
+   *
+   * @param input the input of a decision that has been made
+   * @param known the facts of that decision, and the reported ones
+   */
+  static List<Object> addTo(
+      List<Object> known, ClusterState state, DecisionInput input, Instant now) {
+    CheckFacts all = new CheckFacts(state, input, now);
+    all.facts.addAll(known);
+    if (known.stream().noneMatch(Voters.class::isInstance)) {
+      all.addAssumedVoters();
+    }
+    all.addAgentsAndOperations();
+    all.addDevices();
+    all.addLocationConditions();
+    return List.copyOf(all.facts);
+  }
+
+  private void addAssumedVoters() {
+    List<String> members =
+        configuration.nodes().stream()
+            .filter(node -> node.kind() == NodeKind.MEMBER)
+            .map(NodeConfig::name)
+            .toList();
+    facts.add(new Voters(members, List.of(), true));
+  }
+
+  private void addAgentsAndOperations() {
+    Set<String> remaining =
+        configuration
+            .allResources()
+            .map(ResourceConfig::id)
+            .collect(Collectors.toCollection(HashSet::new));
+    for (ScheduledResource resource : input.resources().all()) {
+      PrimitiveDefinition primitive = input.resources().primitiveOf(resource);
+      if (primitive == null || !remaining.remove(primitive.name())) {
+        continue;
+      }
+      AgentId agent = primitive.agent();
+      for (NodeEntry node : input.nodes().entries()) {
+        facts.add(
+            new ConfiguredAgent(
+                primitive.name(),
+                agent.toString(),
+                agent.type(),
+                context.resourceValues().parameters(primitive.name(), node.id())));
+      }
+      STATE_CHANGES.forEach(task -> facts.add(input.operations().findOrCreate(primitive, task, 0)));
+    }
+  }
+
+  private void addDevices() {
+    Map<String, FencingTargetOptions> devices = new LinkedHashMap<>();
+    FencingTargetOptions.allOf(configuration).forEach(device -> devices.put(device.id(), device));
+    FencingTopology topology = FencingTopologyBuilder.build(state, now);
+    for (NodeEntry node : input.nodes().entries()) {
+      List<List<String>> levels = topology.levelsFor(node.name());
+      if (levels.isEmpty()) {
+        levels =
+            devices.values().stream()
+                .filter(device -> device.mayFence(node.name()))
+                .map(device -> List.of(device.id()))
+                .toList();
+      }
+      for (int i = 0; i < levels.size(); i++) {
+        for (String name : levels.get(i)) {
+          FencingTargetOptions device = devices.get(name);
+          addDevice(node, name, i + 1, device != null && device.mayFence(node.name()));
+        }
+      }
+    }
+  }
+
+  private void addDevice(NodeEntry node, String device, int level, boolean knowsNode) {
+    Map<String, String> parameters = context.resourceValues().parameters(device, node.id());
+    DeviceDelay delay = FencingDeviceReader.read(device, "", parameters).device().options().delay();
+    // Most fence agents have a delay of their own.
+    long ofAgent = DurationParser.parseMillisOrZero(parameters.getOrDefault("delay", "0"));
+    long shortest = delay.shortestFor(node.name()).toMillis();
+    long longest = Math.max(shortest, delay.maximum().toMillis());
+    facts.add(
+        new DeviceForNode(
+            node.id(), device, level, knowsNode, ofAgent + shortest, ofAgent + longest));
+  }
+
+  /** Finds the resources of each rule by evaluating it with a condition that always holds. */
+  private void addLocationConditions() {
+    Map<String, LocationRule> rules = new HashMap<>();
+    List<LocationConstraint> unconditional = new ArrayList<>();
+    for (LocationConstraint constraint : configuration.locations()) {
+      constraint.rules().forEach(rule -> rules.put(rule.id(), rule));
+      unconditional.add(withoutConditions(constraint));
+    }
+    Set<String> fixed = fixedAttributes();
+    for (LocationPreference preference :
+        LocationFacts.of(
+                configuration.withLocations(unconditional),
+                new ConstraintNameResolver(configuration),
+                now,
+                context)
+            .preferences()) {
+      LocationRule rule = rules.get(preference.id());
+      if (rule != null) {
+        String scoreAttribute = rule.scoreAttribute();
+        (scoreAttribute == null ? attributesOf(rule.condition()) : Stream.of(scoreAttribute))
+            .forEach(
+                name ->
+                    facts.add(
+                        new LocationCondition(
+                            rule.id(),
+                            preference.resource(),
+                            name,
+                            !fixed.contains(name),
+                            scoreAttribute == null ? rule.score() : null)));
+      }
+    }
+  }
+
+  private static LocationConstraint withoutConditions(LocationConstraint constraint) {
+    List<LocationRule> rules =
+        constraint.rules().stream()
+            .map(
+                rule ->
+                    new LocationRule(
+                        rule.id(),
+                        Score.ZERO,
+                        null,
+                        rule.role(),
+                        new ConditionExpression.All(List.of())))
+            .toList();
+    return new LocationConstraint(
+        constraint.id(),
+        constraint.resource(),
+        constraint.pattern(),
+        constraint.sets(),
+        constraint.role(),
+        constraint.node(),
+        constraint.score(),
+        rules,
+        constraint.discovery());
+  }
+
+  /** Returns the built-in and configured attributes that no node reports. */
+  private Set<String> fixedAttributes() {
+    Set<String> names = new HashSet<>();
+    input.nodes().entries().forEach(node -> names.addAll(node.attributes().keySet()));
+    input.nodes().entries().stream()
+        .map(NodeEntry::report)
+        .filter(Objects::nonNull)
+        .forEach(report -> names.removeAll(report.attributes().keySet()));
+    return names;
+  }
+
+  private static Stream<String> attributesOf(ConditionExpression condition) {
+    if (condition instanceof ConditionExpression.All all) {
+      return all.parts().stream().flatMap(CheckFacts::attributesOf);
+    }
+    if (condition instanceof ConditionExpression.Any any) {
+      return any.parts().stream().flatMap(CheckFacts::attributesOf);
+    }
+    return condition instanceof ConditionExpression.AttributeTest test
+        ? Stream.of(test.attribute())
+        : Stream.empty();
+  }
+}

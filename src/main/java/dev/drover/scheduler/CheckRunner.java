@@ -1,0 +1,75 @@
+package dev.drover.scheduler;
+
+import dev.drover.model.fact.Finding;
+import dev.drover.model.plan.ConfigurationChecks;
+import dev.drover.rules.RuleEngine;
+import dev.drover.rules.RuleSession;
+import dev.drover.rules.source.RuleCatalogue.RuleDescription;
+import dev.drover.rules.source.StageNames;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the rules of the stage {@code 8-verify} on all facts of a decision. */
+final class CheckRunner implements ConfigurationChecks {
+  private static final Pattern CHECK_ID =
+      Pattern.compile("\\bFinding\\s*(?:\\.\\s*of\\w+\\s*)?\\(\\s*\"([^\"]+)\"");
+  private static final Pattern REPORTED_FACT =
+      Pattern.compile(
+          "\\b(?:AdvisedTimeout|MissingAgent|ParameterMistake|ReportedUnit|StartsAtBoot)\\s*\\(");
+
+  private final RuleEngine rules;
+  private final UnaryOperator<List<Object>> allFacts;
+
+  /**
+   * Creates a runner.
+   *
+   * @param allFacts decides again, and adds the facts of that decision to the reported ones
+   */
+  CheckRunner(RuleEngine rules, UnaryOperator<List<Object>> allFacts) {
+    this.rules = rules;
+    this.allFacts = allFacts;
+  }
+
+  @Override
+  public Result run(List<Object> reportedFacts) {
+    RuleEngine engine = rules.checks();
+    if (!engine.catalogue().stages().contains(StageNames.VERIFY)) {
+      return NONE.run(reportedFacts);
+    }
+    List<Object> facts = allFacts.apply(reportedFacts);
+    List<Finding> findings;
+    try (RuleSession session = engine.openSession()) {
+      session.insertAll(facts);
+      session.fireStage(StageNames.VERIFY);
+      findings = session.facts(Finding.class);
+    }
+    Set<String> checks = new TreeSet<>();
+    Set<String> checksOfReports = new TreeSet<>();
+    findings.forEach(finding -> checks.add(finding.check()));
+    for (RuleDescription rule : engine.catalogue().rules()) {
+      if (rule.stage().equals(StageNames.VERIFY)) {
+        List<String> ids = CHECK_ID.matcher(rule.text()).results().map(id -> id.group(1)).toList();
+        checks.addAll(ids);
+        if (REPORTED_FACT.matcher(rule.text()).find()) {
+          checksOfReports.addAll(ids);
+        }
+      }
+    }
+    return new Result(findings, checks, checksOfReports);
+  }
+
+  /** Checks are no part of what was decided, so they do not make two decisions differ. */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof CheckRunner;
+  }
+
+  @Override
+  public int hashCode() {
+    return CheckRunner.class.hashCode();
+  }
+}

@@ -1,0 +1,146 @@
+package dev.drover.verification;
+
+import dev.drover.format.SpellingSuggestion;
+import dev.drover.model.NaturalOrder;
+import dev.drover.model.config.Secrets;
+import dev.drover.model.fact.Finding;
+import dev.drover.model.plan.ConfigurationChecks;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Holds what the checks have found in a cluster, sorted and without secrets.
+ *
+ * @param findings those that are not suppressed
+ * @param unchecked a line for each thing that could not be checked
+ * @param checks the ids of all checks
+ */
+public record Verification(
+    List<Finding> findings,
+    List<Suppressed> suppressed,
+    List<String> unchecked,
+    Set<String> checks) {
+  private static final String INVALID = "invalid-suppression";
+  private static final String UNUSED = "unused-suppression";
+
+  private static final Comparator<Finding> ORDER =
+      Comparator.comparing(Finding::subjectKind)
+          .thenComparing(Finding::subject, NaturalOrder.NAMES)
+          .thenComparing(Finding::check)
+          .thenComparing(Finding::toString);
+
+  /** A finding that an operator has accepted. */
+  public record Suppressed(Finding finding, String reason) {}
+
+  /**
+   * Runs the checks.
+   *
+   * @param decision the decision for this state and time
+   * @param further suppressions in addition to those of the configuration
+   */
+  public static Verification of(
+      Decision decision,
+      ClusterState state,
+      Instant now,
+      Observations observations,
+      List<Suppression> further) {
+    ConfigurationChecks.Result result = decision.checks().run(observations.facts());
+    List<Suppression> suppressions = new ArrayList<>(Suppression.allOf(state.configuration(), now));
+    suppressions.addAll(further);
+    Set<String> checks = new TreeSet<>(result.checks());
+    checks.addAll(List.of(INVALID, UNUSED));
+    List<Finding> all = new ArrayList<>(result.findings());
+    for (Suppression suppression : suppressions) {
+      boolean wasChecked =
+          !suppression.check().equals(UNUSED)
+              && (observations.unchecked().isEmpty()
+                  || !result.checksOfReports().contains(suppression.check()));
+      judge(
+              suppression,
+              checks,
+              wasChecked && result.findings().stream().noneMatch(suppression::covers))
+          .ifPresent(all::add);
+    }
+    all.sort(ORDER);
+    Secrets secrets =
+        Secrets.of(
+            state.configuration(),
+            state.status().nodes().stream().map(NodeState::attributes).toList(),
+            observations.isPrivate());
+    List<Finding> findings = new ArrayList<>();
+    List<Suppressed> suppressed = new ArrayList<>();
+    for (Finding finding : all) {
+      suppressions.stream()
+          .filter(suppression -> suppression.covers(finding))
+          .findFirst()
+          .ifPresentOrElse(
+              suppression ->
+                  suppressed.add(
+                      new Suppressed(
+                          mask(finding, secrets), secrets.maskText(suppression.reason()))),
+              () -> findings.add(mask(finding, secrets)));
+    }
+    return new Verification(
+        findings.stream().distinct().toList(), suppressed, observations.unchecked(), checks);
+  }
+
+  private static Optional<Finding> judge(
+      Suppression suppression, Set<String> checks, boolean isUnused) {
+    if (!checks.contains(suppression.check())) {
+      String remedy =
+          Objects.requireNonNullElse(
+              SpellingSuggestion.hint(suppression.check(), checks),
+              "use the id that a finding shows in brackets");
+      return Optional.of(
+          suppression.toFinding(INVALID, "names no check", "it has no effect", remedy));
+    }
+    if (!suppression.hasReason()) {
+      return Optional.of(
+          suppression.toFinding(
+              INVALID,
+              "gives no reason",
+              "it has no effect",
+              "make its value a sentence that says why the danger is acceptable"));
+    }
+    return isUnused
+        ? Optional.of(
+            suppression.toFinding(
+                UNUSED, "matches no finding", "it would hide a later mistake", "remove it"))
+        : Optional.empty();
+  }
+
+  private static Finding mask(Finding finding, Secrets secrets) {
+    return new Finding(
+        finding.check(),
+        finding.subjectKind(),
+        finding.subject(),
+        secrets.maskText(finding.problem()),
+        secrets.maskText(finding.consequence()),
+        secrets.maskText(finding.remedy()),
+        finding.command().stream().map(secrets::maskText).toList(),
+        finding.part(),
+        finding.partName());
+  }
+
+  /** Returns the findings that an earlier verification did not report. */
+  public List<Finding> findingsSince(Verification earlier) {
+    Set<List<String>> known = new HashSet<>();
+    earlier.findings.forEach(finding -> known.add(identity(finding)));
+    return findings.stream().filter(finding -> !known.contains(identity(finding))).toList();
+  }
+
+  /** Leaves out the consequence, which may list resources that have nothing to do with a change. */
+  private static List<String> identity(Finding finding) {
+    return List.of(finding.check(), finding.subject(), finding.problem());
+  }
+}

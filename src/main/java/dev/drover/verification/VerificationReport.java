@@ -1,0 +1,149 @@
+package dev.drover.verification;
+
+import dev.drover.format.PrintableText;
+import dev.drover.format.ShellCommand;
+import dev.drover.format.StatePositionFinder;
+import dev.drover.format.StatePositionFinder.Position;
+import dev.drover.format.report.JsonObjectWriter;
+import dev.drover.model.fact.Finding;
+import dev.drover.model.fact.FindingText;
+import dev.drover.verification.Verification.Suppressed;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/**
+ * Writes the output of {@code cluster verify}.
+ *
+ * @param mistakes the parts of the configuration that its reader found to have no effect
+ */
+public record VerificationReport(
+    Verification verification, List<String> mistakes, StatePositionFinder positions) {
+  private static final int FORMAT = 1;
+
+  /** The most findings that are listed; the others are counted. */
+  private static final int MAX_FINDINGS = 500;
+
+  /** Returns the text of each warning that is listed. */
+  public List<String> warnings() {
+    List<String> warnings = new ArrayList<>(mistakes);
+    listed(verification.findings()).forEach(finding -> warnings.add(headline(finding)));
+    return warnings;
+  }
+
+  public String toText() {
+    List<String> lines = new ArrayList<>();
+    mistakes.forEach(mistake -> lines.add("warning: " + mistake));
+    lines.addAll(describe(verification.findings(), positions, MAX_FINDINGS));
+    if (!lines.isEmpty()) {
+      lines.add("");
+    }
+    listed(verification.suppressed()).stream()
+        .collect(
+            Collectors.groupingBy(
+                each -> List.of(each.finding().check(), each.reason()),
+                LinkedHashMap::new,
+                Collectors.mapping(each -> each.finding().subject(), Collectors.toList())))
+        .forEach(
+            (key, subjects) ->
+                lines.add(
+                    "suppressed: [%s]%s: %s"
+                        .formatted(
+                            key.get(0),
+                            subjects.contains("") ? "" : " " + FindingText.names(subjects),
+                            key.get(1))));
+    verification.unchecked().forEach(line -> lines.add("not checked: " + line));
+    lines.add(
+        warnings().isEmpty()
+            ? "The configuration is valid."
+            : "The configuration is valid, with warnings.");
+    return PrintableText.of(String.join("\n", lines));
+  }
+
+  /** Describes each of the first findings in up to three lines, and counts the others. */
+  public static List<String> describe(
+      List<Finding> findings, StatePositionFinder positions, int limit) {
+    List<String> texts = new ArrayList<>();
+    for (Finding finding : findings.subList(0, Math.min(limit, findings.size()))) {
+      String place = positions.locate(finding).map(position -> " at " + position).orElse("");
+      String hint = hint(finding);
+      texts.add(
+          PrintableText.of(
+              "warning: %s\n  [%s]%s%s"
+                  .formatted(
+                      headline(finding),
+                      finding.check(),
+                      place,
+                      hint.isEmpty() ? "" : "\nhint: " + hint)));
+    }
+    if (findings.size() > limit) {
+      texts.add("warning: %d more findings are not listed".formatted(findings.size() - limit));
+    }
+    return texts;
+  }
+
+  private static String headline(Finding finding) {
+    return finding.subject().isEmpty() ? finding.text() : finding.subject() + ": " + finding.text();
+  }
+
+  private static String hint(Finding finding) {
+    if (finding.command().isEmpty()) {
+      return finding.remedy();
+    }
+    return (finding.remedy().isEmpty() ? "" : finding.remedy() + ": ")
+        + "run `"
+        + command(finding)
+        + "`";
+  }
+
+  private static String command(Finding finding) {
+    return finding.command().stream().map(ShellCommand::quote).collect(Collectors.joining(" "));
+  }
+
+  private static <T> List<T> listed(List<T> all) {
+    return all.subList(0, Math.min(MAX_FINDINGS, all.size()));
+  }
+
+  public String toJson() {
+    return JsonObjectWriter.toJsonWithInlineLists(
+        json -> {
+          json.writeNumber("format", FORMAT);
+          json.writeNumber("findingCount", verification.findings().size());
+          json.writeList(
+              "findings", listed(verification.findings()), finding -> write(json, finding));
+          json.writeList(
+              "suppressed", listed(verification.suppressed()), each -> write(json, each));
+          json.writeTextList("mistakes", mistakes);
+          json.writeTextList("notChecked", verification.unchecked());
+        });
+  }
+
+  private void write(JsonObjectWriter json, Suppressed suppressed) throws IOException {
+    write(json, suppressed.finding());
+    json.writeText("reason", suppressed.reason());
+  }
+
+  private void write(JsonObjectWriter json, Finding finding) throws IOException {
+    json.writeText("id", finding.check());
+    json.writeText("kind", finding.subjectKind().name().toLowerCase(Locale.ROOT));
+    writeUnlessEmpty(json, "subject", finding.subject());
+    json.writeText("problem", finding.problem());
+    writeUnlessEmpty(json, "consequence", finding.consequence());
+    writeUnlessEmpty(json, "remedy", hint(finding));
+    writeUnlessEmpty(json, "command", command(finding));
+    Position position = positions.locate(finding).orElse(null);
+    if (position != null) {
+      json.writeText("file", position.file());
+      json.writeNumber("line", position.line());
+      json.writeNumber("column", position.column());
+    }
+  }
+
+  private static void writeUnlessEmpty(JsonObjectWriter json, String name, String value)
+      throws IOException {
+    json.writeText(name, value.isEmpty() ? null : value);
+  }
+}

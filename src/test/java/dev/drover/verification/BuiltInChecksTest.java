@@ -1,0 +1,422 @@
+package dev.drover.verification;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import dev.drover.cli.Drover;
+import dev.drover.format.InputException;
+import dev.drover.model.fact.AdvisedTimeout;
+import dev.drover.model.fact.Finding;
+import dev.drover.model.fact.MissingAgent;
+import dev.drover.model.fact.ParameterMistake;
+import dev.drover.model.fact.ReportedUnit;
+import dev.drover.model.fact.StartsAtBoot;
+import dev.drover.model.fact.Voters;
+import dev.drover.rules.source.RuleCatalogue.RuleDescription;
+import dev.drover.rules.source.StageNames;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests each built-in check with a mistake that it reports, and a similar cluster that it accepts.
+ */
+class BuiltInChecksTest {
+  private static final String NO_FENCING = "option: fencing-enabled: false";
+  private static final String NO_DELAY = "delay: 15s => delay: 0";
+  private static final String WATCHDOG = "option: fencing-watchdog-timeout: -1";
+  private static final String IPMI = "fence_apc => fence_ipmilan";
+  private static final String THIRD_NODE = "  b:\n =>   b:\n  c:\n";
+  private static final String OUTLET =
+      "resource: {primitive: pdu, agent: \"stonith:fence_apc\", parameters: {pcmk_host_list: a}}";
+  private static final String PING =
+      "resource: {primitive: ping, agent: \"ocf:pacemaker:ping\", parameters: {host_list: x y}}";
+  private static final String SECOND_GROUP =
+      "resource: {group: g, members: [{primitive: p, agent: \"lsb:p\"}]}";
+  private static final Voters PAIR = new Voters(List.of("a", "b"), List.of(), false);
+  private static final Voters WITH_WITNESS = new Voters(List.of("a", "b"), List.of("w"), false);
+
+  /**
+   * A mistake.
+   *
+   * @param changes edits of {@link SafeCluster}, and reported facts
+   * @param harmless further changes, with each of which the check is silent
+   */
+  private record Case(
+      String check,
+      String subject,
+      List<Object> changes,
+      List<List<Object>> harmless,
+      boolean isFixedByCommand) {
+    /** Adds changes after which the check is silent. */
+    Case unless(Object... further) {
+      List<Object> all = new ArrayList<>(changes);
+      all.addAll(List.of(further));
+      return butNot(all.toArray());
+    }
+
+    /** Adds other changes of the safe cluster, for which the check is silent. */
+    Case butNot(Object... other) {
+      return new Case(
+          check,
+          subject,
+          changes,
+          Stream.concat(harmless.stream(), Stream.of(List.of(other))).toList(),
+          isFixedByCommand);
+    }
+
+    /** Adds that the check is silent after the suggested command. */
+    Case fixed() {
+      return new Case(check, subject, changes, harmless, true);
+    }
+  }
+
+  private static Case reports(String check, String subject, Object... changes) {
+    return new Case(check, subject, List.of(changes), List.of(), false);
+  }
+
+  private static String ofWeb(String options) {
+    return "critical: true => " + options;
+  }
+
+  private static String stopOfWeb(String options) {
+    return "monitor: 30s => monitor: 30s, stop: {" + options + "}";
+  }
+
+  private static String ban(String resource, String node, String further) {
+    return "{locate: %s, on: %s, score: -INFINITY%s}".formatted(resource, node, further);
+  }
+
+  private static ReportedUnit unit(String type, String start, String stop, long stopTimeoutMs) {
+    return new ReportedUnit(
+        "web", "a", type, false, " " + start + " ;", " " + stop + " ;", stopTimeoutMs);
+  }
+
+  private static final List<Case> CASES =
+      List.of(
+          reports("fencing-disabled", "", NO_FENCING).fixed(),
+          reports("quorum-ignored", "", "option: no-quorum-policy: ignore")
+              .fixed()
+              .butNot("option: no-quorum-policy: freeze"),
+          reports("startup-fencing-disabled", "", "option: startup-fencing: false").fixed(),
+          reports("fencing-not-awaited", "web", ofWeb("requires: quorum")).fixed(),
+          reports("failed-stop-blocks", "", NO_FENCING).fixed(),
+          reports("failed-stop-blocks", "web", stopOfWeb("on-fail: block")).fixed(),
+          reports("failed-stop-ignored", "web", stopOfWeb("on-fail: ignore")).fixed(),
+          reports("failed-stop-expires", "web", NO_FENCING, ofWeb("failure-timeout: 1h"))
+              .fixed()
+              .butNot(ofWeb("failure-timeout: 1h")),
+          reports("no-fencing-device", "a", "list: a => list: a.example.org")
+              .unless(WATCHDOG)
+              .butNot("list: a => list: A"),
+          reports("no-fencing-device", "a", ban("off-a", "b", "")).butNot(ban("off-a", "a", "")),
+          reports("fencing-level-fails", "a", "fencing: [{node: a, level: 1, devices: [off-b]}]")
+              .unless("[off-b] => [off-a]"),
+          reports("fencing-shares-power", "a", IPMI)
+              .unless(OUTLET)
+              .unless(
+                  OUTLET,
+                  "fencing: [{node: a, level: 1, devices: [off-a]}, {node: a, level: 2, devices: [pdu]}]"),
+          reports(
+                  "fencing-shares-power",
+                  "a",
+                  IPMI,
+                  OUTLET,
+                  "fencing: [{node: a, level: 1, devices: [off-a, pdu]}]")
+              .unless("off-a, pdu => pdu"),
+          reports("fencing-shares-power", "a", IPMI, OUTLET, "fence_apc => fence_kdump")
+              .unless(NO_FENCING),
+          reports("watchdog-is-no-fallback", "a", IPMI, WATCHDOG).unless(OUTLET),
+          reports("fencing-method-cycle", "off-a", "list: a => list: a, method: cycle")
+              .fixed()
+              .unless("option: fencing-action: \"off\""),
+          reports("node-warning", "a", "resource: {primitive: a, agent: \"lsb:a\"}")
+              .butNot("list: a => list: x"),
+          reports("fencing-race", "", NO_DELAY)
+              .fixed()
+              .unless(WITH_WITNESS)
+              .unless(THIRD_NODE)
+              .unless("list: a => list: a, pcmk_delay_max: 10s"),
+          reports(
+                  "fencing-race",
+                  "",
+                  NO_DELAY,
+                  "parameters: {pcmk_host => parameters: {pcmk_delay_base: 5s, pcmk_host")
+              .fixed(),
+          reports(
+                  "fixed-fencing-delay",
+                  "a",
+                  NO_DELAY,
+                  "list: a => list: a, pcmk_delay_base: \"a:5s;b:0s\"")
+              .fixed()
+              .butNot(NO_DELAY),
+          reports("fixed-fencing-delay", "b", NO_DELAY, "\"b:2\" => \"b:2\", delay: 10")
+              .unless(WITH_WITNESS),
+          reports("no-priority", "", "priority: 10 => priority: 0")
+              .unless(ofWeb("priority: 1"))
+              .unless("promotable: true => promotable: true, priority: 1"),
+          reports("priority-delay-too-short", "off-a", "list: a => list: a, pcmk_delay_max: 30s")
+              .fixed(),
+          reports("watchdog-in-pair", "a", WATCHDOG, "list: a => list: b", PAIR)
+              .butNot(WATCHDOG, "list: a => list: b", WITH_WITNESS),
+          reports(
+                  "witness-as-node",
+                  "c",
+                  THIRD_NODE,
+                  new Voters(List.of("a", "b"), List.of("c"), false))
+              .butNot(WITH_WITNESS),
+          reports("voter-is-probed", "c", THIRD_NODE, ban("db-clone", "c", ""))
+              .butNot(THIRD_NODE, ban("site", "c", ""))
+              .unless("resource: {clone: all, of: {primitive: p, agent: \"lsb:p\"}}")
+              .butNot(
+                  THIRD_NODE,
+                  ban("db-clone", "c", ", discovery: never"),
+                  ban("site", "c", ", discovery: never")),
+          reports("voter-is-probed", "c", THIRD_NODE, ban("db-clone", "c", ", discovery: never"))
+              .fixed(),
+          reports("voter-is-probed", "c", "  b:\n =>   b:\n  c: {attributes: {standby: true}}\n")
+              .butNot(THIRD_NODE),
+          reports("single-node", "site", ban("web", "b", ""))
+              .unless(THIRD_NODE)
+              .butNot("{locate: site, on: b, score: -500}"),
+          reports(
+                  "single-node",
+                  "site",
+                  THIRD_NODE,
+                  ban("site", "b", ""),
+                  ban("db-clone", "c", ", role: Promoted"))
+              .unless("with-role: Promoted => with-role: Unpromoted"),
+          reports("single-node", "site", "{locate: site, on: a, score: 0, discovery: exclusive}")
+              .unless("{locate: site, on: b, score: 0, discovery: exclusive}"),
+          reports(
+                  "single-node",
+                  "db-clone",
+                  "option: symmetric-cluster: false",
+                  "{locate: db-clone, on: a, score: 0}")
+              .unless("{locate: db-clone, where: {attribute: ready, defined: true}, score: 0}"),
+          reports(
+                  "no-node",
+                  "site",
+                  "{locate: site, where: {attribute: \"#uname\", is-not: x}, score: -INFINITY}")
+              .butNot(
+                  "{locate: site, where: {attribute: pingd, defined: false}, score: -INFINITY}"),
+          reports("single-node-to-promote", "db-clone", ban("db-clone", "a", ", role: Promoted"))
+              .unless(THIRD_NODE),
+          reports(
+                  "no-node-to-promote",
+                  "db-clone",
+                  ban("db-clone", "a", ", role: Promoted"),
+                  ban("db-clone", "b", ""))
+              .unless(THIRD_NODE),
+          reports("move-not-cleared", "site", ban("site", "a", ", id: cli-ban-site-on-a"))
+              .fixed()
+              .butNot(ban("site", "a", "")),
+          reports(
+                  "move-not-cleared",
+                  "web",
+                  "{locate: web, on: a, score: INFINITY, id: cli-prefer-web}")
+              .fixed(),
+          reports("colocated-with-any-instance", "site", "with-role: Promoted,  => ")
+              .fixed()
+              .butNot("with-role: Promoted => with-role: Unpromoted"),
+          reports(
+                  "groups-share-node",
+                  "",
+                  SECOND_GROUP,
+                  "{colocate: site, with: db-clone, with-role: Promoted, score: INFINITY} => {order: [ip, p]}")
+              .unless("{colocate: p, with: web, score: -INFINITY}")
+              .unless("{locate: g, on: a, score: 1}", "{locate: site, on: a, score: 1}")
+              .unless(THIRD_NODE),
+          reports("no-stickiness", "site", "resource-stickiness: 100,  => ")
+              .fixed()
+              .unless(ofWeb("resource-stickiness: 1")),
+          reports("no-migration-threshold", "site", ", migration-threshold: 5 => ").fixed(),
+          reports(
+                  "moves-back-and-forth",
+                  "web",
+                  ofWeb("migration-threshold: 1, failure-timeout: 1min"),
+                  "stickiness: 100 => stickiness: 0")
+              .fixed()
+              .unless("1min => 24h"),
+          reports(
+                  "moves-back-and-forth",
+                  "web",
+                  ofWeb("migration-threshold: 1, failure-timeout: 1min"),
+                  "{locate: site, on: a, score: 500}")
+              .unless("score: 500 => score: 150"),
+          reports(
+                  "health-below-stickiness",
+                  "site",
+                  "{locate: site, where: {attribute: lag, more-than: 9}, score: -150}")
+              .unless("-150 => 150", "priority: 10 => migration-threshold: 1")
+              .unless("-150 => -250")
+              .unless("-150 => -INFINITY"),
+          reports(
+                  "health-below-stickiness",
+                  "site",
+                  PING,
+                  "{locate: site, where: {attribute: pingd, defined: true}, score-attribute: pingd}")
+              .fixed()
+              .unless("x y => x y, multiplier: 101"),
+          reports(
+                  "health-below-stickiness",
+                  "site",
+                  "option: node-health-strategy: progressive",
+                  "option: node-health-red: -50")
+              .fixed(),
+          reports("health-ignored", "", "  b:\n =>   b: {attributes: {\"#health-disk\": green}}\n")
+              .fixed(),
+          reports(
+                  "health-ignored",
+                  "",
+                  "resource: {primitive: cpu, agent: \"ocf:pacemaker:HealthCPU\"}")
+              .fixed(),
+          reports("maintenance-on", "", "option: maintenance-mode: true").fixed(),
+          reports("maintenance-on", "", "option: stop-all-resources: true").fixed(),
+          reports("maintenance-on", "b", "  b:\n =>   b: {attributes: {maintenance: true}}\n")
+              .unless("maintenance: true => maintenance: false"),
+          reports("maintenance-on", "site", "priority: 10 => maintenance: true").fixed(),
+          reports("maintenance-on", "web", ofWeb("is-managed: false")).fixed(),
+          reports(
+                  "standby-prevents-failover",
+                  "a",
+                  "  a:\n =>   a: {attributes: {standby: true}}\n")
+              .unless(THIRD_NODE),
+          reports("no-monitor", "web", "monitor: 30s => monitor: {interval: 10s, enabled: false}")
+              .fixed(),
+          reports("no-monitor", "db", "role: Unpromoted => role: Stopped").fixed(),
+          reports("no-promoted-monitor", "db", "10s, role: Promoted => 10s, role: Stopped").fixed(),
+          reports("stop-timeout-too-short", "ip", new AdvisedTimeout("ip", "stop", 60_000))
+              .fixed()
+              .unless("defaults: => defaults:\n  operation: {timeout: 1min}"),
+          reports("stop-timeout-too-short", "web", unit("simple", "web", "", 90_000))
+              .fixed()
+              .butNot(unit("simple", "web", "", 0)),
+          reports("timeout-too-short", "ip", new AdvisedTimeout("ip", "monitor", 30_000))
+              .fixed()
+              .butNot(new AdvisedTimeout("ip", "promote", 30_000)),
+          reports("timeout-too-short", "db", new AdvisedTimeout("db", "promote", 30_000)).fixed(),
+          reports(
+                  "failure-timeout-too-short",
+                  "web",
+                  ofWeb("failure-timeout: 1min"),
+                  stopOfWeb("timeout: 2min"))
+              .fixed()
+              .butNot(ofWeb("failure-timeout: 1min")),
+          reports("agent-missing", "ip", new MissingAgent("ip", "b", ""))
+              .unless(ban("site", "b", "")),
+          reports("agent-missing", "ip", new MissingAgent("ip", "", "ocf:test:addresses")).butNot(),
+          reports("parameter-unknown", "ip", new ParameterMistake("ip", "ip", false, ""))
+              .butNot(new ParameterMistake("ip", "ip", true, "")),
+          reports("parameter-missing", "ip", new ParameterMistake("ip", "nic", true, ""))
+              .butNot(new ParameterMistake("ip", "nic", false, "")),
+          reports("starts-at-boot", "web", new StartsAtBoot("web", "a", "systemctl disable web"))
+              .butNot(),
+          reports(
+                  "unit-hides-containers",
+                  "web",
+                  unit("oneshot", "/usr/bin/docker compose -f x.yml up -d", "", 0))
+              .butNot(unit("simple", "/usr/bin/docker run web", "", 0))
+              .butNot(unit("oneshot", "/usr/sbin/nft -f /etc/docker.nft", "", 0)),
+          reports(
+                  "unit-changes-cluster",
+                  "web",
+                  unit("simple", "web", "/usr/sbin/pcs resource disable db", 0))
+              .butNot(unit("simple", "/usr/bin/drover resource status", "/opt/crm/stop", 0)),
+          reports(
+                  "unit-changes-cluster",
+                  "web",
+                  unit("simple", "web", "/bin/sh -c drover node standby a", 0))
+              .butNot());
+
+  @TempDir Path folder;
+
+  @TestFactory
+  Stream<DynamicTest> eachCheckReportsItsMistakeAndNothingSimilar() {
+    return Stream.of(
+            Stream.of(
+                dynamicTest(
+                    "the safe cluster has no finding",
+                    () ->
+                        assertThat(
+                                SafeCluster.verify(SafeCluster.with(List.of()), List.of())
+                                    .findings())
+                            .isEmpty())),
+            CASES.stream()
+                .map(each -> dynamicTest(each.check() + " " + each.changes(), () -> check(each))),
+            Stream.of(dynamicTest("every rule has fired", BuiltInChecksTest::checkCoverage)))
+        .flatMap(tests -> tests);
+  }
+
+  private void check(Case mistake) throws InputException, IOException {
+    List<Finding> findings = find(mistake, text(mistake.changes()), mistake.changes());
+    assertThat(findings).isNotEmpty();
+    assertThat(mistake.isFixedByCommand() || !mistake.harmless().isEmpty()).isTrue();
+    for (List<Object> changes : mistake.harmless()) {
+      assertThat(find(mistake, text(changes), changes)).as("with %s", changes).isEmpty();
+    }
+    if (mistake.isFixedByCommand()) {
+      assertThat(
+              find(
+                  mistake,
+                  run(findings.get(0).command(), text(mistake.changes())),
+                  mistake.changes()))
+          .as("after %s", findings.get(0).command())
+          .isEmpty();
+    }
+  }
+
+  private static String text(List<Object> changes) {
+    return SafeCluster.with(
+        changes.stream().filter(String.class::isInstance).map(String::valueOf).toList());
+  }
+
+  private static List<Finding> find(Case mistake, String text, List<Object> changes)
+      throws InputException {
+    List<Object> reported = changes.stream().filter(change -> !(change instanceof String)).toList();
+    return SafeCluster.verify(text, reported).findings().stream()
+        .filter(
+            finding ->
+                finding.check().equals(mistake.check())
+                    && finding.subject().equals(mistake.subject()))
+        .toList();
+  }
+
+  /** Returns a cluster file as a command changes it. */
+  private String run(List<String> command, String text) throws IOException {
+    Path file = Files.writeString(folder.resolve("cluster.yaml"), text);
+    List<String> words = new ArrayList<>(command.subList(1, command.size()));
+    words.addAll(List.of("--force", "-f", file.toString()));
+    StringWriter output = new StringWriter();
+    PrintWriter out = new PrintWriter(output, true);
+    assertThat(Drover.run(out, out, words.toArray(String[]::new)))
+        .as("%s: %s", command, output)
+        .isZero();
+    return Files.readString(file);
+  }
+
+  private static void checkCoverage() throws InputException, IOException {
+    assertThat(
+            SafeCluster.RULES.catalogue().rules().stream()
+                .filter(rule -> rule.stage().equals(StageNames.VERIFY))
+                .map(RuleDescription::name)
+                .filter(name -> !SafeCluster.FIRED_RULES.contains(name)))
+        .isEmpty();
+    List<String> documented =
+        Files.readAllLines(Path.of("docs/reference/checks.md")).stream()
+            .filter(line -> line.startsWith("### "))
+            .map(line -> line.substring(4))
+            .toList();
+    assertThat(documented)
+        .containsExactlyInAnyOrderElementsOf(
+            SafeCluster.verify(text(List.of()), List.of()).checks());
+  }
+}
