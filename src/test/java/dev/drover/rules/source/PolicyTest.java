@@ -8,6 +8,7 @@ import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -75,7 +76,10 @@ class PolicyTest {
   void unknownNameIsRejectedButOpensIfStored() throws IOException {
     write("policy.yaml", "disable:\n  - With stop-all-resource on, nothing is placed\n");
     assertRejected("policy.yaml:2:5: ", "did you mean `" + STOP_ALL + "`?");
-    assertThat(RuleFolder.readAccepted(folder).files()).isEqualTo(BUILT_IN.files());
+    List<InvalidRulesException.RuleProblem> warnings = new ArrayList<>();
+    assertThat(RuleEngine.loadAccepted(folder, warnings::add).catalogue())
+        .isEqualTo(BUILT_IN_RULES);
+    assertThat(warnings).hasSize(1);
   }
 
   @Test
