@@ -47,6 +47,9 @@ final class CitationFinder {
   private final Map<String, String> defaults;
   private final Map<String, String> ruleTexts = new HashMap<>();
 
+  /** The text that follows the name of a rule if it is a policy's own. */
+  private final Map<String, String> policyPositions = new HashMap<>();
+
   /**
    * Creates a finder.
    *
@@ -63,6 +66,9 @@ final class CitationFinder {
     this.defaults = tracer.defaults().values();
     for (RuleDescription rule : tracer.rules().rules()) {
       ruleTexts.put(rule.name(), rule.text());
+      if (rule.isFromPolicy()) {
+        policyPositions.put(rule.name(), " (%s:%d)".formatted(rule.file(), rule.line()));
+      }
     }
   }
 
@@ -112,7 +118,8 @@ final class CitationFinder {
             .filter(cause -> !cause.causes().isEmpty())
             .forEach(behind::add);
       }
-      causes.add(new Cause(conclusion.rule(), null, behind.stream().distinct().toList()));
+      String rule = conclusion.rule() + policyPositions.getOrDefault(conclusion.rule(), "");
+      causes.add(new Cause(rule, null, behind.stream().distinct().toList()));
     }
     return causes;
   }

@@ -16,6 +16,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the commands for policies that need no cluster. */
 class PolicyCommandTest {
+  private static final String CLUSTER =
+      """
+      options: {fencing-enabled: false}
+      nodes: {a: {}, b: {attributes: {fast-disk: true}}}
+      resources: [{primitive: web, agent: "ocf:pacemaker:Dummy", options: {x-fast-disk: true}}]
+      """;
+
   @TempDir private Path temp;
 
   private static String run(int exitCode, Object... words) {
@@ -27,11 +34,14 @@ class PolicyCommandTest {
   }
 
   @Test
-  void newPolicyPassesItsTests() {
+  void newPolicyPassesItsTests() throws IOException {
     Path policy = temp.resolve("mine");
     run(0, "policy", "init", policy);
     assertThat(run(0, "test", "--rules", policy)).startsWith("3 scenarios passed");
     assertThat(run(0, "test", policy)).startsWith("3 scenarios passed");
+    Path cluster = Files.writeString(temp.resolve("cluster.yaml"), CLUSTER);
+    assertThat(run(0, "why", "--rules", policy, "web", cluster))
+        .contains("fast-disk is true (policy/3-score/fast-disk.drl:6)");
     assertThat(run(64, "policy", "init", policy)).contains("policy.yaml` already exists");
 
     run(0, "rules", "new", "--rules", policy, "4-place/mine");
