@@ -263,7 +263,10 @@ public final class ClusterController {
     current.edit(status -> NotificationRecorder.recordFencing(status, planned, node));
     String uncleanReason =
         decision.assessment().findNode(node).map(NodeAssessment::uncleanReason).orElse("");
-    memoryRecorder.recordFencing(node, reason == null ? uncleanReason : reason, result, now);
+    String cause =
+        memoryRecorder.withFailure(
+            reason == null ? uncleanReason : reason, node, decision.assessment());
+    memoryRecorder.recordFencing(node, cause, result, now);
     // The transition was planned before the rules could see this fencing.
     needsPlan |= decision.executionPolicy().timedWaits().readsFencings();
   }

@@ -3,14 +3,22 @@ package dev.drover.controller;
 import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.model.Role;
 import dev.drover.model.fact.MoveCause;
+import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterMemory.Location;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.OperationRecord;
+import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -27,12 +35,16 @@ final class MemoryRecorder {
     this.current = current;
   }
 
-  /** Records the attributes that were set or erased since the last call. */
+  /**
+   * Records the attributes that were set or erased since the last call, and fenced nodes that are
+   * back.
+   */
   void recordAttributes(Instant now) {
     List<NodeState> nodes = current.state().status().nodes();
     ClusterMemory memory = memory();
     for (int i = 0; nodes != recordedNodes && i < nodes.size(); i++) {
       NodeState node = nodes.get(i);
+      memory = memory.withReturnOf(node, now.toEpochMilli());
       boolean isRecorded =
           i < recordedNodes.size() && recordedNodes.get(i).attributes().equals(node.attributes());
       if (!isRecorded) {
@@ -55,6 +67,44 @@ final class MemoryRecorder {
    */
   void recordFencing(String node, String reason, String result, Instant now) {
     set(memory().withFencing(node, new ClusterMemory.Fencing(now.toEpochMilli(), reason, result)));
+  }
+
+  /**
+   * Adds the failed operation to the reason for fencing a node that still answers, because fencing
+   * erases its history.
+   */
+  String withFailure(String reason, String node, ClusterAssessment assessment) {
+    NodeState report = NodeStateUpdates.findNode(current.state(), node);
+    if (report == null || assessment.findNode(node).filter(NodeAssessment::online).isEmpty()) {
+      return reason;
+    }
+    Set<String> failed =
+        assessment
+            .primitives()
+            .filter(each -> each.failures().nodes().contains(node))
+            .map(ResourceAssessment::baseName)
+            .collect(Collectors.toSet());
+    return report.history().stream()
+        .filter(
+            history -> failed.contains(ResourceHistory.withoutInstanceNumber(history.resource())))
+        .flatMap(
+            history ->
+                history.operations().stream()
+                    .filter(OperationRecord::hasFailed)
+                    .map(operation -> Map.entry(history.resource(), operation)))
+        .max(
+            Map.Entry.comparingByValue(
+                Comparator.comparing((OperationRecord each) -> each.operation() == Task.STOP)
+                    .thenComparingInt(OperationRecord::callId)))
+        .map(
+            last ->
+                "%s (%s of %s: %s)"
+                    .formatted(
+                        reason,
+                        last.getValue().operation(),
+                        last.getKey(),
+                        last.getValue().describeError()))
+        .orElse(reason);
   }
 
   /** Records the move that a successful operation completes, if any. */

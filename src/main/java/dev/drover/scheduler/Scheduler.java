@@ -182,13 +182,25 @@ public final class Scheduler {
         DecisionStages stages = new DecisionStages(decisionInput, state, now, session, true, true);
         Decision decision = stages.decide();
         return new DecisionTrace(
-            state, decision, stages.conclusions, stages.orders, stages.scoreHistory);
+            state,
+            now,
+            decisionInput.nodes(),
+            decision,
+            stages.conclusions,
+            stages.orders,
+            stages.colocations,
+            stages.scoreHistory);
       }
     }
 
     @Override
     public RuleCatalogue rules() {
       return scheduler.rules.catalogue();
+    }
+
+    @Override
+    public boolean hasOwnRules() {
+      return scheduler.hasOwnRules();
     }
 
     @Override

@@ -10,7 +10,6 @@ import dev.drover.model.plan.Decision.Derivation;
 import dev.drover.model.plan.Decision.ResourcePlacement;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
-import dev.drover.model.plan.StoppedResource;
 import dev.drover.rules.compiler.FormerNameFormatter;
 import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.StepReport.PartitionView;
@@ -166,15 +165,14 @@ final class DecisionReasons {
   }
 
   /**
-   * Returns why resources do not run.
+   * Returns the sentences of {@code drover why} about a subject.
    *
-   * @param subject a primitive, instance, group, clone or bundle, or an action on it
+   * @param subject a primitive, instance, group, clone, bundle or node, or an action on it
    */
   Stream<String> sentencesFor(String subject) {
     String name = subjectName(List.of(subject.strip().split("\\s+")));
     return Stream.concat(finalDecisions.stream(), decisions.stream())
-        .flatMap(decision -> decision.explanation().stoppedPartsOf(name).stream())
-        .map(StoppedResource::sentence);
+        .flatMap(decision -> decision.explanation().sentencesAbout(name));
   }
 
   /** Returns whether a reason for the subject contains the words, in upper or lower case. */

@@ -112,7 +112,9 @@ record DisturbanceCheck(Set<String> subjects) {
             .filter(instance -> instance.role().isActive())
             .map(ResourceAssessment::id);
     return Stream.concat(
-            decision.explanation().stoppedResources().stream().map(StoppedResource::resource),
+            decision.explanation().stoppedResources().stream()
+                .filter(stopped -> !stopped.lacksPromotion())
+                .map(StoppedResource::resource),
             unpromoted)
         .toList();
   }

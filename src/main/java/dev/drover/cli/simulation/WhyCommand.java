@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
     name = "why",
     description = {
       "Explain the state of a resource or node.",
-      "For a resource: why it runs where it does, or not at all, and what would change that. For a node: why it is fenced, unavailable or empty.",
+      "For a resource: why it runs or is promoted where it is, or not at all, and what would change that. For a node: why it was or has to be fenced, or is unavailable or empty.",
       "Without a file, the command asks the running cluster. It also explains anything that `drover simulate` reads, such as a CIB, a cluster file, a scenario or a report."
     },
     footerHeading = "%nExamples:%n",

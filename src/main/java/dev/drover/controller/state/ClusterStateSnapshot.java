@@ -2,6 +2,7 @@ package dev.drover.controller.state;
 
 import dev.drover.model.StoredName;
 import dev.drover.model.status.ReportedClusterStatus;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,16 @@ public record ClusterStateSnapshot(
         List.of(),
         List.of(),
         null);
+  }
+
+  /** Returns the error of each node whose latest fencing has failed, by the name of the node. */
+  public Map<String, String> findFencingErrors() {
+    Map<String, String> errors = new HashMap<>();
+    for (FencingRecord fencing : fencingRecords) {
+      errors.compute(
+          fencing.target(), (node, earlier) -> fencing.succeeded() ? null : fencing.reason());
+    }
+    return errors;
   }
 
   ClusterStateSnapshot withConfiguration(

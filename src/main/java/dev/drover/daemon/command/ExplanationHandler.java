@@ -47,6 +47,7 @@ final class ExplanationHandler {
       ExplainSubject command, Decision decision, ClusterStateSnapshot snapshot) {
     return decision
         .explanation()
+        .withFencingErrors(snapshot.findFencingErrors())
         .explain(command.subject())
         .map(
             explanation ->

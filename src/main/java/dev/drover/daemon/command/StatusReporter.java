@@ -21,11 +21,13 @@ import dev.drover.format.report.ClusterStatusReport;
 import dev.drover.format.report.FailedOperation;
 import dev.drover.format.report.ProblemReport;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.status.ClusterState;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -106,6 +108,8 @@ final class StatusReporter {
     List<String> warnings = warnings();
     return () -> {
       ClusterObservation observation = observe.apply(decision);
+      Map<String, String> errors = snapshot.findFencingErrors();
+      DecisionExplanation explanation = decision.explanation().withFencingErrors(errors);
       LastChange lastChange = snapshot.lastChange();
       return new ClusterStatusData(
           context.site().cluster(),
@@ -126,7 +130,7 @@ final class StatusReporter {
           daemons,
           warnings,
           ClusterProblemFinder.find(observation),
-          decision.explanation().stoppedResources());
+          explanation.stoppedResources());
     };
   }
 

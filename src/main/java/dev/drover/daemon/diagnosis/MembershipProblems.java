@@ -5,6 +5,7 @@ import dev.drover.format.ShellCommand;
 import dev.drover.format.report.AssessmentReport;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.format.report.ClusterStatusData.LinkState;
+import dev.drover.model.status.ClusterMemory.Fencing;
 import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.NodeState;
 import java.time.Duration;
@@ -101,13 +102,15 @@ final class MembershipProblems {
     boolean isDown =
         observation.state().status().nodes().stream()
             .anyMatch(reported -> reported.name().equals(name) && isDown(reported));
-    if (isDown && wasFencedAfter(since, name)) {
+    Fencing fencing = observation.state().status().memory().fencings().get(name);
+    if (isDown
+        && (wasFencedAfter(since, name) || (fencing != null && fencing.returnedAt() == null))) {
       problems.add(
           ClusterProblem.error(
               name,
-              "%s was fenced, and has been unreachable since %s."
+              "%s was fenced, and has been unreachable since %s: fix the cause, power it on if it is off, and start its daemon."
                   .formatted(name, AssessmentReport.date(since)),
-              startCommand(name)));
+              "drover why " + ShellCommand.quote(name)));
     } else if (isDown) {
       problems.add(
           ClusterProblem.warning(
@@ -120,7 +123,7 @@ final class MembershipProblems {
       problems.add(
           ClusterProblem.error(
               name,
-              "%s has been unreachable%s since %s."
+              "%s has been unreachable%s since %s: power it on if it is off, or else start its daemon."
                   .formatted(name, addresses, AssessmentReport.date(since)),
               startCommand(name)));
     }

@@ -41,7 +41,7 @@ public final class CibPositionFinder implements StatePositionFinder {
                       ? elements("rsc_defaults")
                       : withId(owner).flatMap(resource -> resource.children("meta_attributes")),
                   part);
-          case NODE_ATTRIBUTE ->
+          case NODE_ATTRIBUTE, PROMOTION_SCORE ->
               values(
                   Stream.concat(
                       elements("node").filter(node -> owner.equals(node.get("uname"))),

@@ -4,7 +4,9 @@ import dev.drover.format.ShellCommand;
 import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.plan.DecisionExplanation.IneffectiveMove;
 import dev.drover.model.plan.StateReference;
+import dev.drover.model.plan.SubjectExplanation.Advice;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Returns the command that removes a part of the cluster state on which a decision is based.
@@ -40,9 +42,20 @@ public final class StateReferenceCommands {
                       : null;
               case TICKET -> "ticket grant " + name;
               case FAILURES -> "resource cleanup " + owner;
-              case NODE, QUORUM -> null;
+              // Only the agent knows whether the data of a node is fit for promotion.
+              case NODE, QUORUM, PROMOTION_SCORE -> null;
             })
         .map(command -> "drover " + command);
+  }
+
+  /** Returns the command for a piece of advice; empty if it has none. */
+  static Optional<String> of(Advice advice) {
+    return advice.arguments().isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            advice.arguments().stream()
+                .map(ShellCommand::quote)
+                .collect(Collectors.joining(" ", "drover ", "")));
   }
 
   /** Describes why a move has no effect, with the first command that removes the obstacle. */

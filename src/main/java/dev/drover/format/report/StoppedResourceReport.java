@@ -17,9 +17,7 @@ public final class StoppedResourceReport {
   public static String of(List<StoppedResource> stopped) {
     Map<String, List<StoppedResource>> byReason = new LinkedHashMap<>();
     for (StoppedResource resource : stopped) {
-      byReason
-          .computeIfAbsent(resource.isStarting() + resource.reason(), reason -> new ArrayList<>())
-          .add(resource);
+      byReason.computeIfAbsent(resource.sentenceFor(""), reason -> new ArrayList<>()).add(resource);
     }
     if (byReason.isEmpty()) {
       return "";
@@ -53,6 +51,9 @@ public final class StoppedResourceReport {
             json.writeText("name", resource.name());
             json.writeText("sentence", resource.sentence());
             json.writeBoolean("isStarting", resource.isStarting());
+            if (resource.lacksPromotion()) {
+              json.writeBoolean("lacksPromotion", true);
+            }
           });
     }
   }

@@ -2,10 +2,13 @@ package dev.drover.format.report;
 
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.StatePositionFinder;
+import dev.drover.model.Score;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.SubjectExplanation;
+import dev.drover.model.plan.SubjectExplanation.Advice;
 import dev.drover.model.plan.SubjectExplanation.Cause;
+import dev.drover.model.plan.SubjectExplanation.Effect;
 import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
 import dev.drover.model.plan.SubjectExplanation.ScorePart;
 import java.io.IOException;
@@ -61,8 +64,8 @@ public final class SubjectExplanationReport {
   private static String toText(SubjectExplanation explanation, StatePositionFinder positions) {
     SubjectExplanationReport report = new SubjectExplanationReport(positions);
     report.text.append(explanation.sentence()).append('\n');
-    report.writeChanges(
-        explanation.changes(), explanation.nodes().isEmpty() ? "run resources" : "run");
+    report.writeAdvice(explanation.advice());
+    report.writeChanges(explanation.changes(), describe(explanation.goal()));
     if (!explanation.nodes().isEmpty()) {
       report.text.append("\nNodes:\n");
       explanation.nodes().forEach(report::writeNode);
@@ -76,6 +79,17 @@ public final class SubjectExplanationReport {
       explanation.parts().forEach(part -> report.writeLine(1, part));
     }
     return report.text.toString();
+  }
+
+  private void writeAdvice(List<Advice> advice) {
+    if (!advice.isEmpty()) {
+      text.append("\nWhat to do:\n");
+    }
+    for (Advice step : advice) {
+      writeLine(1, step.text());
+      StateReferenceCommands.of(step)
+          .ifPresent(command -> text.append("    $ ").append(command).append('\n'));
+    }
   }
 
   private void writeChanges(List<List<StateReference>> changes, String effect) {
@@ -98,6 +112,14 @@ public final class SubjectExplanationReport {
     }
   }
 
+  private static String describe(Effect goal) {
+    return switch (goal) {
+      case RUN -> "run";
+      case BE_PROMOTED -> "be promoted";
+      case RUN_RESOURCES -> "run resources";
+    };
+  }
+
   private static String describe(StateReference reference) {
     String owner = reference.owner();
     String name = reference.name();
@@ -108,9 +130,10 @@ public final class SubjectExplanationReport {
       case NODE_ATTRIBUTE -> "without `%s` of %s".formatted(name, owner);
       case CONSTRAINT -> "without the constraint `%s`".formatted(name);
       case TICKET -> "with the ticket `%s`".formatted(name);
-      case FAILURES -> "after a cleanup of its failures on %s".formatted(name);
+      case FAILURES -> "after a cleanup of the failures of %s on %s".formatted(owner, name);
       case NODE -> "with %s in the cluster".formatted(owner);
       case QUORUM -> "with quorum";
+      case PROMOTION_SCORE -> "if the agent set a positive `%s` on %s".formatted(name, owner);
     };
   }
 
@@ -122,23 +145,33 @@ public final class SubjectExplanationReport {
 
   private void writeNode(NodeSuitability node) {
     String obstacle = node.obstacle();
-    StringBuilder sum = new StringBuilder();
-    for (ScorePart part : node.parts()) {
-      boolean isSubtracted = !sum.isEmpty() && part.score().isNegative();
-      sum.append(sum.isEmpty() ? " = " : isSubtracted ? " − " : " + ")
-          .append(part.name())
-          .append(' ')
-          .append(isSubtracted ? part.score().negate() : part.score());
-    }
+    Score score = node.score();
+    boolean isBanned = obstacle != null && score != null && score.isMinusInfinity();
     writeLine(
         1,
-        "%s: %s%s%s%s"
+        "%s: %s%s"
             .formatted(
                 node.node(),
                 obstacle == null ? "possible" : "not possible, because " + obstacle,
-                node.score() == null ? "" : "; score " + node.score(),
-                sum,
-                node.promotionScore() == null ? "" : "; promotion score " + node.promotionScore()));
+                score == null || isBanned ? "" : "; score " + score));
+    if (!isBanned) {
+      writeParts(node.parts(), 2);
+    }
+    if (node.promotionObstacle() != null) {
+      writeLine(2, "no promotion, because " + node.promotionObstacle());
+    } else if (node.promotionScore() != null) {
+      writeLine(2, "promotion score " + node.promotionScore());
+      writeParts(node.promotionParts(), 3);
+    }
+  }
+
+  private void writeParts(List<ScorePart> parts, int depth) {
+    for (ScorePart part : parts) {
+      writeLine(
+          depth,
+          "%s%s from %s"
+              .formatted(part.score().isPositive() ? "+" : "", part.score(), part.description()));
+    }
   }
 
   private void writeCauses(List<Cause> causes, int depth) {
@@ -158,7 +191,9 @@ public final class SubjectExplanationReport {
       json.writeNumber("format", DecisionJson.FORMAT);
       json.writeText("subject", explanation.subject());
       json.writeText("sentence", explanation.sentence());
+      json.writeText("goal", describe(explanation.goal()));
       json.writeList("changes", explanation.changes(), this::writeChange);
+      json.writeList("advice", explanation.advice(), this::write);
       json.writeList("nodes", explanation.nodes(), this::write);
       json.writeList("causes", explanation.causes(), this::write);
       json.writeTexts("parts", explanation.parts());
@@ -190,10 +225,18 @@ public final class SubjectExplanationReport {
       json.writeText(
           "promotionScore",
           node.promotionScore() == null ? null : node.promotionScore().toString());
+      json.writeList("promotionParts", node.promotionParts(), this::write);
+      json.writeText("promotionObstacle", node.promotionObstacle());
+    }
+
+    private void write(Advice advice) throws IOException {
+      json.writeText("text", advice.text());
+      json.writeText("command", StateReferenceCommands.of(advice).orElse(null));
     }
 
     private void write(ScorePart part) throws IOException {
       json.writeText("name", part.name());
+      json.writeText("description", part.description());
       json.writeText("score", part.score().toString());
     }
 

@@ -136,7 +136,7 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
       case CONSTRAINT -> Optional.ofNullable(constraints.get(reference.name()));
       case TICKET -> entry(root, "tickets").flatMap(tickets -> findKey(tickets, reference.name()));
       case QUORUM -> findKey(root, "quorate");
-      case FAILURES -> Optional.empty();
+      case FAILURES, PROMOTION_SCORE -> Optional.empty();
     };
   }
 

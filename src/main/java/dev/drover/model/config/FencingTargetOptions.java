@@ -56,7 +56,7 @@ public record FencingTargetOptions(
   }
 
   /** Returns the nodes that the host list and the host map name, in lower case. */
-  Set<String> hosts() {
+  public Set<String> hosts() {
     Set<String> hosts = new HashSet<>();
     HostParameterParser.parseNames(hostList)
         .forEach(name -> hosts.add(name.toLowerCase(Locale.ROOT)));

@@ -2,7 +2,9 @@ package dev.drover.model.plan;
 
 import dev.drover.model.Score;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Explains a decision. Nothing is computed before somebody asks. */
 public interface DecisionExplanation {
@@ -20,6 +22,11 @@ public interface DecisionExplanation {
         }
 
         @Override
+        public Stream<String> sentencesAbout(String name) {
+          return Stream.empty();
+        }
+
+        @Override
         public Optional<SubjectExplanation> explain(String name) {
           return Optional.empty();
         }
@@ -32,7 +39,8 @@ public interface DecisionExplanation {
 
   /**
    * Returns why primitives do not run that should, in the order of the configuration. Of a
-   * primitive in a clone, the result contains one instance if none is active.
+   * primitive in a clone, the result contains one instance if none is active. The result also
+   * contains each running clone that lacks a promoted instance.
    */
   List<StoppedResource> stoppedResources();
 
@@ -42,6 +50,22 @@ public interface DecisionExplanation {
    * @param resource the name of a primitive, group, clone, bundle or instance
    */
   List<StoppedResource> stoppedPartsOf(String resource);
+
+  /**
+   * Returns the sentences in which expectations look for a reason: the first one about a resource
+   * or node, and one for each of its primitives that does not run. The latter also come without the
+   * details that release 0.2.0 lacked, because expectations quote them.
+   */
+  Stream<String> sentencesAbout(String name);
+
+  /**
+   * Returns an explanation that also quotes why fencing fails, which no decision knows.
+   *
+   * @param errors the error of the latest attempt, by the name of the node
+   */
+  default DecisionExplanation withFencingErrors(Map<String, String> errors) {
+    return this;
+  }
 
   /**
    * Explains why a resource or node is as it is.

@@ -18,6 +18,8 @@ public record StateReference(Kind kind, String owner, String name) {
     FAILURES,
     /** A ticket that is revoked or in standby. */
     TICKET,
+    /** The attribute with a promotion score, which is missing or negative on a node. */
+    PROMOTION_SCORE,
     NODE_ATTRIBUTE,
     RESOURCE_OPTION,
     CLUSTER_OPTION,

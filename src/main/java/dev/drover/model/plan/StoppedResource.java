@@ -1,17 +1,19 @@
 package dev.drover.model.plan;
 
 /**
- * States why a primitive does not run.
+ * States why a primitive does not run, or why a running clone has no promoted instance.
  *
  * @param resource the id; clone instances have a number, such as {@code web:0}
  * @param name the name in sentences, which has an instance number only if other instances run
  * @param reason the reason as a clause, such as {@code n1 is in standby}
- * @param isStarting whether the primitive starts without any change of the cluster
+ * @param isStarting whether the primitive starts or is promoted without any change of the cluster
+ * @param lacksPromotion whether this is about a clone without a promoted instance
  */
-public record StoppedResource(String resource, String name, String reason, boolean isStarting) {
+public record StoppedResource(
+    String resource, String name, String reason, boolean isStarting, boolean lacksPromotion) {
   /** Returns the first sentence of the explanation. */
   public String sentence() {
-    return "%s does not run%s".formatted(name, ending());
+    return "%s %s%s".formatted(name, lacksPromotion ? "is not promoted" : "does not run", ending());
   }
 
   /**
@@ -20,7 +22,7 @@ public record StoppedResource(String resource, String name, String reason, boole
    * @param names the names as in a sentence, such as {@code ip and web}
    */
   public String sentenceFor(String names) {
-    return "%s do not run%s".formatted(names, ending());
+    return "%s %s%s".formatted(names, lacksPromotion ? "are not promoted" : "do not run", ending());
   }
 
   private String ending() {

@@ -9,9 +9,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param subject the name of the resource or node
  * @param sentence the explanation in one sentence
- * @param changes what would let the resource run, or the node run resources; each entry is enough,
- *     and all parts of an entry are necessary. Empty if it does so already, or if no change of the
- *     known state is enough.
+ * @param goal what the changes achieve
+ * @param changes what would achieve the goal; each entry is enough, and all parts of an entry are
+ *     necessary. Empty if it does so already, or if no change of the known state is enough.
+ * @param advice what else an operator can do
  * @param nodes why a resource may or may not run on each node; empty for a node
  * @param causes the rules and facts behind the sentence
  * @param parts the explanations of the other resources in a group, clone or bundle, one sentence
@@ -20,10 +21,26 @@ import org.jspecify.annotations.Nullable;
 public record SubjectExplanation(
     String subject,
     String sentence,
+    Effect goal,
     List<List<StateReference>> changes,
+    List<Advice> advice,
     List<NodeSuitability> nodes,
     List<Cause> causes,
     List<String> parts) {
+  /** Lists what changes can achieve for the subject. */
+  public enum Effect {
+    RUN,
+    BE_PROMOTED,
+    RUN_RESOURCES
+  }
+
+  /**
+   * A step that an operator can take.
+   *
+   * @param arguments those of the {@code drover} command for it; empty if there is none
+   */
+  public record Advice(String text, List<String> arguments) {}
+
   /**
    * States whether a resource may run on a node, and how its score there comes about.
    *
@@ -31,16 +48,25 @@ public record SubjectExplanation(
    * @param score the sum of all parts; null if there is none
    * @param promotionScore how much the instance there should be promoted; null if it was not
    *     considered
+   * @param promotionObstacle why the instance there cannot be promoted; null if it can, or if there
+   *     is none
    */
   public record NodeSuitability(
       String node,
       @Nullable String obstacle,
       @Nullable Score score,
       List<ScorePart> parts,
-      @Nullable Score promotionScore) {}
+      @Nullable Score promotionScore,
+      List<ScorePart> promotionParts,
+      @Nullable String promotionObstacle) {}
 
-  /** Names one part of a score. */
-  public record ScorePart(String name, Score score) {}
+  /**
+   * One part of a score.
+   *
+   * @param name a short name, such as the id of a constraint
+   * @param description the same in words, such as {@code the constraint `near`}
+   */
+  public record ScorePart(String name, String description, Score score) {}
 
   /**
    * States a rule or fact, and what led to it.

@@ -38,8 +38,14 @@ public record ClusterMemory(
    *
    * @param reason why the node was fenced
    * @param result how the node is known to be off, such as by which device
+   * @param returnedAt when the node joined the cluster again; null if it has not
    */
-  public record Fencing(long time, String reason, String result) {
+  public record Fencing(long time, String reason, String result, @Nullable Long returnedAt) {
+    /** Creates the fencing of a node that has not returned. */
+    public Fencing(long time, String reason, String result) {
+      this(time, reason, result, null);
+    }
+
     public Fencing {
       reason = shorten(reason);
       result = shorten(result);
@@ -108,6 +114,14 @@ public record ClusterMemory(
     return new ClusterMemory(put(fencings, node, fencing), locations, attributes, skippedWaits);
   }
 
+  /** Records that a fenced node is in the cluster again; returns this object if that is no news. */
+  public ClusterMemory withReturnOf(NodeState node, long now) {
+    Fencing last = fencings.get(node.name());
+    return last == null || last.returnedAt != null || !node.belongsToCluster()
+        ? this
+        : withFencing(node.name(), new Fencing(last.time, last.reason, last.result, now));
+  }
+
   /** Returns the memory with another location of a primitive. */
   public ClusterMemory withLocation(String resource, Location location) {
     return withLocations(put(locations, resource, location));
@@ -152,7 +166,10 @@ public record ClusterMemory(
     return with(
         replace(
             fencings,
-            (node, last) -> last.time <= now ? last : new Fencing(now, last.reason, last.result)),
+            (node, last) ->
+                last.time <= now
+                    ? last
+                    : new Fencing(now, last.reason, last.result, last.returnedAt)),
         replace(locations, (resource, location) -> location.notAfter(now)),
         replace(attributes, (node, values) -> values.notAfter(now)),
         replace(

@@ -3,6 +3,7 @@ package dev.drover.model.status;
 import dev.drover.model.StoredName;
 import dev.drover.model.task.TaskName;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -111,5 +112,23 @@ public record OperationRecord(
   /** Whether this is a failed live migration, which is not recorded as the last failure. */
   public boolean recordsFailedMigration() {
     return operation.isMigration() && exitCode != OcfExitCode.OK;
+  }
+
+  /** Returns whether the operation has ended with another result than the expected one. */
+  public boolean hasFailed() {
+    boolean isEnded = status >= OperationResult.DONE;
+    boolean isUnexpected =
+        expectedExitCode >= 0
+            && OcfExitCode.withoutDegraded(operation, exitCode) != expectedExitCode;
+    return isEnded && (status > OperationResult.CANCELLED || isUnexpected);
+  }
+
+  /** Returns the words of the agent for a failure, or else the meaning of its result. */
+  public String describeError() {
+    return !exitReason.isEmpty()
+        ? exitReason.replaceFirst("[.\\s]+$", "")
+        : status == OperationResult.TIMEOUT
+            ? "timeout"
+            : OcfExitCode.describe(exitCode).toLowerCase(Locale.ROOT);
   }
 }

@@ -50,6 +50,9 @@ final class CitationFinder {
   /** The text that follows the name of a rule if it is a policy's own. */
   private final Map<String, String> policyPositions = new HashMap<>();
 
+  /** The id of each location constraint, by those of its rules, which YAML files do not contain. */
+  private final Map<String, String> constraintsByRule = new HashMap<>();
+
   /**
    * Creates a finder.
    *
@@ -64,6 +67,13 @@ final class CitationFinder {
     this.conclusions = conclusions;
     this.nodeName = nodeName;
     this.defaults = tracer.defaults().values();
+    configuration
+        .locations()
+        .forEach(
+            constraint ->
+                constraint
+                    .rules()
+                    .forEach(rule -> constraintsByRule.put(rule.id(), constraint.id())));
     for (RuleDescription rule : tracer.rules().rules()) {
       ruleTexts.put(rule.name(), rule.text());
       if (rule.isFromPolicy()) {
@@ -149,7 +159,10 @@ final class CitationFinder {
     } else if (source instanceof ConfiguredPrimitive primitive) {
       return citeOptions(primitive.name(), primitive, rule);
     } else if (source instanceof LocationPreference preference) {
-      return Stream.of(constraint(preference.resource(), preference.id()));
+      return Stream.of(
+          constraint(
+              preference.resource(),
+              constraintsByRule.getOrDefault(preference.id(), preference.id())));
     } else if (source instanceof ColocationPair colocation) {
       return Stream.of(constraint(colocation.dependent(), colocation.id()));
     } else if (source instanceof TicketNeed need) {
@@ -182,6 +195,8 @@ final class CitationFinder {
         switch (reference.kind()) {
           case CONSTRAINT -> "the constraint `%s`".formatted(reference.name());
           case NODE -> "%s is not in the cluster".formatted(reference.owner());
+          case PROMOTION_SCORE ->
+              "`%s` of %s is missing or negative".formatted(reference.name(), reference.owner());
           default -> reference.name();
         };
     return new Cause(text, reference, List.of());

@@ -55,6 +55,14 @@ final class ConclusionIndex {
     return byFact.getOrDefault(fact, List.of());
   }
 
+  /** Returns the facts of a class from which a fact was concluded directly. */
+  <T> Stream<T> sources(Object fact, Class<T> type) {
+    return conclusionsOf(fact).stream()
+        .flatMap(found -> found.sources().stream())
+        .filter(type::isInstance)
+        .map(type::cast);
+  }
+
   /** Returns what a conclusion was drawn from, including the facts of which it contains a sum. */
   List<Object> sourcesOf(Conclusion conclusion) {
     Stream<Object> matched =

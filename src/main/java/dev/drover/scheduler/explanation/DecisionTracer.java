@@ -1,12 +1,15 @@
 package dev.drover.scheduler.explanation;
 
+import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.OrderPair;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.Conclusion;
 import dev.drover.rules.source.RuleCatalogue;
+import dev.drover.scheduler.facts.NodeTable;
 import dev.drover.scheduler.facts.OptionDefaults;
 import dev.drover.scheduler.placement.ScoreHistory;
+import java.time.Instant;
 import java.util.List;
 
 /** Makes decisions at a fixed time, and records what explains them. */
@@ -17,6 +20,9 @@ public interface DecisionTracer {
   /** Returns the rules by which decisions are made. */
   RuleCatalogue rules();
 
+  /** Returns whether the rules differ from the built-in ones. */
+  boolean hasOwnRules();
+
   /** Returns the values of options that are not configured. */
   OptionDefaults defaults();
 
@@ -25,12 +31,16 @@ public interface DecisionTracer {
    *
    * @param conclusions what the rules concluded, and from what
    * @param orders the configured orders
+   * @param colocations the configured colocations
    * @param scores how the scores of the resources came about
    */
   record DecisionTrace(
       ClusterState state,
+      Instant now,
+      NodeTable nodes,
       Decision decision,
       List<Conclusion> conclusions,
       List<OrderPair> orders,
+      List<Colocation> colocations,
       ScoreHistory scores) {}
 }

@@ -1,6 +1,8 @@
 package dev.drover.scheduler.explanation;
 
+import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
+import dev.drover.model.fact.ClusterOption;
 import dev.drover.model.fact.RemoteConnection;
 import dev.drover.model.fact.Usable;
 import dev.drover.model.fact.UsableWhenConnected;
@@ -9,6 +11,8 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ResourcePlacement;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.plan.ResourceAssessment.BundleAssessment;
+import dev.drover.model.plan.ResourceAssessment.BundleAssessment.Replica;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.TransitionGraph;
 import dev.drover.model.plan.TransitionGraph.ActionDependency;
@@ -16,14 +20,20 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.explanation.DecisionTracer.DecisionTrace;
+import dev.drover.scheduler.facts.NodeTable.NodeEntry;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Provides what explanations of one decision look up again and again. */
 final class ExplanationContext {
@@ -37,29 +47,49 @@ final class ExplanationContext {
   final ConclusionIndex conclusions;
   final CitationFinder citations;
   final FactWording wording;
+  final OwnRuleWording ownRules;
+
+  /** The error of the latest attempt to fence each node, as far as it is known. */
+  final Map<String, String> fencingErrors;
 
   private final Map<String, NodeAssessment> nodesById = new HashMap<>();
   private final Map<String, ResourceAssessment> resourcesById = new HashMap<>();
   private final Map<String, String> parents = new HashMap<>();
+  private final Map<String, String> bundlesByNode = new HashMap<>();
   private final Set<String> usableNodes;
 
-  /** The start or probe of each primitive, by the primitive's id. */
-  private final Map<String, Action> starts = new HashMap<>();
+  /** The executed actions of each resource, by the resource's id. */
+  private final Map<String, List<Action>> actionsByResource = new HashMap<>();
+
+  /** The node whose fencing each action waits for, by the id of the action. */
+  private final Map<Integer, String> awaitedFencings = new HashMap<>();
+
+  private final Set<String> fencedNodes = new HashSet<>();
 
   private final Map<Integer, List<Action>> actionsBefore = new HashMap<>();
+  private final Map<Integer, List<Action>> impossibleActionsBefore = new HashMap<>();
 
   /** What trials have found out. Explanations of other resources often need the same ones. */
   private final Map<StateReference, Boolean> isDecisive = new ConcurrentHashMap<>();
 
   private final Map<List<StateReference>, Set<String>> runningWithout = new ConcurrentHashMap<>();
 
-  ExplanationContext(DecisionTracer tracer, DecisionTrace trace) {
+  ExplanationContext(
+      DecisionTracer tracer, DecisionTrace trace, Map<String, String> fencingErrors) {
+    this.fencingErrors = fencingErrors;
     this.tracer = tracer;
     this.trace = trace;
     this.decision = trace.decision();
     this.conclusions = new ConclusionIndex(trace.conclusions());
     decision.assessment().nodes().forEach(node -> nodesById.put(node.id(), node));
     for (ResourceAssessment root : decision.assessment().resources()) {
+      BundleAssessment bundle = root.bundle();
+      if (bundle != null) {
+        bundle.replicas().stream()
+            .map(Replica::connection)
+            .filter(Objects::nonNull)
+            .forEach(node -> bundlesByNode.put(node, root.id()));
+      }
       root.selfAndDescendants()
           .forEach(
               resource -> {
@@ -70,25 +100,85 @@ final class ExplanationContext {
     this.citations =
         new CitationFinder(tracer, trace.state().configuration(), conclusions, this::nodeName);
     this.wording = new FactWording(trace.state().status(), conclusions, citations, this::nodeName);
+    this.ownRules = new OwnRuleWording(tracer, conclusions, wording);
     readTransition(decision.transition());
     this.usableNodes = findUsableNodes();
   }
 
-  /** Finds starts, and the order of actions. A probe counts as a start, which follows it. */
+  /** Finds the actions of each resource, and what actions wait for. */
   private void readTransition(TransitionGraph transition) {
-    for (Action action : transition.executedActions()) {
-      boolean isStart = action.task() == Task.START;
-      if (action.resource() != null && (isStart || action.isProbe())) {
-        starts.merge(action.resource(), action, (known, other) -> isStart ? other : known);
-      }
-    }
+    Map<Integer, List<Integer>> actionsAfter = new HashMap<>();
     for (ActionDependency dependency : transition.dependencies()) {
-      if (dependency.isInGraph()) {
-        actionsBefore
+      Action first = transition.actions().get(dependency.before() - 1);
+      if (!first.runnable()) {
+        impossibleActionsBefore
             .computeIfAbsent(dependency.after(), after -> new ArrayList<>())
-            .add(transition.actions().get(dependency.before() - 1));
+            .add(first);
+      }
+      if (dependency.isInGraph()) {
+        actionsBefore.computeIfAbsent(dependency.after(), after -> new ArrayList<>()).add(first);
+        actionsAfter
+            .computeIfAbsent(dependency.before(), before -> new ArrayList<>())
+            .add(dependency.after());
       }
     }
+    for (Action action : transition.executedActions()) {
+      String resource = action.resource();
+      String node = action.node();
+      if (resource != null) {
+        actionsByResource.computeIfAbsent(resource, id -> new ArrayList<>()).add(action);
+      } else if (node != null && action.kind() == Action.ExecutorKind.FENCE && isUnclean(node)) {
+        fencedNodes.add(node);
+        Deque<Integer> toVisit = new ArrayDeque<>(List.of(action.id()));
+        while (!toVisit.isEmpty()) {
+          for (int after : actionsAfter.getOrDefault(toVisit.remove(), List.of())) {
+            if (awaitedFencings.putIfAbsent(after, node) == null) {
+              toVisit.add(after);
+            }
+          }
+        }
+      }
+    }
+  }
+
+  private boolean isUnclean(String node) {
+    return decision.assessment().findNode(node).map(NodeAssessment::uncleanReason).isPresent();
+  }
+
+  /** Returns whether the transition fences a node. Unfencing does not count. */
+  boolean isFenced(NodeAssessment node) {
+    return fencedNodes.contains(node.name());
+  }
+
+  /** Returns the node whose fencing an action waits for, directly or through other actions. */
+  Optional<NodeAssessment> findAwaitedFencing(Action action) {
+    return Optional.ofNullable(awaitedFencings.get(action.id()))
+        .flatMap(decision.assessment()::findNode);
+  }
+
+  /** Returns why rules have concluded a fact that holds a resource on all nodes. */
+  Reason explain(Object fact) {
+    Reason reason = Reason.of(wording.describe(fact), fact);
+    return ownRules.describe(fact).map(reason::reworded).orElse(reason);
+  }
+
+  /** Returns a cluster option with its value, such as {@code fencing-enabled=false}. */
+  String describeOption(String name) {
+    return conclusions.factsAbout(name, ClusterOption.class, ClusterOption::name).stream()
+        .findFirst()
+        .map(option -> name + "=" + option.value())
+        .orElse(name);
+  }
+
+  /** Returns the permanent and transient attributes of a node. */
+  Map<String, String> attributesOf(NodeAssessment node) {
+    NodeEntry entry = trace.nodes().byId(node.id());
+    return entry == null ? Map.of() : entry.attributes();
+  }
+
+  /** Returns what a node reported last. */
+  Optional<NodeState> reportOf(NodeAssessment node) {
+    return Optional.ofNullable(trace.nodes().byId(node.id())).map(NodeEntry::report);
   }
 
   /**
@@ -119,7 +209,7 @@ final class ExplanationContext {
     for (StateReference reference : references) {
       changed = StateReferenceRemover.remove(changed, reference);
     }
-    return new ExplanationContext(tracer, tracer.trace(changed));
+    return new ExplanationContext(tracer, tracer.trace(changed), fencingErrors);
   }
 
   /** Returns the ids of all resources that would run without parts of the cluster state. */
@@ -162,23 +252,26 @@ final class ExplanationContext {
     return Optional.ofNullable(nodesById.get(id));
   }
 
+  /**
+   * Returns the nodes that matter for a resource: those of its bundle, or all outside of bundles.
+   */
+  List<NodeAssessment> nodesFor(ResourceAssessment resource) {
+    ResourceAssessment outermost = outermost(resource);
+    boolean isBundled =
+        outermost.bundle() != null
+            && withAncestors(resource.id()).stream()
+                .flatMap(id -> resource(id).stream())
+                .anyMatch(each -> each.kind() == ResourceKind.CLONE);
+    return decision.assessment().nodes().stream()
+        .filter(
+            node ->
+                Objects.equals(bundlesByNode.get(node.name()), isBundled ? outermost.id() : null))
+        .toList();
+  }
+
   /** Returns whether a node can be given resources. */
   boolean isUsable(NodeAssessment node) {
     return usableNodes.contains(node.id());
-  }
-
-  /**
-   * Returns how often fencing a node has failed, such as {@code has failed twice}; may be empty.
-   */
-  String describeFencingFailures(String node) {
-    int failures =
-        trace.state().status().nodes().stream()
-            .filter(state -> state.name().equals(node))
-            .mapToInt(state -> state.failureCount(NodeState.FENCING_FAILURES))
-            .sum();
-    return failures == 0
-        ? ""
-        : "has failed " + (failures == 1 ? "once" : "%d times".formatted(failures));
   }
 
   Optional<ResourceAssessment> resource(String id) {
@@ -224,17 +317,64 @@ final class ExplanationContext {
   /** Returns whether a primitive runs on the node on which it is placed, or starts there now. */
   boolean isRunningSoon(ResourceAssessment primitive) {
     return placedNode(primitive.id())
-        .map(node -> primitive.activeOn().contains(node) || findStart(primitive.id()).isPresent())
+        .map(
+            node ->
+                primitive.activeOn().contains(node)
+                        && findAction(primitive.id(), Task.STOP).isEmpty()
+                    || findStart(primitive.id()).isPresent()
+                    || findAction(primitive.id(), Task.MIGRATE_FROM).isPresent())
         .orElse(false);
   }
 
-  /** Returns the action that starts a primitive, if the transition contains it. */
+  /** Returns the action that starts a primitive, or else a probe, which a start may follow. */
   Optional<Action> findStart(String primitive) {
-    return Optional.ofNullable(starts.get(primitive));
+    return findAction(primitive, Task.START)
+        .or(() -> actionsOf(primitive).filter(Action::isProbe).findFirst());
+  }
+
+  /** Returns an action of a resource that the transition carries out. */
+  Optional<Action> findAction(String resource, Task task) {
+    return actionsOf(resource).filter(action -> action.task() == task).findFirst();
+  }
+
+  private Stream<Action> actionsOf(String resource) {
+    return actionsByResource.getOrDefault(resource, List.of()).stream();
+  }
+
+  /** Returns the promotable clone that a name refers to: itself, its bundle, or a part of it. */
+  Optional<ResourceAssessment> findPromotableClone(String name) {
+    return primitivesNamed(name).stream()
+        .flatMap(primitive -> withAncestors(primitive.id()).stream())
+        .flatMap(id -> resource(id).stream())
+        .filter(each -> each.kind() == ResourceKind.CLONE && each.promotable())
+        .findFirst();
+  }
+
+  /** Returns the members after a primitive in its group; none if it is in no group. */
+  Stream<ResourceAssessment> laterGroupMembers(ResourceAssessment primitive) {
+    return Optional.ofNullable(parents.get(primitive.id())).flatMap(this::resource).stream()
+        .filter(parent -> parent.kind() == ResourceKind.GROUP)
+        .flatMap(
+            group ->
+                group
+                    .primitives()
+                    .dropWhile(member -> !member.id().equals(primitive.id()))
+                    .skip(1));
+  }
+
+  /** Returns the group, clone or bundle that is or contains a resource, or else the resource. */
+  ResourceAssessment outermost(ResourceAssessment resource) {
+    List<String> ids = withAncestors(resource.id());
+    return resource(ids.get(ids.size() - 1)).orElse(resource);
   }
 
   /** Returns the executed actions that an action waits for. */
   List<Action> actionsBefore(Action action) {
     return actionsBefore.getOrDefault(action.id(), List.of());
+  }
+
+  /** Returns the actions that are ordered before an action and cannot run. */
+  List<Action> impossibleActionsBefore(Action action) {
+    return impossibleActionsBefore.getOrDefault(action.id(), List.of());
   }
 }

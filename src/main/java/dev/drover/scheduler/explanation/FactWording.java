@@ -8,22 +8,29 @@ import dev.drover.model.fact.Blocked;
 import dev.drover.model.fact.ClassifiedResult;
 import dev.drover.model.fact.ClassifiedResult.Outcome;
 import dev.drover.model.fact.FailureResponse;
+import dev.drover.model.fact.HealthAttributeScore;
 import dev.drover.model.fact.HeldWithoutFencing;
 import dev.drover.model.fact.HistorySummary;
 import dev.drover.model.fact.InMaintenance;
 import dev.drover.model.fact.LacksTicket;
+import dev.drover.model.fact.LocationPreference;
 import dev.drover.model.fact.LockedToNode;
 import dev.drover.model.fact.ManagementSuspended;
 import dev.drover.model.fact.MustNotBePlaced;
+import dev.drover.model.fact.NodeAttribute;
 import dev.drover.model.fact.NodeHealth;
 import dev.drover.model.fact.OnFail;
+import dev.drover.model.fact.PromotionNotAllowed;
+import dev.drover.model.fact.PromotionScoreOnNode;
 import dev.drover.model.fact.Quorum;
 import dev.drover.model.fact.RecordedResult;
 import dev.drover.model.fact.RoleLimit;
 import dev.drover.model.fact.ScoreOnAllNodes;
 import dev.drover.model.fact.ScoreOnNode;
 import dev.drover.model.fact.StartNotAllowed;
+import dev.drover.model.fact.Stays;
 import dev.drover.model.fact.TargetRole;
+import dev.drover.model.fact.TicketUnusable;
 import dev.drover.model.fact.TotalFailCount;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
@@ -31,9 +38,9 @@ import dev.drover.model.plan.SubjectExplanation.Cause;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
-import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
 import dev.drover.rules.Conclusion;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -92,6 +99,13 @@ final class FactWording {
             });
   }
 
+  /** Returns whether a conclusion has words of its own, or follows from an option or constraint. */
+  boolean hasKnownCause(Object conclusion) {
+    return findNearestWords(conclusion).isPresent()
+        || conclusions.sources(conclusion, LocationPreference.class).findAny().isPresent()
+        || !optionsBehind(citations.causesOf(conclusion), 1).isEmpty();
+  }
+
   /** Returns a clause that tells why a conclusion keeps a resource away from a node. */
   String describeBan(Object conclusion, String node) {
     String words = describe(conclusion);
@@ -108,11 +122,7 @@ final class FactWording {
             .filter(option -> !words.contains(option.substring(0, option.indexOf('='))))
             .limit(MAX_OPTIONS)
             .collect(Collectors.joining(", "));
-    return added.isEmpty()
-        ? words
-        : words.endsWith(")")
-            ? "%s; %s)".formatted(words.substring(0, words.length() - 1), added)
-            : "%s (%s)".formatted(words, added);
+    return Reason.withDetails(words, added);
   }
 
   private String describeRule(Object conclusion) {
@@ -186,6 +196,10 @@ final class FactWording {
     @Nullable String words = null;
     if (fact instanceof TargetRole target && target.role() == Role.STOPPED) {
       words = "it is disabled";
+    } else if (fact instanceof TargetRole target && target.role() == Role.UNPROMOTED) {
+      words = "its promotion is disabled";
+    } else if (fact instanceof TicketUnusable ticket) {
+      words = describeTicket(ticket.ticket(), ticket.revoked());
     } else if (fact instanceof InMaintenance maintenance) {
       words = nodeName.apply(maintenance.node()) + " is in maintenance";
     } else if (fact instanceof Blocked blocked) {
@@ -197,9 +211,7 @@ final class FactWording {
     } else if (fact instanceof HeldWithoutFencing) {
       words = "fencing is enabled, but there is no fencing device";
     } else if (fact instanceof LacksTicket ticket) {
-      words =
-          "the ticket `%s` is %s"
-              .formatted(ticket.ticket(), ticket.revoked() ? "not granted" : "in standby");
+      words = describeTicket(ticket.ticket(), ticket.revoked());
     } else if (fact instanceof Quorum quorum && !quorum.held()) {
       words = "the cluster has no quorum";
     } else if (fact instanceof LockedToNode lock) {
@@ -218,6 +230,55 @@ final class FactWording {
       words = findLastFailure(history.resource(), history.node()).orElse(null);
     }
     return Optional.ofNullable(words);
+  }
+
+  private static String describeTicket(String ticket, boolean isRevoked) {
+    return "the ticket `%s` is %s".formatted(ticket, isRevoked ? "not granted" : "in standby");
+  }
+
+  /**
+   * Returns the failure from which a fact about a node was concluded, such as {@code the stop of db
+   * failed there (timeout)}.
+   *
+   * @param onFail the configured response to the failure; that to a failed stop needs no setting
+   */
+  Optional<String> describeFailureOnNode(Object fact, OnFail onFail) {
+    return conclusions
+        .sources(fact, HistorySummary.class)
+        .filter(history -> history.failureResponse() == onFail)
+        .flatMap(
+            history ->
+                findLastFailedOperation(history.resource(), history.node()).stream()
+                    .map(
+                        operation ->
+                            "the %s of %s failed there (%s%s)"
+                                .formatted(
+                                    operation.operation(),
+                                    ResourceHistory.withoutInstanceNumber(history.resource()),
+                                    operation.describeError(),
+                                    operation.operation() == Task.STOP && onFail == OnFail.FENCE
+                                        ? ""
+                                        : "; on-fail=" + onFail.name().toLowerCase(Locale.ROOT))))
+        .findFirst();
+  }
+
+  /**
+   * Returns the health attributes behind a score, such as {@code #health-disk=red}; may be empty.
+   */
+  String describeHealth(Object score) {
+    return conclusions
+        .sources(score, NodeHealth.class)
+        .flatMap(
+            health ->
+                conclusions
+                    .factsAbout(
+                        health.node(), HealthAttributeScore.class, HealthAttributeScore::node)
+                    .stream())
+        .filter(part -> !part.score().equals(Score.ZERO))
+        .flatMap(part -> conclusions.sources(part, NodeAttribute.class))
+        .map(attribute -> attribute.name() + "=" + attribute.value())
+        .sorted()
+        .collect(Collectors.joining(", "));
   }
 
   /** Returns whether a node in maintenance or a block is the reason, which says more. */
@@ -254,7 +315,16 @@ final class FactWording {
   }
 
   /** Returns the last failure that is recorded for a resource on a node, with its reason. */
-  private Optional<String> findLastFailure(String resource, String node) {
+  Optional<String> findLastFailure(String resource, String node) {
+    return findLastFailedOperation(resource, node)
+        .map(
+            operation ->
+                "its %s on %s failed (%s)"
+                    .formatted(
+                        operation.operation(), nodeName.apply(node), operation.describeError()));
+  }
+
+  Optional<OperationRecord> findLastFailedOperation(String resource, String node) {
     return status.nodes().stream()
         .filter(state -> state.id().equals(node))
         .map(NodeState::history)
@@ -264,32 +334,23 @@ final class FactWording {
                 ResourceHistory.withoutInstanceNumber(history.resource())
                     .equals(ResourceHistory.withoutInstanceNumber(resource)))
         .flatMap(history -> history.operations().stream())
-        .filter(FactWording::isFailure)
-        .max(Comparator.comparingLong(OperationRecord::lastChange))
-        .map(operation -> describe(operation, nodeName.apply(node)));
-  }
-
-  private static boolean isFailure(OperationRecord operation) {
-    boolean isEnded = operation.status() >= OperationResult.DONE;
-    boolean isUnexpected =
-        operation.expectedExitCode() >= 0
-            && OcfExitCode.withoutDegraded(operation.operation(), operation.exitCode())
-                != operation.expectedExitCode();
-    return isEnded && (operation.status() > OperationResult.CANCELLED || isUnexpected);
-  }
-
-  private static String describe(OperationRecord operation, String node) {
-    String reason =
-        !operation.exitReason().isEmpty()
-            ? operation.exitReason().replaceFirst("[.\\s]+$", "")
-            : operation.status() == OperationResult.TIMEOUT
-                ? "timeout"
-                : OcfExitCode.describe(operation.exitCode()).toLowerCase(Locale.ROOT);
-    return "its %s on %s failed (%s)".formatted(operation.operation(), node, reason);
+        .filter(OperationRecord::hasFailed)
+        .max(
+            Comparator.comparingLong(OperationRecord::lastChange)
+                .thenComparingInt(OperationRecord::callId));
   }
 
   /** Returns the reason that a rule has put into its conclusion; null if it gives none. */
-  private static @Nullable String reasonOf(Object conclusion) {
+  static @Nullable String reasonOf(Object conclusion) {
+    if (conclusion instanceof PromotionScoreOnNode score) {
+      return score.reason();
+    } else if (conclusion instanceof PromotionNotAllowed ban) {
+      return ban.reason();
+    } else if (conclusion instanceof Stays stays) {
+      return stays.reason();
+    } else if (conclusion instanceof MustNotBePlaced unplaced) {
+      return unplaced.reason();
+    }
     return conclusion instanceof RoleLimit limit
         ? limit.reason()
         : conclusion instanceof ScoreOnAllNodes score

@@ -1,13 +1,14 @@
 package dev.drover.scheduler.explanation;
 
-import dev.drover.model.fact.CanBeFenced;
-import dev.drover.model.fact.FencingAvailable;
-import dev.drover.model.fact.Quorum;
 import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.plan.NodeAssessment.RecoveryWaitCondition;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.SubjectExplanation;
+import dev.drover.model.plan.SubjectExplanation.Effect;
+import dev.drover.model.status.NodeState;
 import dev.drover.scheduler.explanation.RequiredChangeFinder.Goal;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,6 +17,9 @@ import java.util.stream.Stream;
 /** Explains why a node is fenced, unavailable or empty, or which resources it runs. */
 final class NodeExplainer {
   private static final int MAX_RESOURCES = 20;
+
+  /** For this long, the first sentence about a node that has returned mentions its fencing. */
+  private static final Duration RECENT = Duration.ofDays(1);
 
   private final ExplanationContext context;
   private final NodeObstacleFinder nodeObstacles;
@@ -60,47 +64,62 @@ final class NodeExplainer {
     RunningNode goal = new RunningNode(node.id(), context.isUsable(node));
     return new SubjectExplanation(
         node.name(),
-        reason.text() + ".",
+        reason.text() + describePast(node) + ".",
+        Effect.RUN_RESOURCES,
         !withTrials || goal.isReached(context)
             ? List.of()
             : new RequiredChangeFinder(context, goal).find(),
+        reason.allAdvice(),
         List.of(),
         withTrials
             ? new CitationFilter(context).filter(reason.toCauses(context.citations))
             : List.of(),
-        describeResources(node));
+        Stream.concat(describeFencingResult(node).stream(), describeResources(node).stream())
+            .toList());
+  }
+
+  /** Returns what the sentence about the present state of a node lacks; may be empty. */
+  private String describePast(NodeAssessment node) {
+    PastEventWording past = new PastEventWording(context);
+    if (node.leftRunningCondition() != RecoveryWaitCondition.NOTHING) {
+      return ": it left the cluster while services were running there";
+    }
+    if (!node.online()
+        && node.uncleanReason() == null
+        && past.describeAbsence(node.name()).isEmpty()) {
+      return context.reportOf(node).filter(NodeState::wentOffline).isPresent()
+          ? ": it was shut down or fenced"
+          : "";
+    }
+    long recently = context.trace.now().minus(RECENT).toEpochMilli();
+    return past.findFencing(node.name())
+        .filter(
+            fencing -> node.online() && node.uncleanReason() == null && fencing.time() > recently)
+        .map(
+            fencing ->
+                "; %s %s, and has returned"
+                    .formatted(node.name(), PastEventWording.describe(fencing)))
+        .orElse("");
+  }
+
+  private Optional<String> describeFencingResult(NodeAssessment node) {
+    return new PastEventWording(context)
+        .findFencing(node.name())
+        .map(
+            fencing ->
+                "%s %s; result: %s."
+                    .formatted(node.name(), PastEventWording.describe(fencing), fencing.result()));
   }
 
   private Reason findReason(NodeAssessment node) {
     Optional<Reason> obstacle = nodeObstacles.findForAll(node);
     if (obstacle.isPresent()) {
-      return node.uncleanReason() == null ? obstacle.get() : describeFencing(node, obstacle.get());
+      return obstacle.get();
     }
     List<String> placed = placedOn(node).map(ResourceAssessment::id).toList();
     return placed.isEmpty()
         ? explainEmptyNode(node)
         : Reason.of("%s runs %s".formatted(node.name(), Reason.joinNames(placed)));
-  }
-
-  private Reason describeFencing(NodeAssessment node, Reason reason) {
-    boolean isFenced = new StartExplainer(context).isFenced(node);
-    String failures = context.describeFencingFailures(node.name());
-    String progress =
-        !isFenced
-            ? ", but cannot be fenced: " + findObstacle(node)
-            : failures.isEmpty() ? "" : "; that " + failures;
-    return new Reason(
-        reason.text() + progress, reason.facts(), reason.references(), reason.reasons());
-  }
-
-  private String findObstacle(NodeAssessment node) {
-    if (context.conclusions.facts(Quorum.class).stream().noneMatch(Quorum::held)
-        && context.conclusions.facts(FencingAvailable.class).size() > 0) {
-      return "the cluster has no quorum";
-    }
-    return context.conclusions.factsAbout(node.id(), CanBeFenced.class, CanBeFenced::node).isEmpty()
-        ? "there is no fencing device, or fencing is disabled"
-        : "no resource needs it";
   }
 
   private Reason explainEmptyNode(NodeAssessment node) {
@@ -133,7 +152,7 @@ final class NodeExplainer {
         .map(
             reason ->
                 new Reason(
-                    "%s cannot run there".formatted(primitive.id()),
+                    "%s cannot run there, because %s".formatted(primitive.id(), reason.text()),
                     List.of(),
                     List.of(),
                     List.of(reason)))

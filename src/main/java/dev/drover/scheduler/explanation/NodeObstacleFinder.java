@@ -5,19 +5,23 @@ import dev.drover.model.Score;
 import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.DefaultNodeScore;
+import dev.drover.model.fact.HistorySummary;
 import dev.drover.model.fact.InMaintenance;
-import dev.drover.model.fact.LocationPreference;
 import dev.drover.model.fact.NodeCapacity;
 import dev.drover.model.fact.NodePending;
 import dev.drover.model.fact.OccupiesNode;
+import dev.drover.model.fact.OnFail;
 import dev.drover.model.fact.SeparatedFromNode;
 import dev.drover.model.fact.ShutdownRequested;
 import dev.drover.model.fact.Standby;
 import dev.drover.model.fact.Unclean;
 import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
-import dev.drover.rules.Conclusion;
+import dev.drover.model.status.NodeState;
+import dev.drover.model.status.ResourceHistory;
+import dev.drover.scheduler.explanation.LocationWording.AppliedLocation;
 import dev.drover.scheduler.placement.ScoreHistory.CapacityShortage;
 import dev.drover.scheduler.placement.ScoreHistory.InstanceLimit;
 import dev.drover.scheduler.placement.ScoreHistory.ScoreChange;
@@ -42,32 +46,68 @@ final class NodeObstacleFinder {
     if (context.isUsable(node)) {
       return Optional.empty();
     }
+    if (!node.pending() && node.uncleanReason() != null) {
+      return Optional.of(new FencingExplainer(context).explainUnclean(node));
+    }
     String state =
         node.pending()
             ? "has not joined the cluster yet"
-            : node.uncleanReason() != null
-                ? "has to be fenced, because " + node.uncleanReason()
-                : !node.online()
-                    ? "is offline"
-                    : node.standbyOnFail()
-                        ? "is in standby after a failure"
-                        : node.standby()
-                            ? "is in standby"
-                            : node.maintenance()
-                                ? "is in maintenance"
-                                : node.shutdown() ? "is shutting down" : "is not connected";
-    List<Object> facts =
-        Stream.of(
-                factsOn(Standby.class, Standby::node, node),
-                factsOn(InMaintenance.class, InMaintenance::node, node),
-                factsOn(NodePending.class, NodePending::node, node),
-                factsOn(Unclean.class, Unclean::node, node),
-                factsOn(ShutdownRequested.class, ShutdownRequested::node, node))
-            .flatMap(found -> found)
-            .toList();
+            : !node.online()
+                ? "is offline"
+                : node.standbyOnFail()
+                    ? "is in standby after a failure"
+                    : node.standby()
+                        ? "is in standby"
+                        : node.maintenance()
+                            ? "is in maintenance"
+                            : node.shutdown() ? "is shutting down" : "is not connected";
+    List<Object> facts = findStates(node);
     List<StateReference> references =
-        node.online() ? List.of() : List.of(new StateReference(Kind.NODE, node.name(), ""));
-    return Optional.of(new Reason(node.name() + " " + state, facts, references, List.of()));
+        node.online()
+            ? facts.stream()
+                .flatMap(fact -> context.conclusions.sources(fact, HistorySummary.class))
+                .map(
+                    history ->
+                        new StateReference(
+                            Kind.FAILURES,
+                            ResourceHistory.withoutInstanceNumber(history.resource()),
+                            node.name()))
+                .toList()
+            : List.of(new StateReference(Kind.NODE, node.name(), ""));
+    Reason reason = new Reason(node.name() + " " + state, facts, references, List.of());
+    return Optional.of(
+        node.pending() ? reason : findCause(node).map(reason::reworded).orElse(reason));
+  }
+
+  /** Returns the facts that make a node unavailable. */
+  List<Object> findStates(NodeAssessment node) {
+    return Stream.of(
+            factsOn(Standby.class, Standby::node, node),
+            factsOn(InMaintenance.class, InMaintenance::node, node),
+            factsOn(NodePending.class, NodePending::node, node),
+            factsOn(Unclean.class, Unclean::node, node),
+            factsOn(ShutdownRequested.class, ShutdownRequested::node, node))
+        .flatMap(found -> found)
+        .toList();
+  }
+
+  /** Returns a clause with the event that made a clean node unavailable, if that is known. */
+  private Optional<String> findCause(NodeAssessment node) {
+    if (node.online()) {
+      return factsOn(Standby.class, Standby::node, node)
+          .flatMap(
+              standby -> context.wording.describeFailureOnNode(standby, OnFail.STANDBY).stream())
+          .findFirst()
+          .map(failure -> "%s is in standby, because %s".formatted(node.name(), failure));
+    }
+    return context
+        .reportOf(node)
+        .filter(NodeState::wasLost)
+        .map(
+            lost ->
+                "%s was lost and not fenced, because %s"
+                    .formatted(node.name(), new FencingExplainer(context).findObstacle(node)))
+        .or(() -> new PastEventWording(context).describeAbsence(node.name()));
   }
 
   private <T> Stream<Object> factsOn(
@@ -80,12 +120,17 @@ final class NodeObstacleFinder {
    * would still be there if the node became available.
    */
   Optional<Reason> find(String primitive, NodeAssessment node) {
+    return findOwnBan(primitive, node)
+        .or(() -> findForAll(node))
+        .or(() -> findByScore(primitive, node));
+  }
+
+  /** Returns a ban that does not depend on where other resources and instances are placed. */
+  Optional<Reason> findOwnBan(String primitive, NodeAssessment node) {
     return findBan(primitive, node)
         .map(ScoreChange::cause)
         .filter(cause -> !(cause instanceof Colocation || cause instanceof InstanceLimit))
-        .map(cause -> describe(primitive, node, cause))
-        .or(() -> findForAll(node))
-        .or(() -> findByScore(primitive, node));
+        .map(cause -> describe(primitive, node, cause));
   }
 
   /** Returns the colocation that keeps a primitive away from a node; empty if none does. */
@@ -106,17 +151,15 @@ final class NodeObstacleFinder {
       return Optional.of(describe(primitive, node, ban.get().cause()));
     }
     if (total.isPresent()) {
-      List<Object> facts =
-          context.trace.scores().changes(primitive).stream()
-              .filter(change -> change.node().equals(node.id()) && change.score().isNegative())
-              .map(ScoreChange::cause)
-              .toList();
-      return Optional.of(
-          new Reason(
-              "its score for %s is %s".formatted(node.name(), total.get()),
-              facts,
-              List.of(),
-              List.of()));
+      ScoreWording scores = new ScoreWording(context);
+      String claim = "its score for %s is %s".formatted(node.name(), total.get());
+      return context
+          .resource(primitive)
+          .map(
+              found ->
+                  scores
+                      .explainNegative(claim, scores.placementScore(found, node))
+                      .withFormerText(claim));
     }
     return context.withAncestors(primitive).stream()
         .flatMap(
@@ -141,7 +184,22 @@ final class NodeObstacleFinder {
         .findFirst();
   }
 
-  private Reason describe(String primitive, NodeAssessment node, Object cause) {
+  /** Returns whether only the limit of instances keeps a primitive away from a usable node. */
+  boolean isLeftToOtherInstance(String primitive, NodeAssessment node) {
+    return context.isUsable(node)
+        && findBan(primitive, node).filter(ban -> ban.cause() instanceof InstanceLimit).isPresent();
+  }
+
+  /** Returns whether a location constraint of the configuration bans a primitive from a node. */
+  boolean isBannedByConfiguration(String primitive, NodeAssessment node) {
+    return context.trace.scores().changes(primitive).stream()
+        .filter(change -> change.node().equals(node.id()) && change.score().isMinusInfinity())
+        .flatMap(ban -> new LocationWording(context).find(ban.cause()).stream())
+        .anyMatch(location -> !location.isMadeByCommand() && location.condition().isEmpty());
+  }
+
+  /** Puts into words what has made the score of a resource for a node minus infinity. */
+  Reason describe(String primitive, NodeAssessment node, Object cause) {
     if (cause instanceof Colocation colocation) {
       return describeColocation(primitive, node, colocation);
     } else if (cause instanceof SeparatedFromNode separation) {
@@ -155,16 +213,25 @@ final class NodeObstacleFinder {
       return Reason.of(
           "no more instances of %s may run on %s".formatted(limit.collective(), node.name()));
     }
-    return findConstraint(cause)
-        .map(
-            constraint ->
-                Reason.of(
-                    LocationConstraint.isMadeByCommand(constraint.id())
-                        ? "it is banned from %s by a command".formatted(node.name())
-                        : "the constraint `%s` bans it from %s"
-                            .formatted(constraint.id(), node.name()),
-                    cause))
-        .orElseGet(() -> Reason.of(context.wording.describeBan(cause, node.name()), cause));
+    Optional<AppliedLocation> location = new LocationWording(context).find(cause);
+    if (location.isEmpty()) {
+      Reason reason = Reason.of(context.wording.describeBan(cause, node.name()), cause);
+      return reason.reworded(
+          context
+              .ownRules
+              .describe(cause, "bans it from " + node.name())
+              .orElseGet(
+                  () -> Reason.withDetails(reason.text(), context.wording.describeHealth(cause))));
+    }
+    return Reason.of(describeBan(location.get().preference().id(), node), cause)
+        .reworded(
+            Reason.withDetails(describeBan(location.get().id(), node), location.get().condition()));
+  }
+
+  private static String describeBan(String constraint, NodeAssessment node) {
+    return LocationConstraint.isMadeByCommand(constraint)
+        ? "it is banned from %s by a command".formatted(node.name())
+        : "the constraint `%s` bans it from %s".formatted(constraint, node.name());
   }
 
   private Reason describeShortage(NodeAssessment node, CapacityShortage shortage) {
@@ -186,22 +253,12 @@ final class NodeObstacleFinder {
   }
 
   private String occupantOf(SeparatedFromNode separation) {
-    return context.conclusions.conclusionsOf(separation).stream()
-        .map(Conclusion::sources)
-        .flatMap(List::stream)
-        .filter(OccupiesNode.class::isInstance)
-        .map(source -> ((OccupiesNode) source).resource())
+    return context
+        .conclusions
+        .sources(separation, OccupiesNode.class)
+        .map(OccupiesNode::resource)
         .findFirst()
         .orElse("another resource");
-  }
-
-  private Optional<LocationPreference> findConstraint(Object cause) {
-    return context.conclusions.conclusionsOf(cause).stream()
-        .map(Conclusion::sources)
-        .flatMap(List::stream)
-        .filter(LocationPreference.class::isInstance)
-        .map(LocationPreference.class::cast)
-        .findFirst();
   }
 
   private Reason describeColocation(String primitive, NodeAssessment node, Colocation colocation) {
@@ -223,12 +280,51 @@ final class NodeObstacleFinder {
                 ? "%s, which must be on the same node, does not run".formatted(other)
                 : "%s, which must be on the same node, is on %s"
                     .formatted(other, Reason.joinNames(otherNodes));
-    return new Reason(text, List.of(), referencesTo(colocation), List.of());
+    Reason reason = new Reason(text, List.of(), referencesTo(colocation), List.of());
+    if (!follows && colocation.score().isPositive()) {
+      return findBannedDependent(colocation, node)
+          .map(found -> found.withFormerText(text))
+          .orElse(reason);
+    }
+    if (isPromoted && otherNodes.isEmpty()) {
+      return reason.reworded("it needs %s, which is not promoted".formatted(name));
+    }
+    boolean isByAttribute = !colocation.nodeAttribute().equals(Colocation.NODE);
+    return isByAttribute && !otherNodes.isEmpty()
+        ? reason.reworded(
+            "the colocation `%s` requires %s `%s` as %s has on %s"
+                .formatted(
+                    colocation.id(),
+                    colocation.score().isNegative() ? "not the same" : "the same",
+                    colocation.nodeAttribute(),
+                    other,
+                    Reason.joinNames(otherNodes)))
+        : reason;
   }
 
-  /** Groups are colocated without a constraint. */
+  /** Returns the ban of a dependent that keeps its primary away from a node. */
+  private Optional<Reason> findBannedDependent(Colocation colocation, NodeAssessment node) {
+    for (ResourceAssessment dependent : new ScoreWording(context).findDependents(colocation)) {
+      Optional<Reason> found = findOwnBan(dependent.id(), node);
+      if (found.isPresent()) {
+        Reason ban = found.get();
+        return Optional.of(
+            Reason.from(
+                "%s, which must be on the same node, cannot run on %s: %s"
+                    .formatted(dependent.baseName(), node.name(), ban.text()),
+                ban));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the constraint of a colocation, whose removal may then be advised. Groups have none.
+   * One with a promoted instance is left out: without it, clients would be led to a replica.
+   */
   static List<StateReference> referencesTo(Colocation colocation) {
     return colocation.id().startsWith("#")
+            || (colocation.primaryRole() == Role.PROMOTED && colocation.score().isPositive())
         ? List.of()
         : List.of(new StateReference(Kind.CONSTRAINT, colocation.dependent(), colocation.id()));
   }

@@ -3,12 +3,15 @@ package dev.drover.scheduler.explanation;
 import dev.drover.model.Score;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.DecisionExplanation;
+import dev.drover.model.plan.DecisionExplanation.IneffectiveMove;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.model.status.ClusterState;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Explains a decision by making it again when an operator asks. */
@@ -16,13 +19,19 @@ public final class OnDemandExplanation implements DecisionExplanation {
   private final Decision decision;
   private final ClusterState state;
   private final DecisionTracer tracer;
+  private final Map<String, String> fencingErrors;
 
   /** What the first question has found out. Two threads at most find it out twice. */
   private volatile @Nullable ExplanationContext context;
 
   private volatile @Nullable List<StoppedResource> stoppedResources;
 
-  private OnDemandExplanation(Decision decision, ClusterState state, DecisionTracer tracer) {
+  private OnDemandExplanation(
+      Decision decision,
+      ClusterState state,
+      DecisionTracer tracer,
+      Map<String, String> fencingErrors) {
+    this.fencingErrors = fencingErrors;
     this.decision = decision;
     this.state = state;
     this.tracer = tracer;
@@ -30,13 +39,13 @@ public final class OnDemandExplanation implements DecisionExplanation {
 
   /** Returns a decision that can be explained. */
   public static Decision addTo(Decision decision, ClusterState state, DecisionTracer tracer) {
-    return decision.withExplanation(new OnDemandExplanation(decision, state, tracer));
+    return decision.withExplanation(new OnDemandExplanation(decision, state, tracer, Map.of()));
   }
 
   private ExplanationContext context() {
     ExplanationContext known = context;
     if (known == null) {
-      known = new ExplanationContext(tracer, tracer.trace(state));
+      known = new ExplanationContext(tracer, tracer.trace(state), fencingErrors);
       context = known;
     }
     return known;
@@ -54,12 +63,16 @@ public final class OnDemandExplanation implements DecisionExplanation {
 
   private List<StoppedResource> findStoppedResources() {
     List<ResourceAssessment> stopped = StoppedResourceExplainer.findStopped(decision);
-    if (stopped.isEmpty()) {
+    List<ResourceAssessment> unpromoted = PromotionExplainer.findUnpromoted(decision);
+    if (stopped.isEmpty() && unpromoted.isEmpty()) {
       return List.of();
     }
     StoppedResourceExplainer explainer = new StoppedResourceExplainer(context());
-    return stopped.stream()
-        .map(primitive -> explainer.describe(primitive, explainer.explain(primitive)))
+    return Stream.concat(
+            unpromoted.stream()
+                .flatMap(clone -> explainer.promotions().describeMissing(clone).stream()),
+            stopped.stream()
+                .map(primitive -> explainer.describe(primitive, explainer.explain(primitive))))
         .toList();
   }
 
@@ -71,6 +84,24 @@ public final class OnDemandExplanation implements DecisionExplanation {
         .filter(primitive -> !explainer.isActive(primitive))
         .map(primitive -> explainer.describe(primitive, explainer.explain(primitive)))
         .toList();
+  }
+
+  @Override
+  public Stream<String> sentencesAbout(String name) {
+    ExplanationContext known = context();
+    StoppedResourceExplainer explainer = new StoppedResourceExplainer(known);
+    return Stream.concat(
+        known.primitivesNamed(name).stream()
+            .filter(primitive -> !explainer.isActive(primitive))
+            .flatMap(explainer::describeInBothWordings),
+        explainBriefly(name).map(SubjectExplanation::sentence).stream());
+  }
+
+  @Override
+  public DecisionExplanation withFencingErrors(Map<String, String> errors) {
+    return errors.equals(fencingErrors)
+        ? this
+        : new OnDemandExplanation(decision, state, tracer, errors);
   }
 
   @Override

@@ -1,6 +1,8 @@
 package dev.drover.scheduler.explanation;
 
+import dev.drover.model.fact.Unclean;
 import dev.drover.model.plan.StateReference;
+import dev.drover.model.plan.SubjectExplanation.Advice;
 import dev.drover.model.plan.SubjectExplanation.Cause;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -8,6 +10,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,14 +23,52 @@ import java.util.stream.Stream;
  * @param facts the conclusions of rules that it is based on
  * @param references parts of the cluster state that no rule has judged, such as a colocation
  * @param reasons further reasons that it follows from
+ * @param advice what an operator can do about it
+ * @param formerText the clause without the details that release 0.2.0 lacked. Users' expectations
+ *     quote it.
  */
 record Reason(
-    String text, List<Object> facts, List<StateReference> references, List<Reason> reasons) {
+    String text,
+    List<Object> facts,
+    List<StateReference> references,
+    List<Reason> reasons,
+    List<Advice> advice,
+    String formerText) {
   private static final int MAX_CLAUSES = 3;
   private static final int MAX_NAMES = 6;
 
   /** Stands for the names of nodes in a text. */
   private static final String NODE = "\u0000";
+
+  Reason(String text, List<Object> facts, List<StateReference> references, List<Reason> reasons) {
+    this(text, facts, references, reasons, List.of(), text);
+  }
+
+  /** Creates a reason that follows from others. */
+  static Reason from(String text, Reason... reasons) {
+    return new Reason(text, List.of(), List.of(), List.of(reasons));
+  }
+
+  /** Returns the same reason in other words. The former text stays. */
+  Reason reworded(String newText) {
+    return new Reason(newText, facts, references, reasons, advice, formerText);
+  }
+
+  Reason withFormerText(String former) {
+    return new Reason(text, facts, references, reasons, advice, former);
+  }
+
+  Reason withAdvice(List<Advice> newAdvice) {
+    return new Reason(text, facts, references, reasons, newAdvice, formerText);
+  }
+
+  /** Returns the advice of this reason and of all that it follows from. */
+  List<Advice> allAdvice() {
+    return Stream.concat(
+            advice.stream(), reasons.stream().flatMap(each -> each.allAdvice().stream()))
+        .distinct()
+        .toList();
+  }
 
   /** Creates a reason that follows from a fact. */
   static Reason of(String text, Object fact) {
@@ -45,26 +87,45 @@ record Reason(
    *
    * @param byNode the reasons by the name of the node, which must not be empty
    */
-  static Reason ofNodes(Map<String, Reason> byNode, CitationFinder citations) {
-    Map<String, Reason> changeable = new LinkedHashMap<>(byNode);
-    changeable.values().removeIf(reason -> reason.isInherent(citations));
-    return ofNodes(changeable.isEmpty() ? byNode : changeable);
+  static Reason ofNodes(Map<String, Reason> byNode, ExplanationContext context) {
+    Predicate<Reason> lacksReferences =
+        reason -> !reason.facts.isEmpty() && reason.allReferences(context.citations).isEmpty();
+    Predicate<Reason> isByOwnRule =
+        reason ->
+            reason.facts.stream().anyMatch(fact -> context.ownRules.findRule(fact).isPresent());
+    Predicate<Reason> isFencing =
+        reason -> reason.facts.stream().anyMatch(Unclean.class::isInstance);
+    return ofNodesExcept(byNode, lacksReferences.and(isByOwnRule.or(isFencing).negate()))
+        .withFormerText(ofNodesExcept(byNode, lacksReferences).formerText);
   }
 
-  private static Reason ofNodes(Map<String, Reason> byNode) {
+  private static Reason ofNodesExcept(Map<String, Reason> byNode, Predicate<Reason> isLeftOut) {
+    Map<String, Reason> remaining = new LinkedHashMap<>(byNode);
+    remaining.values().removeIf(isLeftOut);
+    return ofNodes(remaining.isEmpty() ? byNode : remaining);
+  }
+
+  /** Creates a reason from those of several nodes, and leaves none out. */
+  static Reason ofNodes(Map<String, Reason> byNode) {
     if (byNode.size() == 1) {
       return byNode.values().iterator().next();
     }
+    return new Reason(
+            joinByNode(byNode, Reason::text), List.of(), List.of(), List.copyOf(byNode.values()))
+        .withFormerText(joinByNode(byNode, Reason::formerText));
+  }
+
+  private static String joinByNode(Map<String, Reason> byNode, Function<Reason, String> textOf) {
     Map<String, List<String>> nodesByText = new LinkedHashMap<>();
     byNode.forEach(
         (node, reason) ->
             nodesByText
-                .computeIfAbsent(replaceNode(reason.text(), node, NODE), text -> new ArrayList<>())
+                .computeIfAbsent(
+                    replaceNode(textOf.apply(reason), node, NODE), text -> new ArrayList<>())
                 .add(node));
     List<String> clauses = new ArrayList<>();
     nodesByText.forEach((text, nodes) -> clauses.add(describe(text, nodes)));
-    return new Reason(
-        join(clauses, MAX_CLAUSES), List.of(), List.of(), List.copyOf(byNode.values()));
+    return join(clauses, MAX_CLAUSES);
   }
 
   /** Returns whether a text contains the name of a node. */
@@ -86,6 +147,7 @@ record Reason(
     }
     String plural =
         text.replaceFirst("^" + NODE + " is ", NODE + " are ")
+            .replaceFirst("^" + NODE + " was ", NODE + " were ")
             .replaceFirst("^" + NODE + " has ", NODE + " have ")
             .replaceFirst("^" + NODE + " lacks ", NODE + " lack ");
     return plural.replace(NODE, joinNames(nodes));
@@ -110,11 +172,6 @@ record Reason(
     return found;
   }
 
-  /** Returns whether rules say this of the kind of a resource, so that nobody can change it. */
-  private boolean isInherent(CitationFinder citations) {
-    return !facts.isEmpty() && allReferences(citations).isEmpty();
-  }
-
   /** Returns the rules and the parts of the cluster state behind this reason. */
   List<Cause> toCauses(CitationFinder citations) {
     return Stream.of(
@@ -126,6 +183,15 @@ record Reason(
         .flatMap(causes -> causes)
         .distinct()
         .toList();
+  }
+
+  /** Adds details in parentheses, which may be there already. */
+  static String withDetails(String text, String details) {
+    return details.isEmpty()
+        ? text
+        : text.endsWith(")")
+            ? "%s; %s)".formatted(text.substring(0, text.length() - 1), details)
+            : "%s (%s)".formatted(text, details);
   }
 
   /** Joins clauses as in a sentence. Of many clauses it contains the first ones. */

@@ -1,17 +1,16 @@
 package dev.drover.scheduler.explanation;
 
+import dev.drover.model.ResourceKind;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
-import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
-import dev.drover.model.plan.StateReference;
-import dev.drover.model.plan.StateReference.Kind;
-import dev.drover.model.plan.TransitionGraph.ActionDependency;
 import dev.drover.model.task.Task;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,25 +25,39 @@ final class StartExplainer {
     this.decision = context.decision;
   }
 
-  /** Returns what comes before a start that the transition contains. */
+  /** Returns what comes before a start, probe or promotion that the transition contains. */
   Reason explainWaiting(Action start) {
     List<Action> before = findActionsBefore(start);
-    Optional<Action> fencing = before.stream().filter(StartExplainer::isFencing).findFirst();
-    if (fencing.isPresent()) {
-      String node = String.valueOf(fencing.get().node());
-      return new Reason(
-          describeFencing(node),
-          List.of(),
-          List.of(new StateReference(Kind.NODE, node, "")),
-          List.of());
-    }
-    return Reason.of(
-        before.stream()
-            .filter(action -> action.resource() != null)
-            .filter(action -> !String.valueOf(action.resource()).equals(start.resource()))
-            .findFirst()
-            .map(this::describeFirst)
-            .orElseGet(() -> "it starts on %s now".formatted(start.node())));
+    Reason direct =
+        Reason.of(
+            before.stream()
+                .filter(action -> action.resource() != null)
+                .filter(action -> !String.valueOf(action.resource()).equals(start.resource()))
+                .findFirst()
+                .map(this::describeFirst)
+                .orElseGet(
+                    () ->
+                        "it starts on %s now"
+                            .formatted(
+                                context
+                                    .placedNode(String.valueOf(start.resource()))
+                                    .orElse(start.node()))));
+    boolean followsFencing =
+        before.stream().anyMatch(action -> action.kind() == Action.ExecutorKind.FENCE);
+    return explainFencingBefore(start)
+        .map(fencing -> followsFencing ? fencing : fencing.withFormerText(direct.text()))
+        .or(
+            () ->
+                before.stream()
+                    .filter(action -> action.kind() == Action.ExecutorKind.FENCE)
+                    .findFirst()
+                    .map(unfencing -> Reason.of(unfencing.node() + " has to be unfenced first")))
+        .orElse(direct);
+  }
+
+  /** Returns the fencing that an action waits for; empty if it waits for none. */
+  Optional<Reason> explainFencingBefore(Action action) {
+    return context.findAwaitedFencing(action).map(new FencingExplainer(context)::explainAwaited);
   }
 
   private String describeFirst(Action first) {
@@ -56,13 +69,16 @@ final class StartExplainer {
     return describe(first) + (isPending ? " has not completed yet" : " comes first");
   }
 
-  private static String describe(Action action) {
-    return "the %s of %s on %s"
-        .formatted(action.isProbe() ? Task.PROBE : action.task(), action.resource(), action.node());
+  static String describe(Action action) {
+    return "the %s of %s%s"
+        .formatted(
+            action.isProbe() ? Task.PROBE : action.task(),
+            action.resource(),
+            action.node() == null ? "" : " on " + action.node());
   }
 
   /** Returns the actions that an action waits for, through actions without effect. */
-  private List<Action> findActionsBefore(Action start) {
+  List<Action> findActionsBefore(Action start) {
     List<Action> found = new ArrayList<>();
     Set<Action> visited = new HashSet<>(Set.of(start));
     Deque<Action> toVisit = new ArrayDeque<>(visited);
@@ -76,46 +92,58 @@ final class StartExplainer {
     return found;
   }
 
-  /** Returns why a resource that no rule and no constraint keeps stopped cannot start. */
-  Reason explainBlocked(ResourceAssessment primitive) {
-    return decision.assessment().nodes().stream()
-        .filter(node -> node.uncleanReason() != null && !isFenced(node))
-        .findFirst()
-        .flatMap(new NodeObstacleFinder(context)::findForAll)
-        .or(() -> findImpossibleAction(primitive).map(Reason::of))
+  /** Returns why an action that no rule and no constraint prevents cannot run. */
+  Reason explainBlocked(ResourceAssessment primitive, Task task) {
+    return findUnfencedNode()
+        .or(
+            () ->
+                findImpossibleAction(primitive, task)
+                    .map(
+                        action -> Reason.of(describe(action) + " must come first, but cannot run")))
         .orElseGet(() -> Reason.of("an action that must come first cannot run"));
   }
 
-  private Optional<String> findImpossibleAction(ResourceAssessment primitive) {
-    List<Action> actions = decision.transition().actions();
-    Set<Integer> starts = new HashSet<>();
-    for (Action action : actions) {
-      if (primitive.id().equals(action.resource()) && action.task() == Task.START) {
-        starts.add(action.id());
+  /** Returns a node that has to be fenced and is not, which holds up most actions. */
+  Optional<Reason> findUnfencedNode() {
+    return decision.assessment().nodes().stream()
+        .filter(node -> node.uncleanReason() != null && !context.isFenced(node))
+        .findFirst()
+        .flatMap(new NodeObstacleFinder(context)::findForAll);
+  }
+
+  /**
+   * Returns the nearest action of a primitive that must come before an action and cannot run, or
+   * else that of a group or clone.
+   */
+  Optional<Action> findImpossibleAction(ResourceAssessment primitive, Task task) {
+    List<Action> found = new ArrayList<>();
+    Set<Action> visited = new LinkedHashSet<>();
+    decision.transition().actions().stream()
+        .filter(action -> primitive.id().equals(action.resource()) && action.task() == task)
+        .forEach(visited::add);
+    Deque<Action> toVisit = new ArrayDeque<>(visited);
+    while (!toVisit.isEmpty()) {
+      for (Action before : context.impossibleActionsBefore(toVisit.remove())) {
+        if (visited.add(before)) {
+          toVisit.add(before);
+          found.add(before);
+        }
       }
     }
-    return decision.transition().dependencies().stream()
-        .filter(dependency -> starts.contains(dependency.after()))
-        .map(ActionDependency::before)
-        .map(before -> actions.get(before - 1))
-        .filter(action -> !action.runnable() && action.resource() != null)
-        .findFirst()
-        .map(action -> describe(action) + " must come first, but cannot run");
+    return found.stream()
+        .filter(
+            action ->
+                action.resource() != null
+                    && (action.isProbe() || !primitive.id().equals(action.resource())))
+        .min(
+            Comparator.comparing((Action action) -> !isOfPrimitive(action))
+                .thenComparing(action -> !action.required()));
   }
 
-  /** Returns whether the transition fences a node. */
-  boolean isFenced(NodeAssessment node) {
-    return decision.transition().executedActions().stream()
-        .anyMatch(action -> isFencing(action) && node.name().equals(action.node()));
-  }
-
-  private static boolean isFencing(Action action) {
-    return action.kind() == Action.ExecutorKind.FENCE;
-  }
-
-  String describeFencing(String node) {
-    String failures = context.describeFencingFailures(node);
-    return "%s has to be fenced first%s"
-        .formatted(node, failures.isEmpty() ? "" : ", which " + failures);
+  private boolean isOfPrimitive(Action action) {
+    return context
+        .resource(String.valueOf(action.resource()))
+        .filter(each -> each.kind() == ResourceKind.PRIMITIVE)
+        .isPresent();
   }
 }

@@ -16,6 +16,7 @@ import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import dev.drover.model.status.ReportedMembership;
 import dev.drover.model.status.ResourceHistory;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,7 @@ final class StateReferenceRemover {
           remover.withoutSetting(
               owner.isEmpty() ? Section.RESOURCE_DEFAULTS : Section.RESOURCE_OPTIONS, owner, name);
       case NODE_ATTRIBUTE -> remover.withoutNodeAttribute(owner, name);
+      case PROMOTION_SCORE -> remover.withPromotionScore(owner, name);
       case CONSTRAINT -> remover.withoutConstraint(name);
       case TICKET -> remover.withTicket(name);
       case FAILURES -> remover.withoutFailures(owner, name);
@@ -87,6 +89,16 @@ final class StateReferenceRemover {
                             : node)
                 .toList(),
             status.tickets());
+  }
+
+  private ClusterState withPromotionScore(String owner, String attribute) {
+    List<NodeState> nodes = new ArrayList<>();
+    for (NodeState node : status.nodes()) {
+      Map<String, String> attributes = new LinkedHashMap<>(node.attributes());
+      attributes.put(attribute, "1");
+      nodes.add(node.name().equals(owner) ? copy(node, attributes, resource -> true) : node);
+    }
+    return withStatus(status.quorate(), nodes, status.tickets());
   }
 
   /** Lets a node return as after a restart, when nothing runs there. */

@@ -3,15 +3,13 @@ package dev.drover.scheduler.explanation;
 import dev.drover.model.AgentId;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
+import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.fact.Colocation;
-import dev.drover.model.fact.Frozen;
 import dev.drover.model.fact.HeldWithoutFencing;
 import dev.drover.model.fact.MustNotBePlaced;
-import dev.drover.model.fact.OrderPair;
 import dev.drover.model.fact.Quorum;
 import dev.drover.model.fact.RoleLimit;
 import dev.drover.model.fact.ScoreOnAllNodes;
-import dev.drover.model.fact.StartNotAllowed;
 import dev.drover.model.fact.Stays;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ResourcePlacement;
@@ -23,6 +21,7 @@ import dev.drover.model.plan.ResourceAssessment.BundleAssessment.Replica;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
 import dev.drover.model.plan.StoppedResource;
+import dev.drover.model.task.Task;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -44,10 +43,12 @@ import java.util.stream.Stream;
  * can it start there? The first obstacle is the reason.
  */
 final class StoppedResourceExplainer {
+
   private final ExplanationContext context;
   private final Decision decision;
   private final NodeObstacleFinder nodeObstacles;
   private final StartExplainer starts;
+  private final PromotionExplainer promotions;
   private final Set<String> onlineNodes;
 
   /** The names without instance number of all primitives that certainly run. */
@@ -58,6 +59,7 @@ final class StoppedResourceExplainer {
     this.decision = context.decision;
     this.nodeObstacles = new NodeObstacleFinder(context);
     this.starts = new StartExplainer(context);
+    this.promotions = new PromotionExplainer(context, this);
     this.onlineNodes = findOnlineNodes(decision);
     this.activeNames =
         decision
@@ -126,7 +128,7 @@ final class StoppedResourceExplainer {
         .values();
   }
 
-  private static Set<String> findOnlineNodes(Decision decision) {
+  static Set<String> findOnlineNodes(Decision decision) {
     return decision.assessment().nodes().stream()
         .filter(NodeAssessment::online)
         .map(NodeAssessment::name)
@@ -141,7 +143,7 @@ final class StoppedResourceExplainer {
         && (agent == null || !agent.isFenceDevice());
   }
 
-  private static boolean isActive(ResourceAssessment primitive, Set<String> onlineNodes) {
+  static boolean isActive(ResourceAssessment primitive, Set<String> onlineNodes) {
     return !primitive.isStarting() && primitive.activeOn().stream().anyMatch(onlineNodes::contains);
   }
 
@@ -153,13 +155,26 @@ final class StoppedResourceExplainer {
    *     on each other, the sentence names only the last one.
    */
   record StopReason(Reason reason, boolean isStarting, boolean isDependent) {
-    private static StopReason stopped(Reason reason) {
+    static StopReason stopped(Reason reason) {
       return new StopReason(reason, false, false);
     }
 
-    private static StopReason starting(Reason reason) {
+    /** Returns the same reason with the former text of another one. */
+    StopReason withFormerText(Reason former) {
+      return new StopReason(reason.withFormerText(former.formerText()), isStarting, isDependent);
+    }
+
+    static StopReason starting(Reason reason) {
       return new StopReason(reason, true, false);
     }
+  }
+
+  BlockedActionExplainer blockedActions() {
+    return new BlockedActionExplainer(context, this);
+  }
+
+  PromotionExplainer promotions() {
+    return promotions;
   }
 
   /** Returns whether a primitive certainly runs. */
@@ -173,7 +188,17 @@ final class StoppedResourceExplainer {
         primitive.id(),
         activeNames.contains(primitive.baseName()) ? primitive.id() : primitive.baseName(),
         stopped.reason().text(),
-        stopped.isStarting());
+        stopped.isStarting(),
+        false);
+  }
+
+  /** Returns why a primitive does not run, in today's words and in those of release 0.2.0. */
+  Stream<String> describeInBothWordings(ResourceAssessment primitive) {
+    StopReason stopped = explain(primitive);
+    StopReason former =
+        new StopReason(
+            Reason.of(stopped.reason().formerText()), stopped.isStarting(), stopped.isDependent());
+    return Stream.of(stopped, former).map(each -> describe(primitive, each).sentence());
   }
 
   /** Returns why a primitive does not run. */
@@ -186,7 +211,7 @@ final class StoppedResourceExplainer {
    *
    * @param explained the resources whose reasons are being looked for, to detect a cycle
    */
-  private StopReason explain(ResourceAssessment primitive, Set<String> explained) {
+  StopReason explain(ResourceAssessment primitive, Set<String> explained) {
     if (!explained.add(primitive.id())) {
       return StopReason.stopped(Reason.of("its dependencies form a cycle"));
     }
@@ -194,8 +219,7 @@ final class StoppedResourceExplainer {
         .or(() -> findPendingStart(primitive))
         .or(() -> findRule(primitive).map(StopReason::stopped))
         .or(() -> findMissingNode(primitive, explained))
-        .or(() -> findWaiting(primitive))
-        .orElseGet(() -> explainBlockedStart(primitive, explained));
+        .orElseGet(() -> blockedActions().explainStart(primitive, explained));
   }
 
   private static Optional<StopReason> findPendingStart(ResourceAssessment primitive) {
@@ -214,35 +238,51 @@ final class StoppedResourceExplainer {
   private Optional<StopReason> findLostNode(ResourceAssessment primitive) {
     return decision.assessment().nodes().stream()
         .filter(node -> !node.online() && primitive.activeOn().contains(node.name()))
-        .filter(node -> !starts.isFenced(node) || context.placedNode(primitive.id()).isPresent())
+        .filter(
+            node -> !isRecovered(primitive, node) || context.placedNode(primitive.id()).isPresent())
         .findFirst()
         .map(node -> explainLostNode(primitive, node));
   }
 
+  /** Returns whether a lost node is fenced, or is a guest node whose container is stopped. */
+  private boolean isRecovered(ResourceAssessment primitive, NodeAssessment node) {
+    return context.isFenced(node)
+        || (node.container() != null && context.findAction(primitive.id(), Task.STOP).isPresent());
+  }
+
   private StopReason explainLostNode(ResourceAssessment primitive, NodeAssessment node) {
     StateReference reference = new StateReference(Kind.NODE, node.name(), "");
-    if (starts.isFenced(node)) {
+    if (context.isFenced(node)) {
+      return StopReason.starting(new FencingExplainer(context).explainAwaited(node));
+    }
+    if (isRecovered(primitive, node)) {
       return StopReason.starting(
-          new Reason(
-              starts.describeFencing(node.name()), List.of(), List.of(reference), List.of()));
+          Reason.of(
+              "the guest node %s is lost, so %s has to be stopped first"
+                  .formatted(node.name(), node.container())));
     }
     if (node.leftRunningCondition() != RecoveryWaitCondition.NOTHING) {
       return StopReason.stopped(
           new Reason(
-              "it was left running on %s, which has not returned".formatted(node.name()),
-              List.of(),
-              List.of(reference),
-              List.of()));
+                  "it was left running on %s, which has not returned".formatted(node.name()),
+                  List.of(),
+                  List.of(reference),
+                  List.of())
+              .withAdvice(List.of(FencingExplainer.confirmation(node))));
     }
     Optional<Object> obstacle = findFencingObstacle(primitive);
     String why =
         obstacle.map(fact -> ": " + context.wording.describe(fact)).orElse(" and is not fenced");
     return StopReason.stopped(
         new Reason(
-            "it may still run on %s, which is lost%s".formatted(node.name(), why),
-            obstacle.stream().toList(),
-            List.of(reference),
-            List.of()));
+                "it may still run on %s, which is lost%s".formatted(node.name(), why),
+                obstacle.stream().toList(),
+                List.of(reference),
+                List.of())
+            .reworded(
+                "it may still run on %s, which is lost and is not fenced: %s"
+                    .formatted(node.name(), new FencingExplainer(context).findObstacle(node)))
+            .withAdvice(List.of(FencingExplainer.confirmation(node))));
   }
 
   private Optional<Object> findFencingObstacle(ResourceAssessment primitive) {
@@ -277,14 +317,39 @@ final class StoppedResourceExplainer {
                         .stream())
             .filter(score -> score.score().isMinusInfinity())
             .map(score -> score);
-    return Stream.of(
-            limits,
-            rulesAbout(primitive, MustNotBePlaced.class, MustNotBePlaced::resource),
-            rulesAbout(primitive, Stays.class, Stays::resource)
-                .filter(stays -> primitive.activeOn().isEmpty()),
-            bans)
-        .flatMap(facts -> facts)
-        .map(fact -> Reason.of(context.wording.describe(fact), fact))
+    Optional<Reason> rule =
+        Stream.of(
+                limits,
+                rulesAbout(primitive, MustNotBePlaced.class, MustNotBePlaced::resource),
+                rulesAbout(primitive, Stays.class, Stays::resource)
+                    .filter(stays -> primitive.activeOn().isEmpty()),
+                bans)
+            .flatMap(facts -> facts)
+            .map(context::explain)
+            .findFirst();
+    return primitive.removed()
+        ? rule.map(reason -> reason.reworded(describeRemoved(primitive)))
+        : rule;
+  }
+
+  private String describeRemoved(ResourceAssessment primitive) {
+    ResourceAssessment outermost = context.outermost(primitive);
+    return outermost.removed()
+        ? "it is no longer configured"
+        : "%s has no such instance%s"
+            .formatted(
+                outermost.id(),
+                findOptions(outermost)
+                    .map(options -> " (clone-max=%d)".formatted(options.max()))
+                    .orElse(""));
+  }
+
+  /** Returns the limits of a clone. */
+  Optional<CloneOptions> findOptions(ResourceAssessment clone) {
+    return context
+        .conclusions
+        .factsAbout(clone.id(), CloneOptions.class, CloneOptions::resource)
+        .stream()
         .findFirst();
   }
 
@@ -311,10 +376,33 @@ final class StoppedResourceExplainer {
                 stopped.get(), NodeObstacleFinder.referencesTo(colocation), explained));
       }
     }
+    Optional<Reason> onNodes = explainNodes(primitive);
+    for (Colocation colocation : colocations) {
+      Optional<StopReason> unpromoted =
+          context.namesInConstraints(primitive.id()).contains(colocation.dependent())
+              ? promotions.findMissingPrimary(colocation, explained)
+              : Optional.empty();
+      if (unpromoted.isPresent()) {
+        return Optional.of(
+            unpromoted.get().withFormerText(onNodes.orElse(unpromoted.get().reason())));
+      }
+    }
     return Optional.of(
-        explainNodes(primitive)
-            .map(StopReason::stopped)
-            .orElseGet(() -> explainBlockedStart(primitive, explained)));
+        onNodes.map(StopReason::stopped).orElseGet(() -> explainUnplaced(primitive, explained)));
+  }
+
+  /** Explains a primitive that got no node, although no single node has an obstacle. */
+  private StopReason explainUnplaced(ResourceAssessment primitive, Set<String> explained) {
+    Reason unknown = starts.explainBlocked(primitive, Task.START);
+    return blockedActions()
+        .findBlocker(primitive, Task.START, explained)
+        .orElseGet(
+            () ->
+                StopReason.stopped(
+                    Optional.ofNullable(decision.placements().get(primitive.id()))
+                        .map(ResourcePlacement::reason)
+                        .map(unknown::reworded)
+                        .orElse(unknown)));
   }
 
   private Optional<ResourceAssessment> findStoppedPart(String name, ResourceAssessment other) {
@@ -324,24 +412,28 @@ final class StoppedResourceExplainer {
         : parts.stream().filter(part -> !part.id().equals(other.id())).findFirst();
   }
 
-  private StopReason explainDependency(
+  /**
+   * Explains a resource by another one that does not run.
+   *
+   * @param text a clause in which {@code %s} stands for the other resource
+   */
+  StopReason explainDependency(
       String text,
       ResourceAssessment other,
       List<StateReference> references,
       Set<String> explained) {
     StopReason further = explain(other, explained);
-    String reason =
-        further.isDependent()
-            ? further.reason().text()
-            : "%s: %s".formatted(text.formatted(other.baseName()), further.reason().text());
+    String prefix = further.isDependent() ? "" : text.formatted(other.baseName()) + ": ";
     return new StopReason(
-        new Reason(reason, List.of(), references, List.of(further.reason())),
+        new Reason(
+                prefix + further.reason().text(), List.of(), references, List.of(further.reason()))
+            .withFormerText(prefix + further.reason().formerText()),
         further.isStarting(),
         true);
   }
 
   /** Returns what keeps a primitive away from the nodes; empty if it could run on all of them. */
-  private Optional<Reason> explainNodes(ResourceAssessment primitive) {
+  Optional<Reason> explainNodes(ResourceAssessment primitive) {
     Map<String, Reason> reasons = new LinkedHashMap<>();
     for (NodeAssessment node : decision.assessment().nodes()) {
       nodeObstacles
@@ -351,49 +443,6 @@ final class StoppedResourceExplainer {
     if (reasons.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(Reason.ofNodes(reasons, context.citations));
-  }
-
-  /** Returns the reason if the resource starts as soon as something else has happened. */
-  private Optional<StopReason> findWaiting(ResourceAssessment primitive) {
-    return context
-        .findStart(primitive.id())
-        .map(start -> StopReason.starting(starts.explainWaiting(start)));
-  }
-
-  /** Returns why a resource that has a node cannot start there. */
-  private StopReason explainBlockedStart(ResourceAssessment primitive, Set<String> explained) {
-    Optional<Reason> rule =
-        Stream.concat(
-                rulesAbout(primitive, StartNotAllowed.class, StartNotAllowed::resource),
-                rulesAbout(primitive, Frozen.class, Frozen::resource))
-            .map(fact -> Reason.of(context.wording.describe(fact), fact))
-            .findFirst();
-    if (rule.isPresent()) {
-      return StopReason.stopped(rule.get());
-    }
-    Set<String> names = context.namesInConstraints(primitive.id());
-    for (OrderPair order : context.trace.orders()) {
-      String first = order.first();
-      if (order.kind() == OrderPair.Kind.MANDATORY
-          && order.isFirstStartOrPromote()
-          && first != null
-          && names.contains(order.next())) {
-        List<ResourceAssessment> parts = context.primitivesNamed(first);
-        Optional<ResourceAssessment> stopped =
-            parts.stream().filter(part -> !context.isRunningSoon(part)).findFirst();
-        boolean isCloneWithInstance =
-            parts.stream().anyMatch(part -> !part.id().equals(part.baseName()))
-                && parts.stream().anyMatch(context::isRunningSoon);
-        if (stopped.isPresent() && !isCloneWithInstance) {
-          return explainDependency(
-              "%s, which must start first, does not run",
-              stopped.get(),
-              List.of(new StateReference(Kind.CONSTRAINT, first, order.id())),
-              explained);
-        }
-      }
-    }
-    return StopReason.stopped(starts.explainBlocked(primitive));
+    return Optional.of(Reason.ofNodes(reasons, context));
   }
 }

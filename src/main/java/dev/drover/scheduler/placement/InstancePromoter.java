@@ -17,11 +17,13 @@ final class InstancePromoter {
   private final PlacementRun run;
   private final NodeRanking nodeRanking;
   private final InstancePlacer instancePlacer;
+  private final PromotionHistory history;
 
   InstancePromoter(PlacementRun run, InstancePlacer instancePlacer) {
     this.run = run;
     this.nodeRanking = run.nodeRanking;
     this.instancePlacer = instancePlacer;
+    this.history = run.scoreHistory.promotions();
   }
 
   /**
@@ -62,6 +64,7 @@ final class InstancePromoter {
     int promotedCount = 0;
     for (PlaceableResource instance : clone.members) {
       run.scoreRecorder.recordPromotionScore(instance, instance.onlyAssignedNode());
+      history.addCandidate(clone, instance);
       boolean isPromotionAllowed = promotedCount < cloneOptions.promotedMax() || !clone.isManaged();
       CandidateNode node =
           instance.promotionPriority >= 0 && isPromotionAllowed
@@ -89,10 +92,12 @@ final class InstancePromoter {
     if (node == null) {
       return;
     }
+    history.begin(clone, instance, node);
     Role nextRole = instance.nextRole();
     if (nextRole == Role.STARTED || nextRole == Role.UNKNOWN) {
       Integer score = instance.promotionScore(node);
       instance.priority = score == null ? defaultPromotionScore : score;
+      history.addAgentScore(instance, node, score != null);
     } else if (nextRole != Role.PROMOTED) {
       instance.priority = ScoreArrays.MINUS_INFINITY;
     }
@@ -101,7 +106,9 @@ final class InstancePromoter {
     instance.priority =
         ScoreArrays.add(instance.priority, clone.promotedRoleScores.getOrDefault(node, 0));
     for (ResourceColocation colocation : ColocationLookup.asDependent(instance)) {
+      int before = instance.priority;
       run.colocationApplier.apply(instance, colocation.primary(), colocation);
+      history.addChange(instance, node, before, colocation);
     }
     instance.promotionPriority =
         nextRole == Role.PROMOTED ? ScoreArrays.INFINITY : instance.priority;
@@ -128,8 +135,10 @@ final class InstancePromoter {
     }
     for (ResourceColocation colocation : ColocationLookup.asPrimary(clone)) {
       if (colocation.primaryRole() == Role.PROMOTED) {
+        int[] before = run.scoreHistory.copyScores(clone);
         run.colocationScores.addDependentScores(
             colocation, clone, ColocationScores.MergeMode.NOT_BELOW_ZERO);
+        run.scoreHistory.addChanges(clone, nodeRanking.nodes, before, colocation);
       }
     }
     if (clone.options.neverPromoted()) {

@@ -3,6 +3,7 @@ package dev.drover.scheduler.placement;
 import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.NodeCriterion;
 import dev.drover.model.fact.PlacementStrategy;
+import dev.drover.scheduler.placement.ScoreHistory.TieBreak;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -69,6 +70,28 @@ final class NodeRanking {
       }
     }
     return best;
+  }
+
+  /** Returns why a primitive got one of two nodes with equal scores. */
+  TieBreak findTieBreak(PlaceableResource resource, CandidateNode chosen, CandidateNode other) {
+    CandidateNode current = resource.currentNode();
+    // Against the ranking, an instance keeps its node, and colocated resources get one with room.
+    TieBreak againstRanking = chosen == current ? TieBreak.CURRENT_NODE : TieBreak.FREE_CAPACITY;
+    for (NodeCriterion criterion : criteria) {
+      int order = compare(criterion, chosen, other, current, preferredCurrentNode(resource));
+      if (order != 0) {
+        return order > 0
+            ? againstRanking
+            : switch (criterion) {
+              case CURRENT_NODE_IF_PREFERRED, CURRENT_NODE -> TieBreak.CURRENT_NODE;
+              case MORE_FREE_CAPACITY -> TieBreak.FREE_CAPACITY;
+              case FEWER_RESOURCES -> TieBreak.FEWER_RESOURCES;
+            };
+      }
+    }
+    return chosen.properties.name().compareTo(other.properties.name()) < 0
+        ? TieBreak.NAME
+        : againstRanking;
   }
 
   /**

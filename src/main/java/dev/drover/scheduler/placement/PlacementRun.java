@@ -127,7 +127,9 @@ final class PlacementRun {
         run.place(colocation.primary(), preferred, isFinal);
       }
       for (ResourceColocation colocation : ColocationLookup.asPrimary(clone)) {
+        int[] before = run.scoreHistory.copyScores(clone);
         run.colocationScores.addDependentScores(colocation, clone);
+        run.scoreHistory.addChanges(clone, run.nodeRanking.nodes, before, colocation);
       }
       run.scoreRecorder.record(AllocationScoreRecorder.CLONE, clone);
       clone.members = MergeSort.sort(clone.members, instancePlacer.createComparator(clone));

@@ -69,6 +69,7 @@ final class PlacementSetup {
                 resourceById(p.resource())
                     .promotedRoleScores
                     .merge(nodeById(p.node()), p.score().value(), ScoreArrays::add));
+    scoreHistory.promotions().addPreferences(input.promotedPreferences());
     input.colocations().forEach(colocation -> addColocation(colocation, true));
     input.impliedColocations().forEach(colocation -> addColocation(colocation, false));
     roots.forEach(PlacementSetup::colocateGroupMembers);

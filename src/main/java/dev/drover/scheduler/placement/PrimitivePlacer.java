@@ -116,6 +116,7 @@ final class PrimitivePlacer {
         && nodeRanking.isAvailable(preferredNode, resource.scores)) {
       chosen = preferredNode;
     }
+    run.scoreHistory.recordTieBreaks(resource, chosen, nodeRanking);
     NodeAssigner.assign(resource, chosen, false, isFinal, reasonIfNone(resource));
   }
 

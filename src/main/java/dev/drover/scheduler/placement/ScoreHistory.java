@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records how the score of each resource for each node came about. Only explanations need this, so
@@ -33,7 +34,16 @@ public final class ScoreHistory {
   /** A node has as many instances of a clone or bundle as it may have, or may have none. */
   public record InstanceLimit(String collective) {}
 
+  /** Lists what decides between two nodes with equal scores. */
+  public enum TieBreak {
+    CURRENT_NODE,
+    FREE_CAPACITY,
+    FEWER_RESOURCES,
+    NAME
+  }
+
   private static final class ResourceScores {
+    private final Map<String, TieBreak> tieBreaks = new HashMap<>();
     private List<ScoreChange> changes = new ArrayList<>();
     private final Map<String, Score> totals = new HashMap<>();
     private final Set<String> allowedNodes = new HashSet<>();
@@ -42,6 +52,7 @@ public final class ScoreHistory {
   private static final Runnable NOTHING_TO_UNDO = () -> {};
 
   private final boolean isEnabled;
+  private final PromotionHistory promotions;
   private final Map<String, ResourceScores> scoresByResource = new HashMap<>();
 
   private List<String> capacityNames = List.of();
@@ -53,6 +64,17 @@ public final class ScoreHistory {
    */
   public ScoreHistory(boolean isEnabled) {
     this.isEnabled = isEnabled;
+    this.promotions = new PromotionHistory(isEnabled);
+  }
+
+  public PromotionHistory promotions() {
+    return promotions;
+  }
+
+  /** Returns why a resource did not get a node that has the same score as its own. */
+  public Optional<TieBreak> tieBreak(String resource, String otherNode) {
+    ResourceScores scores = scoresByResource.get(resource);
+    return scores == null ? Optional.empty() : Optional.ofNullable(scores.tieBreaks.get(otherNode));
   }
 
   /** Returns the recorded changes of a resource's scores, in order. */
@@ -141,6 +163,21 @@ public final class ScoreHistory {
       }
       if (node.allowsScore(score)) {
         allowedNodes.add(node.properties.id());
+      }
+    }
+  }
+
+  /** Records why a node was chosen instead of others with the same score. */
+  void recordTieBreaks(
+      PlaceableResource resource, @Nullable CandidateNode chosen, NodeRanking ranking) {
+    if (!isEnabled || chosen == null) {
+      return;
+    }
+    for (CandidateNode other : ranking.nodes) {
+      if (other != chosen && resource.scores[other.index] == resource.scores[chosen.index]) {
+        scores(resource)
+            .tieBreaks
+            .put(other.properties.id(), ranking.findTieBreak(resource, chosen, other));
       }
     }
   }

@@ -186,9 +186,12 @@ final class FencingSimulator {
     if (failed.previousFailures() + 1 < maxAttempts) {
       world.timer().await(retry);
     } else {
+      String later = failed.previousFailures() < maxAttempts ? "" : "; further attempts fail too";
       world
           .log()
-          .addNote("gave up fencing " + failed.target() + " after " + maxAttempts + " attempts");
+          .addNote(
+              "gave up fencing %s after %d attempts%s"
+                  .formatted(failed.target(), maxAttempts, later));
     }
   }
 

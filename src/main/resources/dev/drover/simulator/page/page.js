@@ -174,7 +174,7 @@ function scoreSum(node) {
   const parts = (node.parts ?? []).map((part, index) => {
     const isSubtracted = index > 0 && part.score.startsWith('-');
     const sign = index === 0 ? ' = ' : isSubtracted ? ' − ' : ' + ';
-    return `${sign}${part.name} ${isSubtracted ? part.score.slice(1) : part.score}`;
+    return `${sign}${part.description} ${isSubtracted ? part.score.slice(1) : part.score}`;
   });
   const sum = (node.score === undefined ? '' : `; score ${node.score}${parts.join('')}`)
     + (node.promotionScore === undefined ? '' : `; promotion score ${node.promotionScore}`);
@@ -192,9 +192,12 @@ function causes(found) {
 
 function explain(explanation, nodeName) {
   const {changes, nodes, parts} = explanation;
-  const effect = nodes.length > 0 ? 'run' : 'run resources';
+  const {goal: effect, advice} = explanation;
   return [
     element('p', {class: 'sentence'}, explanation.sentence),
+    advice.length > 0 && element('h3', {}, 'What to do'),
+    advice.length > 0 && list(advice.map((step) => [
+      step.command === undefined ? step.text : `${step.text}: ${step.command}`])),
     changes.length > 0
       && element('h3', {}, `It would ${effect}${changes.length === 1 ? '' : ' in any of these cases'}`),
     changes.length > 0 && list(changes.map((change) => [

@@ -285,7 +285,8 @@ class DecisionExplanationTest {
         .resource("{primitive: power, agent: \"stonith:fence_xvm\"}")
         .then("fence-device-fails: power", "loses-power: n1")
         .assertWhy(
-            "web", "web does not run yet: n1 has to be fenced first, which has failed 2 times.");
+            "web",
+            "web does not run yet: n1 has to be fenced first, because peer is no longer part of the cluster, but 2 attempts with power have failed.");
   }
 
   @Test
@@ -297,7 +298,7 @@ class DecisionExplanationTest {
         .then("fence-device-fails: power", "loses-power: n1")
         .assertWhy(
             "web",
-            "web does not run: n1 has to be fenced, because peer is no longer part of the cluster, and n2 is in standby.");
+            "web does not run: n1 has to be fenced, because peer is no longer part of the cluster, but 2 attempts with power have failed, and n2 is in standby.");
   }
 
   @Test
@@ -391,7 +392,8 @@ class DecisionExplanationTest {
         new Story()
             .options("fencing-enabled: false, node-health-strategy: migrate-on-red")
             .then("reports: {node: n1, name: \"#health-disk\", value: red}", "standby: n2");
-    story.assertWhy("web", "web does not run: n1 is unhealthy, and n2 is in standby.");
+    story.assertWhy(
+        "web", "web does not run: n1 is unhealthy (#health-disk=red), and n2 is in standby.");
     story.assertWhy("n2", "n2 is in standby.");
   }
 
@@ -402,11 +404,14 @@ class DecisionExplanationTest {
             .web("options: {resource-stickiness: 100}")
             .constraint("{id: near, locate: web, on: n2, score: 50}");
     story.assertWhy(
-        "web", "web runs on n2: its score there is the highest, 150 compared with 0 on n1.");
+        "web",
+        "web runs on n2: its score there is the highest, 150 compared with 0 on n1, because of its `resource-stickiness` (+100 on n2) and the constraint `near` (+50 on n2).");
     NodeSuitability node = story.explain("web").nodes().get(1);
     assertEquals(null, node.obstacle());
     assertEquals(
-        List.of(new ScorePart("near", new Score(50)), new ScorePart("stickiness", new Score(100))),
+        List.of(
+            new ScorePart("near", "the constraint `near`", new Score(50)),
+            new ScorePart("stickiness", "its `resource-stickiness`", new Score(100))),
         node.parts());
     assertEquals(new Score(150), node.score());
   }
@@ -441,6 +446,6 @@ class DecisionExplanationTest {
         .then("fence-device-fails: power", "loses-power: n1")
         .assertWhy(
             "n1",
-            "n1 has to be fenced, because peer is no longer part of the cluster; that has failed 2 times.");
+            "n1 has to be fenced, because peer is no longer part of the cluster, but 2 attempts with power have failed.");
   }
 }

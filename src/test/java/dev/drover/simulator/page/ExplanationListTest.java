@@ -39,7 +39,14 @@ class ExplanationListTest {
                 decision.explanation().explain("peerservice").orElseThrow(), false),
             new ListedExplanation(
                 new SubjectExplanation(
-                    "VIP2", whole.sentence(), List.of(), whole.nodes(), List.of(), whole.parts()),
+                    "VIP2",
+                    whole.sentence(),
+                    whole.goal(),
+                    List.of(),
+                    whole.advice(),
+                    whole.nodes(),
+                    List.of(),
+                    whole.parts()),
                 true),
             new ListedExplanation(
                 decision.explanation().explainBriefly("pcmk1").orElseThrow(), true)),

@@ -1,0 +1,493 @@
+# Scenarios, each with the first sentence of `drover why` at its end.
+scenario: ping-is-lost-on-all-nodes
+# why web: web does not run: the constraint `needs-gateway` bans it from n1 and n2 (pingd=0, less than 1).
+cluster:
+  nodes: [n1, n2]
+  resources:
+    - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+  constraints:
+    - {id: needs-gateway, locate: web, where: {attribute: pingd, less-than: 1}, score: -INFINITY}
+steps:
+  - when: []
+  - when: [reports: {node: n1, name: pingd, value: 0}, reports: {node: n2, name: pingd, value: 0}]
+---
+scenario: no-failback-to-preferred-node
+# why web: web runs on n2: it moved there at 2026-01-01 00:00:06Z, after n1 was fenced at 2026-01-01 00:00:05Z, because peer is no longer part of the cluster; it stays, because its score there is the highest, 100 compared with 50 on n1, because of its `resource-stickiness` (+100 on n2), despite the constraint `home` (+50 on n1).
+# why n1: n1 runs pdu; n1 was fenced at 2026-01-01 00:00:05Z, because peer is no longer part of the cluster, and has returned.
+cluster:
+  nodes: [n1, n2]
+  resources:
+    - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, options: {resource-stickiness: 100}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+  constraints:
+    - {id: home, locate: web, on: n1, score: 50}
+steps:
+  - when: []
+  - when: [loses-power: n1]
+  - when: [comes-up: n1]
+---
+scenario: group-stickiness-adds-up
+# why site: ip runs on n1: its score there is the highest, 300 compared with 200 on n2, because of the `resource-stickiness` of fs and app (+200 on n1) and its `resource-stickiness` (+100 on n1), despite the constraint `prefer-n2` (+200 on n2).
+cluster:
+  nodes: [n1, n2]
+  resources:
+    - {group: site, options: {resource-stickiness: 100}, members: [{primitive: ip, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}, {primitive: fs, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}, {primitive: app, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}]}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+  - when: [add-constraint: {id: prefer-n2, locate: site, on: n2, score: 200}]
+---
+scenario: forgotten-ban-prevents-failover
+# why web: web does not run: n1 was fenced at 2026-01-01 00:00:05Z, because peer is no longer part of the cluster, and it is banned from n2 by a command.
+cluster:
+  nodes: [n1, n2]
+  resources:
+    - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+  constraints:
+    - {id: cli-ban-web-on-n2, locate: web, on: n2, score: -INFINITY}
+steps:
+  - when: []
+  - when: [loses-power: n1]
+---
+scenario: last-member-moves-the-group
+# why site: ip runs on n2: app, which must be on the same node, cannot run on n1: its monitor on n1 failed (not running; migration-threshold=1).
+cluster:
+  nodes: [n1, n2]
+  resources:
+    - {group: site, members: [{primitive: ip, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}, {primitive: app, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, options: {migration-threshold: 1}}]}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+  - when: [dies: app]
+  - when: [time-passes: 15s]
+---
+scenario: threshold-with-three-nodes
+# why web: web runs on n2: its monitor on n1 failed (not running; migration-threshold=1), and among the other nodes its score on n2 is the highest, 100 compared with 0 on n3, because of its `resource-stickiness` (+100 on n2).
+cluster:
+  nodes: [n1, n2, n3]
+  resources:
+    - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, options: {migration-threshold: 1, resource-stickiness: 100}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+  - when: [fails: {resource: web, operation: monitor, on: n1, code: 7}]
+---
+scenario: stop-fails-without-fencing
+# why web: web has failed on n1: its stop on n1 failed (error occurred), and it is blocked, because fencing is disabled (fencing-enabled=false).
+cluster:
+  options: {fencing-enabled: false}
+  nodes: [n1, n2]
+  resources:
+    - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
+steps:
+  - when: []
+  - when: [fails: {resource: web, operation: stop, on: n1, times: always}, standby: n1]
+---
+scenario: disk-is-full
+# why web: web runs on n2: n1 is unhealthy (#health-disk=red).
+cluster:
+  options: {node-health-strategy: migrate-on-red}
+  nodes: [n1, n2]
+  resources:
+    - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+  - when: [reports: {node: n1, name: "#health-disk", value: red}]
+---
+scenario: node-is-lost-in-maintenance-mode
+# why web: web does not run: it may still run on n1, which is lost and is not fenced: the cluster is in maintenance (maintenance-mode=true).
+# why n1: n1 has to be fenced, because peer is no longer part of the cluster, but is not fenced: the cluster is in maintenance (maintenance-mode=true).
+cluster:
+  nodes: [n1, n2]
+  resources:
+    - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+  - when: [enters-maintenance: cluster]
+  - when: [loses-power: n1]
+---
+scenario: failure-puts-node-into-standby
+# why n1: n1 is in standby, because the monitor of web failed there (error occurred; on-fail=standby).
+# why web: web runs on n2: n1 is in standby, because the monitor of web failed there (error occurred; on-fail=standby).
+cluster:
+  nodes: [n1, n2]
+  resources:
+    - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: {interval: 10s, on-fail: standby}}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+  - when: [fails: {resource: web, operation: monitor, on: n1, code: 1}]
+---
+scenario: clone-fails-on-one-node
+# why locks: locks runs on n1 and n3, but not on n2: its start on n2 failed (not installed).
+cluster:
+  nodes: [n1, n2, n3]
+  resources:
+    - {clone: locks, of: {primitive: dlm, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+  - when: [fails: {resource: dlm, operation: start, on: n2, code: 5, times: always}, fails: {resource: dlm, operation: monitor, on: n2, code: 7}]
+---
+scenario: mount-of-group-is-disabled
+# why app: app does not run: nfs, which must start first, does not run: it is disabled (target-role=Stopped).
+cluster:
+  nodes: [n1, n2]
+  resources:
+    - {group: site, members: [{primitive: ip, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}, {primitive: app, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}]}
+    - {primitive: nfs, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, options: {target-role: Stopped}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+  constraints:
+    - {order: [nfs, ip]}
+steps:
+  - when: []
+---
+scenario: too-few-instances
+# why proxy: proxy does not run: galera must start first with at least 3 instances, but has 2 (clone-min=3).
+cluster:
+  nodes: [n1, n2, n3]
+  resources:
+    - {clone: galera, options: {clone-min: 3}, of: {primitive: sql, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}}
+    - {primitive: proxy, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+  constraints:
+    - {order: [galera, proxy]}
+steps:
+  - when: []
+  - when: [standby: n3]
+---
+scenario: promotion-fails
+# why db: pg does not run: n1 is in standby, and its promote on n2 failed (error occurred; migration-threshold=1).
+cluster:
+  nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
+  resources:
+    - {clone: db, options: {promotable: true}, of: {primitive: pg, agent: "ocf:pacemaker:Stateful", operations: [{operation: monitor, interval: 9s, role: Promoted}]}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+  - when: [fails: {resource: pg, operation: promote, on: n2, code: 1, times: always}, resource-options: {resource: db, values: {migration-threshold: 1}}, standby: n1]
+---
+scenario: fencing-device-was-disabled
+# why web: web does not run yet: no fencing device can fence n1 (pdu is disabled by target-role=Stopped), which has to be fenced first, because peer is no longer part of the cluster, and 2 attempts have failed.
+cluster:
+  options: {fencing-max-attempts: 2}
+  nodes: [n1, n2]
+  resources:
+    - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
+    - {primitive: pdu, agent: "stonith:fence_xvm", options: {target-role: Stopped}}
+steps:
+  - when: []
+  - when: [loses-power: n1]
+---
+scenario: promoted-by-agent-score
+# why db: db is promoted on n1: its promotion score there is the highest, 20 compared with 10 on n2, because of the agent's `master-pg` (+20 on n1; +10 on n2).
+# why vip: vip runs on n1: the promoted instance of db, which must be on the same node, is there, because its promotion score there is the highest, 20 compared with 10 on n2, because of the agent's `master-pg` (+20 on n1; +10 on n2).
+# why pg:1: pg:1 runs unpromoted on n2: the promoted role goes to n1 (promoted-max=1).
+cluster:
+  nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
+  resources:
+    - {clone: db, options: {promotable: true}, of: {primitive: pg, agent: "ocf:pacemaker:Stateful", operations: [{operation: monitor, interval: 9s, role: Promoted}]}}
+    - {primitive: vip, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+  constraints:
+    - {colocate: vip, with: db, with-role: Promoted, score: INFINITY}
+    - {order: [promote db, start vip]}
+steps:
+  - when: []
+---
+scenario: promoted-by-constraint
+# why db: db is promoted on n2: its promotion score there is the highest, 60 compared with 20 on n1, because of the constraint `main-site` (+50 on n2), despite the agent's `master-pg` (+10 on n2; +20 on n1).
+cluster:
+  nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
+  resources:
+    - {clone: db, options: {promotable: true}, of: {primitive: pg, agent: "ocf:pacemaker:Stateful", operations: [{operation: monitor, interval: 9s, role: Promoted}]}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+  constraints:
+    - {id: main-site, locate: db, role: Promoted, on: n2, score: 50}
+steps:
+  - when: []
+---
+scenario: promoted-by-stickiness-of-dependent
+# why db: db is promoted on n1: its promotion score there is the highest, 220 compared with 30 on n2, because of the `resource-stickiness` of vip (+200 on n1), despite the agent's `master-pg` (+20 on n1; +30 on n2).
+cluster:
+  nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
+  resources:
+    - {clone: db, options: {promotable: true}, of: {primitive: pg, agent: "ocf:pacemaker:Stateful", operations: [{operation: monitor, interval: 9s, role: Promoted}]}}
+    - {primitive: vip, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, options: {resource-stickiness: 100}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+  constraints:
+    - {colocate: vip, with: db, with-role: Promoted, score: INFINITY}
+    - {order: [promote db, start vip]}
+steps:
+  - when: []
+  - when: [node-attributes: {node: n2, values: {master-pg: 30}}]
+---
+scenario: promoted-by-colocation
+# why db: db is promoted on n2: its promotion score there is the highest, 60 compared with 20 on n1, because of the colocation `near-app` with app (+50 on n2), despite the agent's `master-pg` (+10 on n2; +20 on n1).
+cluster:
+  nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
+  resources:
+    - {clone: db, options: {promotable: true}, of: {primitive: pg, agent: "ocf:pacemaker:Stateful", operations: [{operation: monitor, interval: 9s, role: Promoted}]}}
+    - {primitive: app, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+  constraints:
+    - {id: near-app, colocate: db, role: Promoted, with: app, score: 50}
+    - {locate: app, on: n2, score: 500}
+steps:
+  - when: []
+---
+scenario: promoted-role-stays-after-standby
+# why db: db is promoted on n2: it moved there at 2026-01-01 00:00:07Z, after n1 was put into standby; it stays, because n1 has the same promotion score of 10, and n2 has the promoted role already.
+cluster:
+  nodes: {n1: {attributes: {master-pg: 10}}, n2: {attributes: {master-pg: 10}}}
+  resources:
+    - {clone: db, options: {promotable: true}, of: {primitive: pg, agent: "ocf:pacemaker:Stateful", operations: [{operation: monitor, interval: 9s, role: Promoted}]}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+  - when: [standby: n1]
+  - when: [unstandby: n1]
+---
+scenario: no-promotion-score
+# why db: db is not promoted: no node has a promotion score, because its agent has not set `master-pg` on n1 and n2.
+# why vip: vip does not run: it needs db, which is not promoted: no node has a promotion score, because its agent has not set `master-pg` on n1 and n2.
+cluster:
+  nodes: [n1, n2]
+  resources:
+    - {clone: db, options: {promotable: true}, of: {primitive: pg, agent: "ocf:pacemaker:Stateful", operations: [{operation: monitor, interval: 9s, role: Promoted}]}}
+    - {primitive: vip, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+  constraints:
+    - {colocate: vip, with: db, with-role: Promoted, score: INFINITY}
+    - {order: [promote db, start vip]}
+steps:
+  - when: []
+---
+scenario: negative-promotion-score
+# why db: db is not promoted: its agent has set a negative promotion score on n1 (master-pg=-INFINITY), and its agent has set no promotion score on n2 (`master-pg`).
+cluster:
+  nodes: {n1: {attributes: {master-pg: -INFINITY}}, n2: }
+  resources:
+    - {clone: db, options: {promotable: true}, of: {primitive: pg, agent: "ocf:pacemaker:Stateful", operations: [{operation: monitor, interval: 9s, role: Promoted}]}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+---
+scenario: replica-is-too-far-behind
+# why db: db is not promoted: the constraint `stale` bans its promotion on n2 (lag=90, more than 5), and n1 was fenced at 2026-01-01 00:00:07Z, because peer is no longer part of the cluster.
+# why vip: vip does not run: it needs db, which is not promoted: the constraint `stale` bans its promotion on n2 (lag=90, more than 5), and n1 was fenced at 2026-01-01 00:00:07Z, because peer is no longer part of the cluster.
+cluster:
+  nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
+  resources:
+    - {clone: db, options: {promotable: true}, of: {primitive: pg, agent: "ocf:pacemaker:Stateful", operations: [{operation: monitor, interval: 9s, role: Promoted}]}}
+    - {primitive: vip, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+  constraints:
+    - {colocate: vip, with: db, with-role: Promoted, score: INFINITY}
+    - {order: [promote db, start vip]}
+    - {id: stale, locate: db, role: Promoted, where: {attribute: lag, more-than: 5}, score: -INFINITY}
+steps:
+  - when: []
+  - when: [reports: {node: n2, name: lag, value: 90}]
+  - when: [loses-power: n1]
+---
+scenario: promotion-is-disabled
+# why db: db is not promoted: its promotion is disabled (target-role=Unpromoted).
+cluster:
+  nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
+  resources:
+    - {clone: db, options: {promotable: true, target-role: Unpromoted}, of: {primitive: pg, agent: "ocf:pacemaker:Stateful", operations: [{operation: monitor, interval: 9s, role: Promoted}]}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+---
+scenario: promoted-max-is-zero
+# why db: db is not promoted: no instance may be promoted (promoted-max=0).
+cluster:
+  nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
+  resources:
+    - {clone: db, options: {promotable: true, promoted-max: 0}, of: {primitive: pg, agent: "ocf:pacemaker:Stateful", operations: [{operation: monitor, interval: 9s, role: Promoted}]}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+---
+scenario: promotion-lacks-ticket
+# why db: db is not promoted: the ticket `site-a` is not granted.
+cluster:
+  nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
+  resources:
+    - {clone: db, options: {promotable: true}, of: {primitive: pg, agent: "ocf:pacemaker:Stateful", operations: [{operation: monitor, interval: 9s, role: Promoted}]}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+  constraints:
+    - {ticket: site-a, resource: db, role: Promoted, loss-policy: demote}
+steps:
+  - when: []
+---
+scenario: promotion-lacks-quorum
+# why db: db is not promoted: the cluster has no quorum (no-quorum-policy=demote).
+cluster:
+  options: {no-quorum-policy: demote}
+  nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
+  resources:
+    - {clone: db, options: {promotable: true}, of: {primitive: pg, agent: "ocf:pacemaker:Stateful", operations: [{operation: monitor, interval: 9s, role: Promoted}]}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+  - when: [quorum: lost]
+---
+scenario: promotion-waits-for-order
+# why db: db is not promoted: san, which must start first, does not run: it is disabled (target-role=Stopped).
+cluster:
+  nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
+  resources:
+    - {clone: db, options: {promotable: true}, of: {primitive: pg, agent: "ocf:pacemaker:Stateful", operations: [{operation: monitor, interval: 9s, role: Promoted}]}}
+    - {primitive: san, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, options: {target-role: Stopped}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+  constraints:
+    - {order: [start san, promote db]}
+steps:
+  - when: []
+---
+scenario: promotion-follows-other-clone
+# why db: db is not promoted: it needs disk, which is not promoted: no node has a promotion score, because its agent has not set `master-drbd` on n1 and n2.
+cluster:
+  nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
+  resources:
+    - {clone: db, options: {promotable: true}, of: {primitive: pg, agent: "ocf:pacemaker:Stateful", operations: [{operation: monitor, interval: 9s, role: Promoted}]}}
+    - {clone: disk, options: {promotable: true}, of: {primitive: drbd, agent: "ocf:pacemaker:Stateful", operations: [{operation: monitor, interval: 9s, role: Promoted}]}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+  constraints:
+    - {colocate: db, role: Promoted, with: disk, with-role: Promoted, score: INFINITY}
+steps:
+  - when: []
+---
+scenario: promotion-waits-for-fencing
+# why db: db is not promoted yet: n1 has to be fenced first, because peer is no longer part of the cluster, but 2 attempts with pdu have failed.
+# why vip: vip does not run yet: n1 has to be fenced first, because peer is no longer part of the cluster, but 2 attempts with pdu have failed.
+cluster:
+  options: {fencing-max-attempts: 2}
+  nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
+  resources:
+    - {clone: db, options: {promotable: true}, of: {primitive: pg, agent: "ocf:pacemaker:Stateful", operations: [{operation: monitor, interval: 9s, role: Promoted}]}}
+    - {primitive: vip, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+  constraints:
+    - {colocate: vip, with: db, with-role: Promoted, score: INFINITY}
+    - {order: [promote db, start vip]}
+steps:
+  - when: []
+  - when: [fence-device-fails: pdu, loses-power: n1]
+---
+scenario: third-node-has-history-of-clone
+# why db: db is promoted on n1: its promotion score there is the highest, 20 compared with 10 on n2, because of the agent's `master-pg` (+20 on n1; +10 on n2).
+cluster:
+  nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}, n3: }
+  resources:
+    - {clone: db, options: {promotable: true, clone-max: 2}, of: {primitive: pg, agent: "ocf:pacemaker:Stateful", operations: [{operation: monitor, interval: 9s, role: Promoted}]}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+  constraints:
+    - {id: only-votes, locate: db, on: n3, score: -INFINITY}
+steps:
+  - when: []
+  - when: [fails: {resource: pg, operation: probe, on: n3, code: 2, times: always}, cleaned-up: everything]
+---
+scenario: slow-stop-fences-node
+# why web: web runs on n2: n1 was fenced at 2026-01-01 00:00:25Z, because web failed there (stop of web: timed out).
+# why n1: n1 was fenced at 2026-01-01 00:00:25Z, because web failed there (stop of web: timed out).
+cluster:
+  nodes: [n1, n2]
+  resources:
+    - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+  - when: [hangs: {resource: web, operation: stop, on: n1}, fails: {resource: web, operation: monitor, on: n1}]
+---
+scenario: move-waits-for-fencing
+# why web: web waits for the fencing of n1 before it moves to n2: n1 has to be fenced, because the stop of web failed there (error occurred), but 2 attempts with pdu have failed.
+# why n1: n1 has to be fenced, because the stop of web failed there (error occurred), but 2 attempts with pdu have failed.
+cluster:
+  options: {fencing-max-attempts: 2}
+  nodes: [n1, n2]
+  resources:
+    - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+  - when: [fence-device-fails: pdu, fails: {resource: web, operation: stop, on: n1, times: always}, fails: {resource: web, operation: monitor, on: n1}]
+---
+scenario: device-lists-other-names
+# why web: web does not run yet: no fencing device can fence n1 (`pcmk_host_list` of pdu lists only host1 and host2), which has to be fenced first, because peer is no longer part of the cluster, and 2 attempts have failed.
+cluster:
+  options: {fencing-max-attempts: 2}
+  nodes: [n1, n2]
+  resources:
+    - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
+    - {primitive: pdu, agent: "stonith:fence_xvm", parameters: {pcmk_host_list: "host1 host2"}}
+steps:
+  - when: []
+  - when: [loses-power: n1]
+---
+scenario: fencing-is-disabled
+# why web: web runs on n2: n1 was lost and not fenced, because fencing is disabled (fencing-enabled=false).
+# why n1: n1 was lost and not fenced, because fencing is disabled (fencing-enabled=false).
+cluster:
+  options: {fencing-enabled: false}
+  nodes: [n1, n2]
+  resources:
+    - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
+steps:
+  - when: []
+  - when: [loses-power: n1]
+---
+scenario: fencing-lacks-quorum
+# why web: web does not run: it may still run on n1, which is lost and is not fenced: the cluster has no quorum (no-quorum-policy=stop).
+# why n1: n1 has to be fenced, because peer is no longer part of the cluster, but is not fenced: the cluster has no quorum (no-quorum-policy=stop).
+cluster:
+  nodes: [n1, n2, n3]
+  resources:
+    - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+  - when: [loses-power: n1, quorum: lost]
+---
+scenario: shut-down-after-earlier-fencing
+# why n1: n1 is offline: it was shut down or fenced.
+cluster:
+  nodes: [n1, n2, n3]
+  resources:
+    - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+  - when: [loses-power: n1]
+  - when: [comes-up: n1]
+  - when: [shuts-down: n1]
+---
+scenario: moved-by-command
+# why web: web runs on n2: its score there is the highest, INFINITY compared with 0 on n1, because of a move by a command (+INFINITY on n2).
+cluster:
+  nodes: [n1, n2]
+  resources:
+    - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}, options: {resource-stickiness: 100}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+  - when: [add-constraint: {id: cli-prefer-web, locate: web, on: n2, score: INFINITY}]
+---
+scenario: equal-scores
+# why web: web runs on n1: n2 has the same score of 0, and it runs on n1 already.
+# why app: app runs on n2: n1 has the same score of 0, and fewer resources were placed on n2 (placement-strategy=default).
+cluster:
+  nodes: [n1, n2]
+  resources:
+    - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
+    - {primitive: app, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
