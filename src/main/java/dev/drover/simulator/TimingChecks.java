@@ -1,7 +1,7 @@
 package dev.drover.simulator;
 
-import dev.drover.format.DurationFormat;
 import dev.drover.simulator.cluster.PerformedAction;
+import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Expectation.ActionDoneInTime;
 import dev.drover.simulator.scenario.Expectation.ActionNotDoneWithin;
 import dev.drover.simulator.scenario.Expectation.ActionPattern;
@@ -85,7 +85,7 @@ final class TimingChecks {
     return PerformedActionLog.describe(action)
         + " began "
         + delayOf(action, after)
-            .map(delay -> DurationFormat.format(delay) + " after " + origin)
+            .map(delay -> Expectation.describe(delay) + " after " + origin)
             .orElse("before " + origin + " had succeeded");
   }
 }

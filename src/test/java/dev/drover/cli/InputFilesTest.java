@@ -182,7 +182,7 @@ class InputFilesTest {
 
   @Test
   void namesTheCommandThatRunsFeatures() throws IOException {
-    Path file = write("web.feature", bytes("Feature: web\n  Scenario: x\n"));
+    Path file = write("web.txt", bytes("Feature: web\n  Scenario: x\n"));
     assertEquals(65, simulate(file.toString()));
     assertTrue(err.toString().contains("hint: use `drover test` to run it"), err::toString);
   }

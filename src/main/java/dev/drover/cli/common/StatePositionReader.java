@@ -43,8 +43,8 @@ public final class StatePositionReader {
   public static StatePositionFinder read(Path path, SimulationInput input)
       throws IOException, InputException {
     if (FeatureReader.isFeature(path) && input instanceof SimulationInput.ScenarioInput feature) {
-      Path clusterFile = feature.scenario().origin().clusterFile();
-      return clusterFile == null ? StatePositionFinder.NONE : read(clusterFile);
+      String clusterFile = feature.scenario().origin().clusterFile();
+      return clusterFile == null ? StatePositionFinder.NONE : read(Path.of(clusterFile));
     }
     return read(path);
   }

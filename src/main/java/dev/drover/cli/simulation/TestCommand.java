@@ -10,6 +10,7 @@ import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.reader.FeatureSentences;
 import dev.drover.simulator.reader.FeatureSentences.Sentence;
 import dev.drover.simulator.reader.FeatureSentences.SentenceKind;
+import dev.drover.simulator.reader.TagFilter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -98,8 +99,7 @@ public final class TestCommand implements Callable<Integer> {
     PrintWriter err = spec.commandLine().getErr();
     ScenarioSelection selection = new ScenarioSelection();
     List<Path> tests = paths.isEmpty() ? shippedTests() : selection.takeLines(paths);
-    List<TagFilter> filters =
-        tags.stream().map(text -> TagFilter.parse(text, spec.commandLine())).toList();
+    List<TagFilter> filters = tags.stream().map(this::parseTags).toList();
     TestSuite suite =
         new TestSuite(
             new TestSuite.Options(tests, selection, filters, explain, junitFile), out, err);
@@ -135,6 +135,16 @@ public final class TestCommand implements Callable<Integer> {
         && TestFiles.existBelow(rulesFolder)) {
       paths = List.of(rulesFolder);
     }
+  }
+
+  private TagFilter parseTags(String text) {
+    String expected = "a tag expression such as `@fencing and not (@slow or @draft)`";
+    return TagFilter.parse(text)
+        .orElseThrow(
+            () ->
+                new ParameterException(
+                    spec.commandLine(),
+                    "found `" + text + "` after `--tags`, expected " + expected));
   }
 
   private static List<Path> shippedTests() {

@@ -10,6 +10,7 @@ import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.reader.FeatureReader;
+import dev.drover.simulator.reader.TagFilter;
 import dev.drover.simulator.report.JUnitReport;
 import dev.drover.simulator.report.TestReport;
 import dev.drover.simulator.report.TestResult;
@@ -176,7 +177,9 @@ final class TestSuite {
           withOthers(
               path,
               scenarios.stream()
-                  .flatMap(scenario -> Stream.ofNullable(scenario.origin().clusterFile()))),
+                  .flatMap(
+                      scenario ->
+                          Stream.ofNullable(scenario.origin().clusterFile()).map(Path::of))),
           null);
     } catch (InputException invalid) {
       // A cluster file that is missing will probably be created next to the test.

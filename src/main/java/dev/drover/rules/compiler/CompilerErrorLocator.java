@@ -37,6 +37,9 @@ final class CompilerErrorLocator {
   private static final Pattern REPEATED_IMPORT_ERRORS =
       Pattern.compile("Only a type can be imported\\.|The import [\\w.]+ cannot be resolved");
 
+  private static final Pattern UNRESOLVED_TYPE =
+      Pattern.compile("(\\w+) cannot be resolved to a type");
+
   private final RuleFolder folder;
   private final RuleCatalogue catalogue;
   private final FactVocabulary vocabulary;
@@ -106,10 +109,22 @@ final class CompilerErrorLocator {
   }
 
   /** Splits the message about a conclusion, which has a line for each error. */
-  private static Stream<String> splitMessage(KnowledgeBuilderResult error) {
+  private Stream<String> splitMessage(KnowledgeBuilderResult error) {
     return error instanceof RuleBuildError
-        ? error.getMessage().lines().filter(line -> !REPEATED_IMPORT_ERRORS.matcher(line).find())
+        ? error
+            .getMessage()
+            .lines()
+            .filter(
+                line -> !REPEATED_IMPORT_ERRORS.matcher(line).find() && !missesDeclaredFact(line))
         : Stream.of(error.getMessage());
+  }
+
+  /** The older compiler does not find declared facts in conclusions, although they are correct. */
+  private boolean missesDeclaredFact(String message) {
+    return UNRESOLVED_TYPE
+        .matcher(message)
+        .results()
+        .anyMatch(type -> vocabulary.isDeclared(type.group(1)));
   }
 
   private RankedProblem toRankedProblem(KnowledgeBuilderResult error, String message) {

@@ -85,6 +85,11 @@ final class FactVocabulary {
     return classes.keySet();
   }
 
+  /** Returns whether a rule file declares a fact of this name. */
+  boolean isDeclared(String type) {
+    return (RuleCompiler.DRL_PACKAGE + "." + type).equals(classes.get(type));
+  }
+
   /** Returns the line that imports a type; empty if there is no such type. */
   Optional<String> importLine(String type) {
     return Optional.ofNullable(classes.get(type))

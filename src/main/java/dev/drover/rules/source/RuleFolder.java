@@ -271,10 +271,5 @@ public record RuleFolder(Path path, List<RuleFile> files) {
     public RuleFile withEditedRules(Function<RuleDescription, String> edit) {
       return new RuleFile(stage, name, displayPath, RuleCatalogue.editRules(this, edit));
     }
-
-    /** Computes a hash of the name and the text. */
-    public String hash() {
-      return RuleFolder.hash("", List.of(this));
-    }
   }
 }

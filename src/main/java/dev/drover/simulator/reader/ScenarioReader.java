@@ -170,7 +170,7 @@ public final class ScenarioReader {
                 node.position().line(),
                 readTags(mapReader),
                 mapReader.node("cluster") instanceof YamlNode.Scalar file
-                    ? folder.resolve(file.value())
+                    ? folder.resolve(file.value()).toString()
                     : null));
     problemCollector.throwIfAny();
     return scenario;

@@ -1,6 +1,5 @@
 package dev.drover.simulator.scenario;
 
-import dev.drover.format.DurationFormat;
 import dev.drover.model.Role;
 import java.time.Duration;
 import java.util.List;
@@ -135,9 +134,9 @@ public sealed interface Expectation {
     public String description() {
       return "the cluster does "
           + action.description()
-          + (atLeast == null ? "" : " at least " + DurationFormat.format(atLeast))
+          + (atLeast == null ? "" : " at least " + describe(atLeast))
           + (atLeast == null || within == null ? "" : " and")
-          + (within == null ? "" : " within " + DurationFormat.format(within))
+          + (within == null ? "" : " within " + describe(within))
           + describeOrigin(after);
     }
   }
@@ -155,9 +154,14 @@ public sealed interface Expectation {
       return "the cluster does not "
           + action.description()
           + " within "
-          + DurationFormat.format(within)
+          + describe(within)
           + describeOrigin(after);
     }
+  }
+
+  /** Describes a time as scenario files write it. */
+  static String describe(Duration time) {
+    return time.toMillisPart() == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
   }
 
   private static String describeOrigin(@Nullable ActionPattern after) {

@@ -3,7 +3,6 @@ package dev.drover.simulator.scenario;
 import dev.drover.model.NodeKind;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -70,9 +69,9 @@ public record Scenario(
    * @param exampleLine the line of its row in the examples of an outline; otherwise the same as
    *     {@code line}
    * @param tags each with its {@code @}
-   * @param clusterFile null if the scenario contains its cluster
+   * @param clusterFile the path of its cluster file; null if the scenario contains its cluster
    */
-  public record Origin(int line, int exampleLine, List<String> tags, @Nullable Path clusterFile) {
+  public record Origin(int line, int exampleLine, List<String> tags, @Nullable String clusterFile) {
     /** Ignores the path, so that a copy of a scenario in another directory equals the original. */
     @Override
     public boolean equals(@Nullable Object other) {

@@ -102,4 +102,15 @@ class DeclaredFactsTest {
   void rejectsInvalidDeclaration(String declaration, String message) {
     assertEquals("1-a/a.drl:" + message, compile(declaration.replace(';', '\n') + "\n"));
   }
+
+  @Test
+  void mistakeInARuleThatConcludesADeclaredFactIsNotBlamedOnThatFact() {
+    String rules =
+        "declare Place\n  node : String\nend\n"
+            + RuleFolderWriter.ruleText(
+                "A node is a place", "  Usable($n : nme)", "  insertLogical(new Place($n));");
+    assertEquals(
+        "1-a/a.drl:7:15: found `nme`, expected a field or method of `Usable` in rule `A node is a place`",
+        compile(rules).lines().findFirst().orElseThrow());
+  }
 }
