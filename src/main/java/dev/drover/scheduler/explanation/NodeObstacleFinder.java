@@ -19,7 +19,6 @@ import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
-import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.scheduler.explanation.LocationWording.AppliedLocation;
 import dev.drover.scheduler.placement.ScoreHistory.CapacityShortage;
@@ -102,7 +101,10 @@ final class NodeObstacleFinder {
     }
     return context
         .reportOf(node)
-        .filter(NodeState::wasLost)
+        .filter(
+            report ->
+                report.wasLost()
+                    && (node.maintenance() || new FencingExplainer(context).isDisabled()))
         .map(
             lost ->
                 "%s was lost and not fenced, because %s"

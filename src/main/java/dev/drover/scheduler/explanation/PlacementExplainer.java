@@ -47,6 +47,9 @@ final class PlacementExplainer {
       return stay.get();
     }
     NodeAssessment node = context.decision.assessment().findNode(nodeName).orElseThrow();
+    if (node.container() != null && context.outermost(primitive).bundle() != null) {
+      return Reason.of("it belongs to the container " + node.container());
+    }
     NodeScore score = scores.placementScore(primitive, node);
     Map<String, Reason> obstacles = new LinkedHashMap<>();
     Map<String, Reason> decisiveObstacles = new LinkedHashMap<>();

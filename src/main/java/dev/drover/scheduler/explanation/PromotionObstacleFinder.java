@@ -38,7 +38,27 @@ final class PromotionObstacleFinder {
     ResourceAssessment instance = context.resource(candidate.instance()).orElseThrow();
     return instance.primitives().allMatch(each -> context.isPromotedNext(each.id()))
         ? Optional.empty()
-        : findRule(instance).or(() -> findByScore(clone, instance, candidate));
+        : findRule(instance)
+            .or(() -> findStoppedMember(instance, candidate))
+            .or(() -> findByScore(clone, instance, candidate));
+  }
+
+  /** A cloned group is promoted only where all its members run. */
+  private Optional<Reason> findStoppedMember(ResourceAssessment instance, Candidate candidate) {
+    NodeAssessment node = context.node(candidate.node()).orElseThrow();
+    return instance
+        .primitives()
+        .filter(member -> context.placedNode(member.id()).isEmpty())
+        .flatMap(
+            member ->
+                nodeObstacles.find(member.id(), node).stream()
+                    .map(
+                        reason ->
+                            Reason.from(
+                                "%s cannot run on %s, because %s"
+                                    .formatted(member.baseName(), node.name(), reason.text()),
+                                reason)))
+        .findFirst();
   }
 
   /** Returns why no instance of a clone runs on a node; empty if one could. */
