@@ -46,7 +46,9 @@ final class MemoryRecorder {
       NodeState node = nodes.get(i);
       memory = memory.withReturnOf(node, now.toEpochMilli());
       boolean isRecorded =
-          i < recordedNodes.size() && recordedNodes.get(i).attributes().equals(node.attributes());
+          i < recordedNodes.size()
+              && recordedNodes.get(i).attributes().equals(node.attributes())
+              && recordedNodes.get(i).wasLost() == node.wasLost();
       if (!isRecorded) {
         memory = memory.withAttributesOf(node, now.toEpochMilli());
       }
@@ -138,13 +140,13 @@ final class MemoryRecorder {
   boolean recordDecision(ExecutableDecision decision, Instant now) {
     ClusterState state = current.state();
     LocationUpdate update = new LocationUpdate(state, decision, now.toEpochMilli());
+    ClusterAssessment assessment = decision.decision().assessment();
     set(
         update
             .apply()
-            .retainNodes(
-                decision.decision().assessment().nodes().stream()
-                    .map(NodeAssessment::name)
-                    .collect(Collectors.toSet())));
+            .retain(
+                assessment.nodes().stream().map(NodeAssessment::name).collect(Collectors.toSet()),
+                resource -> assessment.resourcesNamed(resource).anyMatch(each -> !each.removed())));
     return update.hasNewLocation();
   }
 

@@ -28,21 +28,26 @@ final class MoveCauseFinder {
   /** The outermost resources that share a cause of leaving, by the node that they leave. */
   private final Map<String, Map<String, MoveCause>> causesByNode = new HashMap<>();
 
+  private final Map<String, NodeAssessment> nodes = new HashMap<>();
+  private final Set<String> lostNodes = new HashSet<>();
+
   MoveCauseFinder(ClusterState state, ExecutableDecision decision) {
+    for (NodeAssessment node : decision.decision().assessment().nodes()) {
+      nodes.put(node.name(), node);
+      if (!node.online() && node.uncleanReason() != null) {
+        lostNodes.add(node.name());
+      }
+    }
+    state.status().nodes().stream()
+        .filter(NodeState::wasLost)
+        .forEach(node -> lostNodes.add(node.name()));
     this.state = state;
     this.decision = decision;
   }
 
   /** Whether a node stopped answering, and was not fenced yet. */
   boolean isLost(String name) {
-    NodeState report = NodeStateUpdates.findNode(state, name);
-    return (report != null && report.wasLost())
-        || decision
-            .decision()
-            .assessment()
-            .findNode(name)
-            .filter(node -> !node.online() && node.uncleanReason() != null)
-            .isPresent();
+    return lostNodes.contains(name);
   }
 
   /**
@@ -52,7 +57,7 @@ final class MoveCauseFinder {
    * @param isThere whether it still has its role there
    */
   MoveCause find(ResourceAssessment outermost, ClusterMemory.Location location, boolean isThere) {
-    NodeAssessment node = decision.decision().assessment().findNode(location.node()).orElse(null);
+    NodeAssessment node = nodes.get(location.node());
     if (node == null) {
       return MoveCause.OPERATOR;
     }

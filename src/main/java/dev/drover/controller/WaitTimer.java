@@ -2,6 +2,7 @@ package dev.drover.controller;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +36,8 @@ final class WaitTimer {
         || (scheduled != null && scheduled.isAfter(now) && !time.isBefore(scheduled))) {
       return;
     }
-    Duration left = Duration.between(now, time);
+    // Timers round down to milliseconds, and would run before the time again and again.
+    Duration left = Duration.between(now.truncatedTo(ChronoUnit.MILLIS), time);
     Duration delay = left.compareTo(MAX_DELAY) < 0 ? left : MAX_DELAY;
     long task = ++latestTask;
     scheduled = time;

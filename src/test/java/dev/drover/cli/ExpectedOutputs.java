@@ -59,6 +59,7 @@ final class ExpectedOutputs {
       resource providers: heartbeat
       resource refresh: cleaned up
       resource restart: web runs on
+      resource skip-wait: web has no wait to skip
       resource standards: ocf
       rules: rules in
       rules check: no problems

@@ -15,6 +15,7 @@ import picocli.CommandLine.Command;
       LocationCommands.ClearCommand.class,
       CleanupCommands.FailureCleanupCommand.class,
       CleanupCommands.RefreshCommand.class,
+      SkipWaitCommand.class,
       FailCountCommand.class,
       GroupCommand.class,
       OperationCommand.class,

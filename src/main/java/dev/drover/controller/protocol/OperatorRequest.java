@@ -377,6 +377,20 @@ public sealed interface OperatorRequest {
     }
   }
 
+  /** Ends the present waits that rules have concluded for a resource. */
+  record SkipWaits(String resource) implements OperatorRequest {
+    public static final String VERB = "skip-wait";
+
+    @Override
+    public Encoded encode() {
+      return new Encoded(VERB, NONE.with("resource", resource));
+    }
+
+    public static SkipWaits read(CommandArguments arguments) {
+      return new SkipWaits(arguments.require("resource"));
+    }
+  }
+
   /**
    * Confirms that a node is off.
    *

@@ -26,6 +26,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ReportedClusterStatus;
 import java.util.Map;
@@ -168,7 +169,10 @@ final class AgentQueryHandler {
   void queryCib(QueryCib command, AgentQuery request) {
     ClusterState state = withLeader(request.state());
     String xpath = command.xpath();
-    answer(() -> xpath == null ? CibQuery.all(state) : CibQuery.find(state, xpath), request);
+    ClusterMemory memory = request.state().status().memory();
+    answer(
+        () -> xpath == null ? CibQuery.all(state.withMemory(memory)) : CibQuery.find(state, xpath),
+        request);
   }
 
   /** Adds that this member leads, which the replicated state does not contain. */

@@ -30,6 +30,7 @@ final class CommandHandlers {
   final LocationCommandHandler locations;
   final RulesUpdateHandler rulesUpdate;
   final CleanupHandler cleanup;
+  final SkipWaitHandler waits;
   final AttributeCommandHandler attributes;
   final TicketCommandHandler tickets;
   final NodeStopHandler nodeStops;
@@ -89,6 +90,7 @@ final class CommandHandlers {
             dependencies.messaging().pendingRequests(),
             appender);
     cleanup = new CleanupHandler(context.clock(), rules);
+    waits = new SkipWaitHandler(context.clock(), rules);
     attributes = new AttributeCommandHandler(context, leadership);
     tickets = new TicketCommandHandler(context);
     nodeStops = new NodeStopHandler(dependencies);

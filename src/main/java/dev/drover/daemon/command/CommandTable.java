@@ -23,6 +23,7 @@ import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfigurationIndex;
 import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
+import dev.drover.controller.protocol.OperatorRequest.SkipWaits;
 import dev.drover.controller.protocol.OperatorRequest.StopNodes;
 import dev.drover.controller.protocol.OperatorRequest.TestDevice;
 import dev.drover.controller.protocol.OperatorRequest.VerifyConfiguration;
@@ -156,6 +157,7 @@ final class CommandTable {
         ConfirmPoweredOff::read,
         all -> all.fencingConfirmation::confirm);
     onLeader(StopNodes.VERB, ADMINISTER, StopNodes::read, all -> all.nodeStops::stop);
+    onLeader(SkipWaits.VERB, ADMINISTER, SkipWaits::read, all -> all.waits::skip);
     onLeader(SetTicket.VERB, ADMINISTER, SetTicket::read, all -> all.tickets::set);
     onLeader(PreviewRules.VERB, ADMINISTER, PreviewRules::read, all -> all.rulesUpdate::preview);
     onLeader(ApplyRules.VERB, ADMINISTER, ApplyRules::read, all -> all.rulesUpdate::apply);

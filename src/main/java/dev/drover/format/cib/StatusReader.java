@@ -4,6 +4,7 @@ import dev.drover.format.InputException;
 import dev.drover.format.xml.XmlElement;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.SettingSet;
+import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ReportedClusterStatus;
@@ -41,21 +42,25 @@ final class StatusReader {
   ReportedClusterStatus read(XmlElement cib) throws InputException {
     List<NodeState> nodes = new ArrayList<>();
     List<TicketState> tickets = new ArrayList<>();
+    ClusterMemory memory = ClusterMemory.EMPTY;
     for (XmlElement child : cib.grandchildren("status").toList()) {
       if (child.is("node_state") && hasId(child)) {
         nodes.add(readNode(child));
       } else if (child.is("tickets")) {
         readTickets(child, tickets);
+      } else if (child.is(MemoryElement.NAME)) {
+        memory = MemoryElement.read(document, child);
       }
     }
     String leader = cib.get("dc-uuid");
     return new ReportedClusterStatus(
-        document.booleanValue(cib, "have-quorum", false),
-        leader == null || leader.isEmpty() || leader.equals("0") ? null : leader,
-        cib.get("execution-date") == null ? null : document.number(cib, "execution-date", 0),
-        nodes,
-        tickets,
-        document.number(cib, "no-quorum-panic", 0) != 0);
+            document.booleanValue(cib, "have-quorum", false),
+            leader == null || leader.isEmpty() || leader.equals("0") ? null : leader,
+            cib.get("execution-date") == null ? null : document.number(cib, "execution-date", 0),
+            nodes,
+            tickets,
+            document.number(cib, "no-quorum-panic", 0) != 0)
+        .withMemory(memory);
   }
 
   private NodeState readNode(XmlElement element) throws InputException {

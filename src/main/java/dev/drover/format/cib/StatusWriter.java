@@ -2,6 +2,7 @@ package dev.drover.format.cib;
 
 import dev.drover.format.xml.XmlElement;
 import dev.drover.model.AgentId;
+import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ReportedClusterStatus;
@@ -25,6 +26,9 @@ final class StatusWriter {
       XmlElement tickets = XmlElement.of("tickets");
       status.tickets().forEach(ticket -> tickets.add(ticketElement(ticket)));
       consumer.accept(tickets);
+    }
+    if (!status.memory().equals(ClusterMemory.EMPTY)) {
+      consumer.accept(MemoryElement.write(status.memory()));
     }
   }
 

@@ -10,6 +10,7 @@ import dev.drover.model.config.Configuration.ConstraintsByType;
 import dev.drover.model.config.Configuration.FencingLevel;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
+import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus;
@@ -42,7 +43,8 @@ public final class ClusterFileReader {
           "alerts",
           "start",
           "quorate",
-          "tickets");
+          "tickets",
+          "memory");
 
   private final ProblemCollector problems;
   private final KnownNames names;
@@ -188,6 +190,11 @@ public final class ClusterFileReader {
     if (problems.problems().isEmpty()) {
       builder.check(configuration);
     }
+    YamlNode past = mapReader.node("memory");
+    ClusterMemory memory =
+        past == null
+            ? ClusterMemory.EMPTY
+            : new MemoryReader(problems, names, configuration).read(past);
     boolean quorate = mapReader.booleanValue("quorate", true);
     String leader =
         nodes.reported().stream()
@@ -197,7 +204,8 @@ public final class ClusterFileReader {
             .orElse(null);
     return new ClusterState(
         configuration,
-        new ReportedClusterStatus(quorate, leader, null, nodes.reported(), readTickets(mapReader)));
+        new ReportedClusterStatus(quorate, leader, null, nodes.reported(), readTickets(mapReader))
+            .withMemory(memory));
   }
 
   /** Reports mistakes that the first release accepted. */

@@ -10,7 +10,8 @@ package dev.drover.model.fact;
  * @param changedAt when it got this value, in seconds since 1970; writing the same value again does
  *     not count
  * @param age the seconds since then
- * @param erasedAt when it was erased, in seconds since 1970; 0 if the node still has it
+ * @param erasedAt when it was erased or its node was lost, in seconds since 1970; 0 if it is still
+ *     valid
  */
 public record LastNodeAttribute(
     String node, String name, String value, long changedAt, long age, long erasedAt) {
@@ -19,8 +20,13 @@ public record LastNodeAttribute(
     return ValueParser.parseLong(value, 0);
   }
 
-  /** Whether the node no longer has the attribute. */
+  /** Whether the node no longer has the attribute, or is lost. */
   public boolean isErased() {
     return erasedAt > 0;
+  }
+
+  /** The age at which the value was erased or its node was lost; otherwise its present age. */
+  public long ageWhenLastValid() {
+    return isErased() ? erasedAt - changedAt : age;
   }
 }

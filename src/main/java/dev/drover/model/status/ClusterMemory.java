@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,9 @@ public record ClusterMemory(
 
   /** The number of moves that are kept of each primitive. */
   public static final int MAX_MOVES = 10;
+
+  /** The number of skipped waits that are kept of each resource. */
+  static final int MAX_SKIPPED_WAITS = 100;
 
   /** The number of characters that are kept of each text about a fencing. */
   static final int MAX_TEXT_LENGTH = 200;
@@ -109,6 +113,16 @@ public record ClusterMemory(
    */
   public record SkippedWaits(List<Long> ends) {}
 
+  /** Creates a memory in which no wait was skipped. */
+  public static ClusterMemory of(
+      Map<String, Fencing> fencings,
+      Map<String, Location> locations,
+      Map<String, Map<String, RememberedAttributes.Value>> valuesByNode) {
+    Map<String, RememberedAttributes> attributes = new TreeMap<>();
+    valuesByNode.forEach((node, values) -> attributes.put(node, new RememberedAttributes(values)));
+    return new ClusterMemory(fencings, locations, attributes, Map.of());
+  }
+
   /** Returns the memory after a node was fenced. */
   public ClusterMemory withFencing(String node, Fencing fencing) {
     return new ClusterMemory(put(fencings, node, fencing), locations, attributes, skippedWaits);
@@ -132,28 +146,35 @@ public record ClusterMemory(
     return new ClusterMemory(fencings, all, attributes, skippedWaits);
   }
 
-  /** Returns the memory after an operator has ended waits of a resource. */
-  public ClusterMemory withSkippedWaits(String resource, SkippedWaits skipped) {
+  /** Returns the memory after an operator has ended a wait of a resource. */
+  public ClusterMemory withSkippedWait(String resource, long end) {
+    List<Long> earlier = skippedWaits.getOrDefault(resource, new SkippedWaits(List.of())).ends;
+    SkippedWaits skipped =
+        new SkippedWaits(
+            Stream.concat(Stream.of(end), earlier.stream())
+                .distinct()
+                .limit(MAX_SKIPPED_WAITS)
+                .toList());
     return new ClusterMemory(fencings, locations, attributes, put(skippedWaits, resource, skipped));
   }
 
   /** Records the current attributes of a node; returns this object if they have not changed. */
   public ClusterMemory withAttributesOf(NodeState node, long now) {
     RememberedAttributes known = attributes.getOrDefault(node.name(), RememberedAttributes.NONE);
-    RememberedAttributes updated = known.update(node.attributes(), now);
+    RememberedAttributes updated = known.update(node, now);
     return updated == known
         ? this
         : new ClusterMemory(
             fencings, locations, put(attributes, node.name(), updated), skippedWaits);
   }
 
-  /** Removes what is known about all other nodes; returns this object if there are none. */
-  public ClusterMemory retainNodes(Set<String> nodes) {
+  /** Forgets all other nodes and resources; returns this object if there are none. */
+  public ClusterMemory retain(Set<String> nodes, Predicate<String> isResource) {
     return with(
         replace(fencings, (node, fencing) -> nodes.contains(node) ? fencing : null),
         replace(locations, (resource, location) -> nodes.contains(location.node) ? location : null),
         replace(attributes, (node, values) -> nodes.contains(node) ? values : null),
-        skippedWaits);
+        replace(skippedWaits, (resource, skipped) -> isResource.test(resource) ? skipped : null));
   }
 
   /**

@@ -25,30 +25,33 @@ public record RememberedAttributes(Map<String, Value> values) {
    * The last value of an attribute.
    *
    * @param changedAt when the attribute got this value, in milliseconds since 1970
-   * @param erasedAt when it was erased, in milliseconds since 1970; 0 if the node still has it
+   * @param erasedAt when it was erased or its node was lost, likewise; 0 if it is still valid
    */
   public record Value(String text, long changedAt, long erasedAt) {}
 
   /** Records the current attributes; returns this object if they have not changed. */
-  RememberedAttributes update(Map<String, String> current, long now) {
+  RememberedAttributes update(NodeState node, long now) {
+    Map<String, String> current = node.attributes();
     Map<String, Value> updated = new TreeMap<>(values);
+    new TreeMap<>(current).forEach((name, text) -> record(updated, name, text, current, now));
     updated.replaceAll(
-        (name, last) ->
-            last.erasedAt > 0 || current.containsKey(name)
-                ? last
-                : new Value(last.text, last.changedAt, now));
-    new TreeMap<>(current).forEach((name, text) -> record(updated, name, text, now));
+        (name, last) -> {
+          boolean isValid = current.containsKey(name) && !node.wasLost();
+          return new Value(
+              last.text, last.changedAt, isValid ? 0 : last.erasedAt > 0 ? last.erasedAt : now);
+        });
     return updated.equals(values) ? this : new RememberedAttributes(updated);
   }
 
-  private static void record(Map<String, Value> all, String name, String text, long now) {
+  private static void record(
+      Map<String, Value> all, String name, String text, Map<String, String> current, long now) {
     Value last = all.get(name);
     if (last != null && last.text.equals(text)) {
-      // A node that reports its old value after a reboot has made no progress.
-      all.put(name, new Value(text, last.changedAt, 0));
-    } else if (!isKept(name, text)) {
+      return; // even after a reboot, the same value is no progress
+    }
+    if (!isKept(name, text)) {
       all.remove(name);
-    } else if (last != null || all.size() < MAX_COUNT || removeOldestErased(all)) {
+    } else if (last != null || all.size() < MAX_COUNT || removeOldestErased(all, current)) {
       all.put(name, new Value(text, now, 0));
     }
   }
@@ -65,9 +68,9 @@ public record RememberedAttributes(Map<String, Value> values) {
         && Secrets.maskValue(name, text).equals(text);
   }
 
-  private static boolean removeOldestErased(Map<String, Value> all) {
+  private static boolean removeOldestErased(Map<String, Value> all, Map<String, String> current) {
     return all.entrySet().stream()
-        .filter(entry -> entry.getValue().erasedAt > 0)
+        .filter(entry -> !current.containsKey(entry.getKey()))
         .min(Comparator.comparingLong(entry -> entry.getValue().changedAt))
         .map(oldest -> all.remove(oldest.getKey()))
         .isPresent();

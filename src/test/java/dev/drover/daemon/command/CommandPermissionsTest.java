@@ -38,6 +38,7 @@ class CommandPermissionsTest {
       operate: config-verify locate clear cleanup attribute-set fence-test
       administer: fence-confirm node-stop ticket-set policy-plan policy-apply state-export agent
       administer: policy-support
+      administer: skip-wait
       """;
 
   @Test

@@ -50,6 +50,10 @@ final class SimulatedCluster implements AutoCloseable {
   final SafetyCheck safety;
   final FencingCheck fencingCheck;
   final ProgressCheck progress;
+  private final MemoryCheck memoryCheck = new MemoryCheck(this);
+
+  /** Decides for daemons that start from now on, unless the cluster has rules of its own. */
+  Scheduler scheduler = SCHEDULER;
 
   /** The resources that have died, or whose agent or device has failed, at any time. */
   final Set<String> failedServices = new HashSet<>();
@@ -88,6 +92,7 @@ final class SimulatedCluster implements AutoCloseable {
   private void observe() {
 
     fencingCheck.observe();
+    memoryCheck.observe();
     for (SimulatedMachine machine : machines.values()) {
       if (machine.member().map(ClusterMember::activeLeader).isPresent()) {
         lastLeader = machine.name;
@@ -144,7 +149,7 @@ final class SimulatedCluster implements AutoCloseable {
     return new PlannerLoader(
         RULES,
         folder ->
-            (folder.equals(RULES) ? SCHEDULER : SchedulerLoader.create(folder))
+            (folder.equals(RULES) ? scheduler : SchedulerLoader.create(folder))
                 ::decideWithAgentCalls,
         logger);
   }

@@ -12,6 +12,7 @@ final class Violation extends AssertionError {
     ORDER_KEPT,
     FENCING_JUSTIFIED,
     CHANGE_KEPT,
+    FENCING_REMEMBERED,
     PROGRESS,
     STATUS_TRUTHFUL,
     NO_INTERNAL_ERROR

@@ -9,6 +9,8 @@ import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.IneffectiveParts;
+import dev.drover.format.yaml.ProblemCollector;
+import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.ResourceKind;
@@ -61,6 +63,7 @@ public final class ClusterFileCompatibilityCheck {
    * @throws IllegalArgumentException if a member may not be able to read it
    */
   public void check(String name, String text, Configuration configuration) {
+    rejectMemory(name, text);
     List<String> formerMembers = membersBefore(REQUIRED_PROTOCOL_VERSION);
     if (formerMembers.isEmpty()) {
       return;
@@ -129,6 +132,22 @@ public final class ClusterFileCompatibilityCheck {
       throw new IllegalArgumentException(
           "%s:%d: found an alias of a single value, but %s runs an older release that cannot read it, or has not reported its release yet%nhint: repeat the value, or start or upgrade every member first"
               .formatted(name, alias.get().line(), String.join(", ", formerMembers)));
+    }
+  }
+
+  /** Rejects the section that only simulations read, and that earlier releases do not know. */
+  private static void rejectMemory(String name, String text) {
+    try {
+      if (!ConfigurationTextReader.isCibName(name)
+          && text.contains("memory")
+          && YamlTreeReader.parse(text, new ProblemCollector(name)) instanceof YamlNode.Mapping file
+          && file.entries().containsKey("memory")) {
+        throw new IllegalArgumentException(
+            "%s: found `memory`, which only simulations read%nhint: remove it; a running cluster keeps its own memory"
+                .formatted(name));
+      }
+    } catch (InputException invalid) {
+      throw new IllegalArgumentException(invalid.getMessage(), invalid);
     }
   }
 

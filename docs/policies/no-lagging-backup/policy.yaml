@@ -1,0 +1,2 @@
+# Keeps a signer off nodes whose block height lags.
+# This policy adds its rules to the built-in ones, and disables or replaces none of them.

@@ -1,0 +1,2 @@
+# Limits how often a service fails over.
+# This policy adds its rules to the built-in ones, and disables or replaces none of them.

@@ -1,0 +1,37 @@
+package dev.drover.cli.configuration;
+
+import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.SiteOption;
+import dev.drover.controller.protocol.OperatorRequest.SkipWaits;
+import dev.drover.format.InputException;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Implements {@code drover resource skip-wait}, which overrides a rule that waits for a time. */
+@Command(
+    name = "skip-wait",
+    description =
+        "End the waits that rules impose on a resource now, such as after fencing. Later waits apply again.",
+    footerHeading = "%nExamples:%n",
+    footer = "  drover resource skip-wait web")
+public final class SkipWaitCommand implements Callable<Integer> {
+  @Mixin private SiteOption site = new SiteOption();
+
+  @Parameters(paramLabel = "RESOURCE", description = "The name of the resource.")
+  private String resource = "";
+
+  @Spec private CommandSpec spec;
+
+  @Override
+  public Integer call() throws IOException, InputException {
+    try (ClusterStore store = new ClusterStore(site.createClient(), false)) {
+      spec.commandLine().getOut().println(store.send(new SkipWaits(resource)));
+    }
+    return ExitCode.OK.number();
+  }
+}

@@ -1,0 +1,162 @@
+package dev.drover.format.cib;
+
+import dev.drover.format.InputException;
+import dev.drover.format.xml.XmlElement;
+import dev.drover.model.Role;
+import dev.drover.model.fact.MoveCause;
+import dev.drover.model.status.ClusterMemory;
+import dev.drover.model.status.ClusterMemory.Fencing;
+import dev.drover.model.status.ClusterMemory.Location;
+import dev.drover.model.status.ClusterMemory.Move;
+import dev.drover.model.status.RememberedAttributes.Value;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes and reads the cluster's memory as a part of a CIB's status, which Pacemaker ignores. It
+ * has no {@code id}, {@code name} or {@code value}, so that agents that search a CIB find no old
+ * values.
+ */
+final class MemoryElement {
+  static final String NAME = "drover_memory";
+
+  private MemoryElement() {}
+
+  static XmlElement write(ClusterMemory memory) {
+    XmlElement element = XmlElement.of(NAME);
+    memory
+        .fencings()
+        .forEach(
+            (node, last) ->
+                element.add(
+                    "fenced",
+                    "host",
+                    node,
+                    "at-ms",
+                    last.time(),
+                    "reason",
+                    last.reason(),
+                    "result",
+                    last.result()));
+    memory
+        .locations()
+        .forEach(
+            (resource, last) -> {
+              XmlElement location =
+                  element.add(
+                      "ran",
+                      "primitive",
+                      resource,
+                      "promoted",
+                      last.role() == Role.PROMOTED,
+                      "host",
+                      last.node(),
+                      "at-ms",
+                      last.since(),
+                      "cause",
+                      last.departure());
+              last.moves()
+                  .forEach(
+                      move ->
+                          location.add(
+                              "moved",
+                              "from",
+                              move.source(),
+                              "to",
+                              move.target(),
+                              "at-ms",
+                              move.time(),
+                              "cause",
+                              move.cause()));
+            });
+    memory
+        .attributes()
+        .forEach(
+            (node, attributes) ->
+                attributes
+                    .values()
+                    .forEach(
+                        (name, last) ->
+                            element.add(
+                                "reported",
+                                "host",
+                                node,
+                                "attribute",
+                                name,
+                                "last",
+                                last.text(),
+                                "at-ms",
+                                last.changedAt(),
+                                "erased-ms",
+                                last.erasedAt())));
+    memory
+        .skippedWaits()
+        .forEach(
+            (resource, skipped) ->
+                skipped
+                    .ends()
+                    .forEach(end -> element.add("skipped", "for", resource, "until-ms", end)));
+    return element;
+  }
+
+  static ClusterMemory read(CibDocument document, XmlElement element) throws InputException {
+    Map<String, Fencing> fencings = new TreeMap<>();
+    Map<String, Location> locations = new TreeMap<>();
+    Map<String, Map<String, Value>> attributes = new TreeMap<>();
+    for (XmlElement child : element.children()) {
+      long time = document.number(child, "at-ms", 0);
+      String node = child.get("host", "");
+      switch (child.name()) {
+        case "fenced" ->
+            fencings.put(node, new Fencing(time, child.get("reason", ""), child.get("result", "")));
+        case "ran" -> {
+          Role role =
+              document.booleanValue(child, "promoted", false) ? Role.PROMOTED : Role.STARTED;
+          locations.put(
+              child.get("primitive", ""),
+              new Location(role, node, time, cause(child), moves(document, child)));
+        }
+        case "reported" ->
+            attributes
+                .computeIfAbsent(node, first -> new TreeMap<>())
+                .put(
+                    child.get("attribute", ""),
+                    new Value(child.get("last", ""), time, document.number(child, "erased-ms", 0)));
+        default -> {}
+      }
+    }
+    ClusterMemory memory = ClusterMemory.of(fencings, locations, attributes);
+    List<XmlElement> skipped = element.children("skipped").toList();
+    for (int i = skipped.size() - 1; i >= 0; i--) {
+      memory =
+          memory.withSkippedWait(
+              skipped.get(i).get("for", ""), document.number(skipped.get(i), "until-ms", 0));
+    }
+    return memory;
+  }
+
+  private static List<Move> moves(CibDocument document, XmlElement location) throws InputException {
+    List<Move> moves = new ArrayList<>();
+    for (XmlElement move : location.children("moved").toList()) {
+      moves.add(
+          new Move(
+              document.number(move, "at-ms", 0),
+              move.get("from", ""),
+              move.get("to", ""),
+              Objects.requireNonNullElse(cause(move), MoveCause.PLACEMENT)));
+    }
+    return moves;
+  }
+
+  private static @Nullable MoveCause cause(XmlElement element) {
+    return Arrays.stream(MoveCause.values())
+        .filter(cause -> cause.name().equals(element.get("cause")))
+        .findFirst()
+        .orElse(null);
+  }
+}

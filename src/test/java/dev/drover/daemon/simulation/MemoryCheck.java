@@ -1,0 +1,43 @@
+package dev.drover.daemon.simulation;
+
+import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
+import dev.drover.daemon.ClusterMember;
+import dev.drover.daemon.leader.ActiveLeader;
+import dev.drover.model.status.ClusterMemory;
+
+/** Checks that every leader remembers each fencing in its log, whichever leader has recorded it. */
+final class MemoryCheck {
+  private final SimulatedCluster cluster;
+
+  /** A leader whose clock is behind an earlier one lowers the remembered times. */
+  private boolean hasClockJumped;
+
+  MemoryCheck(SimulatedCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  void observe() {
+    hasClockJumped |=
+        cluster.machines().stream().anyMatch(machine -> !machine.clockOffset.isZero());
+    for (SimulatedMachine machine : cluster.machines()) {
+      ClusterMember member = machine.member().orElse(null);
+      ActiveLeader leader = member == null ? null : member.activeLeader();
+      if (leader != null) {
+        ClusterMemory memory = leader.state().status().memory();
+        member.replicatedState().current().snapshot().fencingRecords().stream()
+            .filter(record -> record.succeeded() && !record.action().equals("on"))
+            .forEach(record -> check(machine.name, memory, record));
+      }
+    }
+  }
+
+  private void check(String leader, ClusterMemory memory, FencingRecord record) {
+    ClusterMemory.Fencing remembered = memory.fencings().get(record.target());
+    if (remembered == null || (!hasClockJumped && remembered.time() < record.finishedAt())) {
+      throw new Violation(
+          Violation.Guarantee.FENCING_REMEMBERED,
+          cluster.time,
+          "%s remembers %s, but its log has %s".formatted(leader, remembered, record));
+    }
+  }
+}

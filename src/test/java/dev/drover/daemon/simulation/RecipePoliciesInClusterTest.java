@@ -1,0 +1,119 @@
+package dev.drover.daemon.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.policy.RecipePolicies;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Runs the policies in docs/policies on real daemons in virtual time. */
+class RecipePoliciesInClusterTest {
+  /** Starts a cluster in which {@code web} runs on {@code n1}, and stays wherever it runs. */
+  private static ScriptedCluster start(int members, String option, Setup.Feature... features) {
+    ScriptedCluster cluster = new ScriptedCluster(Setup.of(members, 0, features));
+    cluster.simulation.scheduler = RecipePolicies.scheduler();
+    return cluster.start(
+        cluster.configuration().replace("priority: 10", "resource-stickiness: 100, " + option));
+  }
+
+  private static void assertStartsAfter(ScriptedCluster cluster, Duration since, int seconds) {
+    long starts = cluster.countCalls("start web");
+    cluster.runFor(since.plusSeconds(seconds - 1).minus(cluster.now()));
+    assertThat(cluster.countCalls("start web")).withFailMessage(cluster::log).isEqualTo(starts);
+    cluster.runFor(Duration.ofSeconds(4));
+    assertThat(cluster.countCalls("start web")).withFailMessage(cluster::log).isEqualTo(starts + 1);
+  }
+
+  private static void standby(ScriptedCluster cluster, String node) {
+    cluster.succeed("amend", Operator.nodeAttribute(node, "standby", "true"));
+  }
+
+  private static void report(ScriptedCluster cluster, String node, int height) {
+    cluster.succeed(
+        "attribute-set", Map.of("node", node, "name", "block-height", "value", "" + height));
+  }
+
+  @Test
+  void waitAfterFencingOutlastsItsLeader() {
+    try (ScriptedCluster cluster =
+        start(3, "x-wait-after-fencing: 2min", Setup.Feature.SNAPSHOTS)) {
+      Runnable restorePower = cluster.cutPower("n1");
+      cluster.awaitLog("n1: fencing succeeded");
+      Duration fenced = cluster.now();
+      restorePower.run();
+      cluster.awaitAllOnline();
+      String leader = cluster.awaitLeader();
+      long elections = cluster.countLogLines(" leads, epoch");
+      cluster.machine(leader).killDaemon();
+      cluster.awaitLog(" leads, epoch", elections + 1);
+
+      assertStartsAfter(cluster, fenced, 120);
+    }
+  }
+
+  @Test
+  void survivorOfAPairWaitsUntilAnOperatorSkipsTheWait() {
+    try (ScriptedCluster cluster = start(2, "x-wait-after-fencing: 2min")) {
+      assertThat(cluster.succeed("skip-wait", Map.of("resource", "web")))
+          .isEqualTo("web has no wait to skip");
+      assertThat(cluster.send("skip-wait", Map.of("resource", "wbe")).text()).contains("`wbe`");
+      cluster.cutPower("n1");
+      cluster.awaitLog("n2 continues alone");
+      cluster.succeed("cleanup", Map.of("resource", "web"));
+      cluster.runFor(Duration.ofSeconds(10));
+      assertThat(cluster.status().replaceAll("\\s+", " "))
+          .contains("the fencing of n1 (waits until 20");
+      assertThat(cluster.succeed("why", Map.of("subject", "web"))).contains("waits until 20");
+      assertThat(cluster.countCalls("start web n2")).isZero();
+
+      assertThat(cluster.succeed("skip-wait", Map.of("resource", "web")))
+          .contains("the fencing of n1");
+      cluster.runFor(Duration.ofSeconds(2));
+
+      assertThat(cluster.countCalls("start web n2")).isOne();
+    }
+  }
+
+  @Test
+  void secondFailoverWaitsForTheInterval() {
+    try (ScriptedCluster cluster = start(3, "x-failover-interval: 100s")) {
+      cluster.cutPower("n1");
+      cluster.awaitRunningElsewhere("web", "n1");
+      Duration moved = cluster.now();
+      standby(cluster, cluster.isRunning("web", "n2") ? "n2" : "n3");
+
+      assertStartsAfter(cluster, moved, 100);
+    }
+  }
+
+  @Test
+  void laggingBackupStartsOnceItHasCaughtUp() {
+    try (ScriptedCluster cluster = start(2, "x-max-lag: 10")) {
+      report(cluster, "n1", 5000);
+      report(cluster, "n2", 100);
+      cluster.cutPower("n1");
+      cluster.awaitLog("n2 continues alone");
+      cluster.restart("n2");
+      cluster.awaitLeader();
+      cluster.runFor(Duration.ofSeconds(10));
+      report(cluster, "n2", 4000);
+      cluster.runFor(Duration.ofSeconds(5));
+      assertThat(cluster.countCalls("start web n2")).isZero();
+
+      report(cluster, "n2", 4995);
+
+      cluster.awaitRunning("web", "n2");
+    }
+  }
+
+  @Test
+  void clusterRejectsTheMemoryOfASimulation() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(1)) {
+      String text = cluster.configuration() + "memory: {}\n";
+
+      assertThat(cluster.send("config-apply", Map.of("name", "c.yaml", "text", text)).text())
+          .contains("found `memory`, which only simulations read");
+    }
+  }
+}
