@@ -3,7 +3,6 @@ package dev.drover.simulator;
 import dev.drover.model.NodeKind;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
-import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
@@ -13,7 +12,6 @@ import dev.drover.simulator.scenario.ConfigurationChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Checks that a partition without quorum neither fences a lost member nor starts a stopped
@@ -35,9 +33,27 @@ final class QuorumCheck {
     List<Violation> violations = new ArrayList<>();
     for (DecisionRound round : step.rounds()) {
       if (!round.decision().assessment().quorate() && !isQuorumIgnored(step, round)) {
-        round
-            .performedActions()
-            .forEach(performed -> check(round, performed).ifPresent(violations::add));
+        // Fencing counts although its partition is fenced first, and never gets a result.
+        round.decision().transition().executedActions().stream()
+            .filter(action -> fencesLostMember(round, action))
+            .forEach(
+                action ->
+                    violations.add(
+                        new Violation(
+                            Violation.Kind.ACTION_WITHOUT_QUORUM,
+                            "",
+                            List.of(),
+                            describe(round, action))));
+        round.performedActions().stream()
+            .filter(performed -> startsStoppedResource(round, performed))
+            .map(performed -> performed.executed().action())
+            .forEach(
+                action ->
+                    violations.add(
+                        Violation.ofResource(
+                            Violation.Kind.ACTION_WITHOUT_QUORUM,
+                            action.resource(),
+                            describe(round, action))));
       }
     }
     return violations;
@@ -50,33 +66,33 @@ final class QuorumCheck {
     return options.getOrDefault("no-quorum-policy", "").strip().equalsIgnoreCase("ignore");
   }
 
-  private static Optional<Violation> check(DecisionRound round, PerformedAction performed) {
-    Action action = performed.executed().action();
-    ClusterAssessment assessment = round.decision().assessment();
-    String text =
-        "%s began although the partition of %s has no quorum"
-            .formatted(PerformedActionLog.describe(action), String.join(" and ", round.members()));
-    if (action.kind() == ExecutorKind.FENCE
-        && assessment.nodes().stream()
+  private static boolean fencesLostMember(DecisionRound round, Action action) {
+    return action.kind() == ExecutorKind.FENCE
+        && round.decision().assessment().nodes().stream()
             .anyMatch(
                 node ->
                     node.name().equals(action.node())
                         && node.kind() == NodeKind.MEMBER
                         && !node.online()
-                        && !round.members().contains(node.name()))) {
-      return Optional.of(new Violation(Violation.Kind.ACTION_WITHOUT_QUORUM, "", List.of(), text));
-    }
-    if (action.kind() == ExecutorKind.RESOURCE
+                        && !round.members().contains(node.name()));
+  }
+
+  private static boolean startsStoppedResource(DecisionRound round, PerformedAction performed) {
+    Action action = performed.executed().action();
+    return action.kind() == ExecutorKind.RESOURCE
         && action.task() == Task.START
         && !performed.meta().getOrDefault("requires", "").equalsIgnoreCase("nothing")
-        && assessment
+        && round
+            .decision()
+            .assessment()
             .primitives()
             .anyMatch(
                 resource ->
-                    resource.id().equals(action.resource()) && resource.activeOn().isEmpty())) {
-      return Optional.of(
-          Violation.ofResource(Violation.Kind.ACTION_WITHOUT_QUORUM, action.resource(), text));
-    }
-    return Optional.empty();
+                    resource.id().equals(action.resource()) && resource.activeOn().isEmpty());
+  }
+
+  private static String describe(DecisionRound round, Action action) {
+    return "the partition of %s decided to %s, although it has no quorum"
+        .formatted(String.join(" and ", round.members()), PerformedActionLog.describe(action));
   }
 }

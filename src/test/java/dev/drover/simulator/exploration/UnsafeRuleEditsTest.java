@@ -25,29 +25,33 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests that a search finds unsafe edits of the built-in rules in the shipped examples. Each edit
- * compiles the rules, so the test runs only with {@code -Ddrover.edits=REGEX}, which selects edits.
+ * Tests that a search finds unsafe edits of the built-in rules. Each edit compiles the rules, so
+ * the test runs only with {@code -Ddrover.edits=REGEX}, which selects edits.
  */
 @EnabledIfSystemProperty(named = "drover.edits", matches = ".+")
 class UnsafeRuleEditsTest {
-  private static final String PAIR = "validator-pair";
+  private static final String PAIR = "scenarios/validator-pair/cluster.yaml";
+  private static final String REDIS = "scenarios/redis/cluster.yaml";
+  private static final String POSTGRESQL = "scenarios/postgresql/cluster.yaml";
+  private static final String PLAIN =
+      "src/test/resources/dev/drover/simulator/exploration/plain-resources.yaml";
   private static final int MAX_STEPS = 4;
 
   /**
    * An edit of one rule file.
    *
-   * @param example the directory of the cluster that is explored
+   * @param cluster the file that is explored
    * @param replacements pairs of a regular expression and its replacement
    */
-  record Edit(String name, String example, String file, List<String> replacements) {
+  record Edit(String name, String cluster, String file, List<String> replacements) {
     @Override
     public String toString() {
       return name;
     }
   }
 
-  private static Edit edit(String name, String example, String file, String... replacements) {
-    return new Edit(name, example, file, List.of(replacements));
+  private static Edit edit(String name, String cluster, String file, String... replacements) {
+    return new Edit(name, cluster, file, List.of(replacements));
   }
 
   private static String rule(String beginning) {
@@ -66,7 +70,7 @@ class UnsafeRuleEditsTest {
                 "withoutConfirmation"),
             edit(
                 "quorum is not needed",
-                "redis",
+                REDIS,
                 "1-assess/quorum.drl",
                 "Quorum\\(held\\)",
                 "Quorum()",
@@ -74,13 +78,13 @@ class UnsafeRuleEditsTest {
                 ""),
             edit(
                 "a minority may fence",
-                "redis",
+                REDIS,
                 "2-fence/who-is-fenced.drl",
                 "QuorumPolicy\\(policy == \"ignore\"\\)",
                 ""),
             edit(
                 "a lost node is clean",
-                PAIR,
+                PLAIN,
                 "2-fence/unclean-nodes.drl",
                 rule("A suspect node is unclean"),
                 ""),
@@ -92,7 +96,7 @@ class UnsafeRuleEditsTest {
                 "$1OnFail.IGNORE"),
             edit(
                 "a start does not wait for the stop",
-                PAIR,
+                PLAIN,
                 "6-order/restart.drl",
                 rule("A resource is stopped before it is started again"),
                 ""),
@@ -104,13 +108,13 @@ class UnsafeRuleEditsTest {
                 ""),
             edit(
                 "an order without inverse is dropped",
-                "postgresql",
+                POSTGRESQL,
                 "6-order/configured.drl",
                 rule("A mandatory order without an inverse"),
                 ""),
             edit(
                 "a promotion does not wait for the demotion",
-                "redis",
+                PLAIN,
                 "6-order/clones.drl",
                 rule("A promotable clone is demoted and stopped before"),
                 ""),
@@ -130,7 +134,7 @@ class UnsafeRuleEditsTest {
   void searchFindsTheEdit(Edit edit, @TempDir Path folder) throws IOException, InputException {
     TransitionPlanner planner =
         SchedulerLoader.create(writeRules(edit, folder))::decideWithAgentCalls;
-    Path file = Path.of("scenarios", edit.example(), "cluster.yaml").toAbsolutePath();
+    Path file = Path.of(edit.cluster()).toAbsolutePath();
     StartingPoint start =
         StartingPoint.of(
             "edit", ClusterFileReader.read(file), ScenarioReader.DEFAULT_START_TIME, planner);
