@@ -56,7 +56,7 @@ final class QuorumCheck {
                             describe(round, action))));
       }
     }
-    return violations;
+    return List.copyOf(violations);
   }
 
   private static boolean isQuorumIgnored(StepReport step, DecisionRound round) {

@@ -47,7 +47,10 @@ public final class Explorer {
   private final Limits limits;
   private final ProgressListener listener;
   private final FaultCatalogue catalogue;
+
+  @SuppressWarnings("ThreadLocalUsage") // only the threads of this search use it
   private final ThreadLocal<SequenceRunner> runners;
+
   private final FindingCollector findings;
   private final long startNanos;
   private final Set<String> knownStates = new HashSet<>();

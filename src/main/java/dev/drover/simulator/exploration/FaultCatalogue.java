@@ -304,7 +304,7 @@ final class FaultCatalogue {
                   List.of(new NodeEvent.LosesPower(first), new NodeEvent.LosesPower(second)))
               .at(timing));
     }
-    return outcomes;
+    return List.copyOf(outcomes);
   }
 
   private static String target(Observed fencing) {
