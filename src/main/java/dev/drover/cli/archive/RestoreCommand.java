@@ -16,6 +16,7 @@ import dev.drover.format.ShellCommand;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.Secrets;
+import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.StoredRules;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -51,8 +52,9 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InputException {
-    ClusterBackup backup = ClusterBackup.parse(TextArchive.read(file), file.toString());
+    ClusterBackup saved = ClusterBackup.parse(TextArchive.read(file), file.toString());
     CommandSender sender = site.createSender();
+    ClusterBackup backup = withAdaptedPolicy(saved, sender);
     try (CommandSession session = sender.openSession()) {
       ClusterBackup present = BackupCommand.parse(session.send(new ExportState()));
       RestorePlan plan = RestorePlan.create(present, backup);
@@ -134,5 +136,24 @@ public final class RestoreCommand implements Callable<Integer> {
       text.append(title).append('\n');
       lines.forEach(line -> text.append("  ").append(line).append('\n'));
     }
+  }
+
+  /** The policy in the backup of another release may name rules that no longer exist. */
+  private static ClusterBackup withAdaptedPolicy(ClusterBackup backup, CommandSender sender) {
+    return new StoredRules(backup.rules())
+        .policy()
+        .map(
+            policy ->
+                policy.adaptTo(
+                    BuiltInRules.read(),
+                    problem -> sender.warn("the policy is restored with a correction: " + problem)))
+        .map(
+            policy ->
+                new ClusterBackup(
+                    backup.configuration(),
+                    backup.overrides(),
+                    StoredRules.of(policy).entries(),
+                    backup.grantedTickets()))
+        .orElse(backup);
   }
 }

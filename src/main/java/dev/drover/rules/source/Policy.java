@@ -84,6 +84,37 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
     return new RuleFolder(ownRules.path(), List.copyOf(files));
   }
 
+  /**
+   * Returns a policy that has the same effect as this one, and none of the mistakes that another
+   * release of the built-in rules can cause.
+   */
+  public Policy adaptTo(RuleFolder builtIn, Consumer<RuleProblem> warnings) {
+    List<RuleProblem> problems = new ArrayList<>();
+    RuleFolder merged = extend(builtIn, problems::add);
+    if (problems.isEmpty()) {
+      return this;
+    }
+    problems.forEach(warnings);
+    RuleCatalogue known = RuleCatalogue.of(builtIn);
+    List<Entry> entries =
+        manifest.entries().stream()
+            .filter(entry -> known.find(entry.currentName()).isPresent())
+            .toList();
+    List<RuleFile> files =
+        merged.files().stream()
+            .filter(file -> file.name().startsWith(FILE_PREFIX))
+            .map(
+                file ->
+                    RuleFile.of(
+                        file.name().substring(FILE_PREFIX.length()),
+                        file.displayPath(),
+                        file.text()))
+            .toList();
+    return new Policy(
+        PolicyManifest.parse(PolicyManifest.write(entries), manifest.displayPath()),
+        new RuleFolder(ownRules.path(), files));
+  }
+
   /** Returns what the manifest does with each built-in rule, by the rule's current name. */
   private Map<String, Change> findChanges(
       Set<String> builtInNames, List<RuleDescription> own, Consumer<RuleProblem> problems) {

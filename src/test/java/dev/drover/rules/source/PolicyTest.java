@@ -93,6 +93,21 @@ class PolicyTest {
   }
 
   @Test
+  void policyOfAnotherReleaseIsAdaptedWithoutLosingRules() throws IOException {
+    write("policy.yaml", "disable:\n  - " + RENAMED + "\nreplace:\n  - A removed rule\n");
+    write("4-place/mine.drl", rule("A removed rule") + rule(STOP_ALL));
+    List<InvalidRulesException.RuleProblem> warnings = new ArrayList<>();
+
+    Policy adapted = Policy.read(folder).orElseThrow().adaptTo(BUILT_IN, warnings::add);
+
+    assertThat(warnings).hasSize(2);
+    assertThat(adapted.extend(BUILT_IN, warnings::add).files())
+        .isEqualTo(RuleFolder.readAccepted(folder).files());
+    assertThat(adapted.adaptTo(BUILT_IN, warnings::add)).isSameAs(adapted);
+    assertThat(warnings).hasSize(2);
+  }
+
+  @Test
   void rejectsMistakesInManifest() throws IOException {
     write("policy.yaml", "replace:\n  - " + STOP_ALL);
     assertRejected("policy.yaml:2:5: ", "one of the same name");
