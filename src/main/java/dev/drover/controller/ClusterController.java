@@ -332,6 +332,7 @@ public final class ClusterController {
               current.messageQueued();
               dispatcher.reassignOperation(assignment);
             });
+    current.edit(status -> RecordedOperations.recordRunning(status, report, now));
     ClusterState beforeReverts = state();
     current.set(
         recordedOperations.reconcile(

@@ -1,8 +1,11 @@
 package dev.drover.controller;
 
+import dev.drover.controller.protocol.NodeReport;
+import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.NotificationRecorder;
 import dev.drover.controller.transition.OperationHistoryWriter;
+import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.controller.transition.UnfinishedOperation;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
@@ -61,6 +64,19 @@ final class RecordedOperations {
 
   private static boolean isStopWithoutAgent(OperationRecord record) {
     return record.operation() == Task.STOP && record.status() == OperationResult.NOT_INSTALLED;
+  }
+
+  /**
+   * Records the stops and demotions that a node has begun without a leader, so that an interruption
+   * is noticed.
+   */
+  static void recordRunning(StatusDraft status, NodeReport report, Instant now) {
+    for (OperationAssignment assignment : report.runningOperations()) {
+      PlannedOperation operation = assignment.operation();
+      if (!operation.remoteNode() && operation.entry().task().isStopOrDemote()) {
+        OperationHistoryWriter.recordStart(status.node(report.node()), operation.entry(), now);
+      }
+    }
   }
 
   /**

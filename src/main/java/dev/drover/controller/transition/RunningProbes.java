@@ -70,8 +70,8 @@ public final class RunningProbes {
             transition,
             action ->
                 action.task() == Task.MONITOR
-                    && action.intervalMs() > 0
                     && unchecked.contains(names.instanceOf(action))
+                    && (action.intervalMs() > 0 || isActive(action))
                     && !action.parameters().containsKey(Action.START_DELAY)));
     List<Instance> firstProbes =
         transition.executedActions().stream()
@@ -145,6 +145,13 @@ public final class RunningProbes {
         .filter(action -> !waiting.contains(action.id()))
         .map(action -> Objects.requireNonNull(names.instanceOf(action)))
         .toList();
+  }
+
+  /** Whether the decision takes the resource of an action for active on the action's node. */
+  private boolean isActive(Action action) {
+    ResourceAssessment resource = names.assessment(String.valueOf(action.resource()));
+    return resource != null
+        && resource.roles().getOrDefault(action.node(), Role.STOPPED) != Role.STOPPED;
   }
 
   /** Whether an action is a task, or a notification about it. */

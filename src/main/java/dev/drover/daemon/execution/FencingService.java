@@ -138,7 +138,7 @@ public final class FencingService implements AutoCloseable {
   public void startFencing(
       FencingAssignment assignment, ClusterState state, String requester, ResultListener listener) {
     Instant arrival = monotonicClock.instant();
-    if (pauses.rejects(arrival)) {
+    if (pauses.rejects(assignment.target(), arrival)) {
       listener.fencingFinished(FencingResult.Certainty.FAILED, FencingExecutor.OUTDATED);
       return;
     }
@@ -157,7 +157,7 @@ public final class FencingService implements AutoCloseable {
             excludedDevices(assignment));
     var unused =
         fencingExecutor
-            .fence(request, () -> pauses.rejectsCall(arrival))
+            .fence(request, () -> pauses.rejects(assignment.target(), arrival))
             .thenAccept(
                 result ->
                     listener.fencingFinished(

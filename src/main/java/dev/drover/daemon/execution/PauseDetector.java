@@ -3,6 +3,8 @@ package dev.drover.daemon.execution;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,12 +19,17 @@ final class PauseDetector {
   private static final Duration CATCH_UP_TIME = Duration.ofSeconds(1);
 
   /** An overloaded daemon seems to be paused all the time, and must still fence. */
-  static final int MAX_REJECTIONS_IN_A_ROW = 3;
+  static final int MAX_REJECTIONS = 3;
+
+  /** The time after which the rejections for a node no longer count. */
+  static final Duration REJECTION_EXPIRY = Duration.ofMinutes(5);
+
+  private record Rejections(int count, Instant last) {}
 
   private final InstantSource monotonicClock;
+  private final Map<String, Rejections> rejections = new HashMap<>();
   private @Nullable Instant lastTick;
   private Instant caughtUp = Instant.MIN;
-  private int rejections;
 
   PauseDetector(InstantSource monotonicClock) {
     this.monotonicClock = monotonicClock;
@@ -35,25 +42,18 @@ final class PauseDetector {
       caughtUp = now.plus(CATCH_UP_TIME);
     }
     lastTick = now;
+    rejections.values().removeIf(each -> now.isAfter(each.last().plus(REJECTION_EXPIRY)));
   }
 
-  /** Returns whether a request that arrived at the given time must be rejected. */
-  synchronized boolean rejects(Instant arrival) {
-    boolean wasPaused = arrival.isBefore(caughtUp) || isLate(monotonicClock.instant());
-    if (!wasPaused || rejections >= MAX_REJECTIONS_IN_A_ROW) {
+  /** Returns whether a request to fence a node, which arrived at the given time, is outdated. */
+  synchronized boolean rejects(String node, Instant arrival) {
+    Instant now = monotonicClock.instant();
+    Rejections earlier = rejections.getOrDefault(node, new Rejections(0, now));
+    if (!(arrival.isBefore(caughtUp) || isLate(now)) || earlier.count() >= MAX_REJECTIONS) {
       return false;
     }
-    rejections++;
+    rejections.put(node, new Rejections(earlier.count() + 1, now));
     return true;
-  }
-
-  /** The same as {@link #rejects}, for the last check before a device is called. */
-  synchronized boolean rejectsCall(Instant arrival) {
-    boolean isRejected = rejects(arrival);
-    if (!isRejected) {
-      rejections = 0;
-    }
-    return isRejected;
   }
 
   private boolean isLate(Instant now) {

@@ -28,6 +28,9 @@ public final class NodeLossConfirmation {
     Duration reachableTime(String voter);
   }
 
+  /** The time after its first link in which a node has tried all its other links, too. */
+  private static final Duration LINK_SETUP_TIME = Duration.ofSeconds(3);
+
   private final String self;
   private final Voters voters;
   private final Duration bootTimeout;
@@ -37,8 +40,8 @@ public final class NodeLossConfirmation {
   /** The time of the last heartbeat of each unreachable node. */
   private final Map<String, Instant> unreachableSince = new HashMap<>();
 
-  /** The nodes that were reachable at any time since this member started. */
-  private final Set<String> everReachable = new HashSet<>();
+  /** When each node was first reachable since this member started. */
+  private final Map<String, Instant> firstReachable = new HashMap<>();
 
   /**
    * Creates an instance that knows no node yet.
@@ -56,7 +59,7 @@ public final class NodeLossConfirmation {
 
   /** Handles that heartbeats of a node arrive. */
   public void nodeReachable(String node) {
-    everReachable.add(node);
+    firstReachable.putIfAbsent(node, clock.instant());
     unreachableSince.remove(node);
   }
 
@@ -67,14 +70,14 @@ public final class NodeLossConfirmation {
 
   /** Returns whether a node was reachable at any time since this member started. */
   public boolean wasEverReachable(String node) {
-    return everReachable.contains(node);
+    return firstReachable.containsKey(node);
   }
 
   /**
    * Returns whether a node was reachable before, or had enough time to connect for the first time.
    */
   public boolean hadTimeToConnect(String node) {
-    return everReachable.contains(node)
+    return firstReachable.containsKey(node)
         || Duration.between(startedAt, clock.instant()).compareTo(bootTimeout) >= 0;
   }
 
@@ -83,10 +86,11 @@ public final class NodeLossConfirmation {
     Instant now = clock.instant();
     Duration unreachableTime =
         Duration.between(unreachableSince.getOrDefault(node, startedAt), now);
-    if (!everReachable.contains(node)) {
+    Instant first = firstReachable.get(node);
+    if (first == null) {
       return unreachableTime.compareTo(bootTimeout) >= 0 && hadMajorityFor(bootTimeout);
     }
-    return hadMajorityFor(unreachableTime);
+    return !now.isBefore(first.plus(LINK_SETUP_TIME)) && hadMajorityFor(unreachableTime);
   }
 
   /** Returns whether this member has reached a majority for the given time without a gap. */

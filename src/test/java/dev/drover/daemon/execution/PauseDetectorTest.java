@@ -15,7 +15,7 @@ class PauseDetectorTest {
   void requestWithoutPauseIsCarriedOut() {
     Instant arrival = now;
     runFor(30);
-    assertThat(pauses.rejectsCall(arrival)).isFalse();
+    assertThat(pauses.rejects("a", arrival)).isFalse();
   }
 
   @Test
@@ -23,33 +23,35 @@ class PauseDetectorTest {
     runFor(1);
     Instant arrival = now;
     now = now.plusSeconds(5);
-    assertThat(pauses.rejectsCall(arrival)).isTrue();
+    assertThat(pauses.rejects("a", arrival)).isTrue();
     runFor(10);
-    assertThat(pauses.rejectsCall(arrival)).isTrue();
-    assertThat(pauses.rejectsCall(now)).isFalse();
+    assertThat(pauses.rejects("a", arrival)).isTrue();
+    assertThat(pauses.rejects("a", now)).isFalse();
   }
 
   @Test
   void overloadedDaemonStillFences() {
     runFor(1);
     for (int round = 0; round < 2; round++) {
-      for (int i = 0; i < PauseDetector.MAX_REJECTIONS_IN_A_ROW; i++) {
+      for (int i = 0; i < PauseDetector.MAX_REJECTIONS; i++) {
         assertThat(isRejectedDuringOverload()).isTrue();
       }
       assertThat(isRejectedDuringOverload()).isFalse();
+      assertThat(pauses.rejects("b", now)).isTrue();
+      runFor(PauseDetector.REJECTION_EXPIRY.toSeconds());
     }
   }
 
   private boolean isRejectedDuringOverload() {
     runFor(2);
     Instant arrival = now;
-    assertThat(pauses.rejects(arrival)).isFalse();
+    assertThat(pauses.rejects("a", arrival)).isFalse();
     now = now.plusSeconds(5);
     pauses.tick();
-    return pauses.rejectsCall(arrival);
+    return pauses.rejects("a", arrival);
   }
 
-  private void runFor(int seconds) {
+  private void runFor(long seconds) {
     for (int i = 0; i < seconds; i++) {
       now = now.plusSeconds(1);
       pauses.tick();

@@ -70,6 +70,16 @@ class NodeLossConfirmationTest {
   }
 
   @Test
+  void nodeThatHasJustConnectedHasTimeToTryItsOtherLinks() {
+    nodeReachable("late", 70_000);
+    now = 71_500;
+    nodeUnreachable("late");
+    assertFalse(contact.confirmsLossOf("late"));
+    now = 73_000;
+    assertTrue(contact.confirmsLossOf("late"));
+  }
+
+  @Test
   void lossIsUnconfirmedAfterOwnOutage() {
     nodeUnreachable("b");
     nodeUnreachable("c");
