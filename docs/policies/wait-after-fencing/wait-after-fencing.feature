@@ -50,6 +50,22 @@ Feature: The signer starts two minutes after fencing
     Then "signer" was started after at least 2 minutes
     And "signer" runs on "elm"
 
+  Scenario: The node reboots, but no fencing succeeds
+    When fencing device "pdu" fails
+    And node "ash" loses power
+    And node "ash" comes up
+    Then "signer" runs nowhere
+    When 2 minutes pass
+    Then "signer" runs on "ash"
+
+  Scenario: A node that returns after a shutdown causes no wait
+    When node "oak" is shut down
+    Then "signer" runs on "ash"
+    When node "oak" comes up
+    Then "signer" runs on "ash"
+    When node "ash" goes into standby
+    Then "signer" runs on "elm"
+
   Scenario: A cleanup does not end the wait
     When node "ash" loses power
     Then "signer" runs nowhere

@@ -186,10 +186,11 @@ public final class ClusterController {
     planAndDispatch(now);
   }
 
-  /** Replaces the planner after the rules have changed. */
+  /** Replaces the planner after the rules have changed, and plans a new transition with it. */
   public void rulesChanged(TransitionPlanner newPlanner, Instant now) {
     transitionPlanner = newPlanner;
-    replan(now);
+    needsPlan = true;
+    planAndDispatch(now);
   }
 
   /**
@@ -306,6 +307,9 @@ public final class ClusterController {
         recorded != null && recorded.hadDaemonOnline() && recorded.belongsToCluster();
     if (isNewStart) {
       operationTracker.removeOperationsOf(report.node());
+      if (NodeStateUpdates.hasRebootedUnexpectedly(recorded, report)) {
+        memoryRecorder.recordReboot(report.node(), now);
+      }
     }
     if (isNewStart || !wasOnline) {
       current.addEvent(

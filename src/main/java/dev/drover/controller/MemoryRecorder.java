@@ -57,7 +57,7 @@ final class MemoryRecorder {
     set(memory);
   }
 
-  /** Corrects the times that are in the future, because the clock was set back. */
+  /** Records whether the clock is behind the remembered times. */
   void adjustToClock(Instant now) {
     set(memory().at(now.toEpochMilli()));
   }
@@ -69,6 +69,11 @@ final class MemoryRecorder {
    */
   void recordFencing(String node, String reason, String result, Instant now) {
     set(memory().withFencing(node, new ClusterMemory.Fencing(now.toEpochMilli(), reason, result)));
+  }
+
+  /** Records that a node is back from a reboot, without a shutdown or fencing before it. */
+  void recordReboot(String node, Instant now) {
+    set(memory().withReboot(node, now.toEpochMilli()));
   }
 
   /**

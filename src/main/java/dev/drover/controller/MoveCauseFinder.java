@@ -7,6 +7,7 @@ import dev.drover.model.fact.MoveCause;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.status.ClockLag;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
@@ -62,8 +63,11 @@ final class MoveCauseFinder {
       return MoveCause.OPERATOR;
     }
     ClusterMemory.Fencing fencing = state.status().memory().fencings().get(node.name());
+    ClockLag lag = state.status().memory().clockLag();
     if (isLost(node.name())
-        || (!node.online() && fencing != null && fencing.time() >= location.since())) {
+        || (!node.online()
+            && fencing != null
+            && lag.toPresentClock(fencing.time()) >= lag.toPresentClock(location.since()))) {
       return MoveCause.NODE_LOST;
     }
     if (node.shutdown() || !node.online()) {

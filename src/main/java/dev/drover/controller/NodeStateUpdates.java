@@ -133,6 +133,17 @@ final class NodeStateUpdates {
     return recorded != null && recorded.belongsToCluster() && isSameMachineStart(recorded, report);
   }
 
+  /**
+   * Whether a new daemon reports from a machine that was neither shut down nor fenced, and is not
+   * known to have kept running.
+   */
+  static boolean hasRebootedUnexpectedly(@Nullable NodeState recorded, NodeReport report) {
+    return recorded != null
+        && recorded.flags().containsKey(NodeReport.DAEMON_START_ID)
+        && recorded.shouldBeUp()
+        && !isSameMachineStart(recorded, report);
+  }
+
   private static boolean isSameMachineStart(NodeState recorded, NodeReport report) {
     return report.machineStartId() != null
         && report.machineStartId().equals(recorded.flags().get(NodeReport.MACHINE_START_ID));

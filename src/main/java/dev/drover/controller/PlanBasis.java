@@ -107,7 +107,11 @@ final class PlanBasis {
   }
 
   private static ExecutionPolicy limits(Decision decision) {
-    return decision.executionPolicy().withTimedWaits(TimedWaits.NONE);
+    // The fallback on other rules can change whether a fencing must interrupt the transition.
+    boolean readsFencings = decision.executionPolicy().timedWaits().readsFencings();
+    return decision
+        .executionPolicy()
+        .withTimedWaits(new TimedWaits(List.of(), null, readsFencings, false));
   }
 
   /** What an executed action does, without the reason for it. */

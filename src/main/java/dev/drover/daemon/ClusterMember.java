@@ -296,7 +296,10 @@ public final class ClusterMember
     parts.logStatusExchange.openLogIfDecided();
     context.loop().repeat(CHECK_INTERVAL, parts.logStatusExchange::resendUntilFollowing);
     context.loop().repeat(CHECK_INTERVAL, this::checkLeadership);
-    context.loop().repeat(CHECK_INTERVAL, () -> parts.rules.prepare(context));
+    context
+        .loop()
+        .repeat(
+            CHECK_INTERVAL, () -> parts.rules.prepare(context, () -> configurationChanged(true)));
     if (runtime.environment.needsWarmUp()) {
       warmUp.start();
     }

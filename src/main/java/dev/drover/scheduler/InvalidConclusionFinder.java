@@ -31,6 +31,11 @@ final class InvalidConclusionFinder {
     session.facts(Node.class).forEach(node -> nodes.add(node.id()));
   }
 
+  /** Returns the names by which a conclusion may refer to a resource. */
+  static Set<String> resourceNames(RuleSession session) {
+    return new InvalidConclusionFinder(session).resources;
+  }
+
   /** Returns the problem of the rule; null if no conclusion is invalid. */
   static @Nullable RuleProblem find(RuleSession session) {
     if (session.isClosed()) {

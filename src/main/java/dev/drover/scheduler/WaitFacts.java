@@ -21,6 +21,7 @@ import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.facts.NodeTable;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -56,6 +57,7 @@ final class WaitFacts {
 
   /** Inserts a ban for each {@link BanUntil} that has not ended. */
   void insertBans() {
+    checkResources(session.values(BanUntil.class, BanUntil::resource));
     List<BanUntil> bans =
         sorted(BanUntil.class).filter(ban -> applies(ban.resource(), ban.time())).toList();
     Map<String, List<Resource>> byName = bans.isEmpty() ? Map.of() : resourcesByName();
@@ -63,16 +65,14 @@ final class WaitFacts {
       Instant until = toInstant(ban.time());
       waits.add(new Wait(ban.resource(), nodes.nameOf(ban.node()), until, ban.reason()));
       String reason = "%s (until %s)".formatted(ban.reason(), until);
-      // An unknown name is kept, and is reported like that of any other ban.
-      List<Resource> named = byName.get(ban.resource());
-      Stream<String> ids =
-          named == null ? Stream.of(ban.resource()) : named.stream().map(Resource::id);
-      insert(ban, ids.map(id -> new Ban(id, ban.node(), reason)));
+      List<Resource> named = byName.getOrDefault(ban.resource(), List.of());
+      insert(ban, named.stream().map(each -> new Ban(each.id(), ban.node(), reason)));
     }
   }
 
   /** Withholds the starts and promotions for each {@link StartNotBefore} that has not ended. */
   void insertWithheldStarts() {
+    checkResources(session.values(StartNotBefore.class, StartNotBefore::resource));
     List<StartNotBefore> pending =
         sorted(StartNotBefore.class).filter(wait -> applies(wait.resource(), wait.time())).toList();
     if (pending.isEmpty()) {
@@ -87,6 +87,21 @@ final class WaitFacts {
         String reason = "%s (waits until %s)".formatted(wait.reason(), until);
         insert(wait, withheld.stream().map(id -> new StartNotAllowed(id, reason)));
       }
+    }
+  }
+
+  /**
+   * Fails the decision if a wait names an unknown resource, even if the wait is over. A resource
+   * that was just removed is no mistake, because rules still find it in the memory.
+   */
+  private void checkResources(Set<String> names) {
+    if (!names.isEmpty()) {
+      names.removeAll(InvalidConclusionFinder.resourceNames(session));
+      names.removeAll(memory.locations().keySet());
+    }
+    if (!names.isEmpty()) {
+      throw new IllegalArgumentException(
+          "a rule refers to the unknown resource `" + Collections.min(names) + "`");
     }
   }
 

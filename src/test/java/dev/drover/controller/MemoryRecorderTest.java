@@ -3,6 +3,7 @@ package dev.drover.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.controller.protocol.LeaderToken;
+import dev.drover.controller.protocol.NodeReport;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.Role;
 import dev.drover.model.fact.MoveCause;
@@ -11,6 +12,7 @@ import dev.drover.model.status.ClusterMemory.Fencing;
 import dev.drover.model.status.ClusterMemory.Move;
 import dev.drover.model.status.RememberedAttributes;
 import dev.drover.model.status.RememberedAttributes.Value;
+import dev.drover.policy.RecipePolicies;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -139,16 +141,49 @@ class MemoryRecorderTest {
   }
 
   @Test
-  void timesFollowAClockThatIsSetBack() {
+  void clockThatIsSetBackLeavesTheTimesAsTheyAre() {
     fenceA();
+    ClusterMemory before = memory();
     Instant earlier = NOW.minusSeconds(86_400);
     cluster.controller.replan(earlier);
     cluster.controller.replan(earlier.plusSeconds(60));
-
-    assertThat(memory().fencings().get("a").time()).isEqualTo(earlier.toEpochMilli());
-    assertThat(moves("web")).extracting(Move::time).containsExactly(earlier.toEpochMilli());
-    assertThat(memory().attributes().get("b").values().get("master-db").changedAt())
+    assertThat(memory().clockLag().toPresentClock(NOW.toEpochMilli()))
         .isEqualTo(earlier.toEpochMilli());
+
+    cluster.controller.replan(NOW);
+
+    assertThat(memory()).isEqualTo(before);
+  }
+
+  @Test
+  void onlyARebootWithoutFencingIsUnexpected() {
+    start("a", "daemon-2", "boot-1", NOW);
+    start("a", "daemon-3", "boot-2", NOW.plusSeconds(1));
+    start("a", "daemon-4", "boot-2", NOW.plusSeconds(2));
+    cluster.pendingOperations.clear();
+    fenceA();
+    start("a", "daemon-5", "boot-3", NOW.plusSeconds(3));
+
+    assertThat(memory().reboots()).isEqualTo(Map.of("a", NOW.plusSeconds(1).toEpochMilli()));
+  }
+
+  private void start(String node, String daemon, String machine, Instant now) {
+    cluster.controller.nodeReported(
+        new NodeReport(node, daemon, List.of(), List.of()).with(machine, List.of()), now);
+  }
+
+  @Test
+  void policyThatIsAppliedDuringFencingDelaysTheStart() throws Exception {
+    configure(
+        CLUSTER.replace(
+            "primitive: web,", "primitive: web, options: {x-wait-after-fencing: 2min},"));
+    cluster.controller.nodeLost("a", NOW);
+    cluster.controller.rulesChanged(RecipePolicies.scheduler()::decideWithAgentCalls, NOW);
+
+    fenceA();
+
+    assertThat(memory().fencings()).containsKey("a");
+    assertThat(moves("web")).isEmpty();
   }
 
   @Test

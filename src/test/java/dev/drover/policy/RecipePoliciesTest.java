@@ -9,7 +9,9 @@ import dev.drover.format.cib.CibWriter;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.TimedWaits.Wait;
+import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.RememberedAttributes.Value;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.reader.FeatureReader;
@@ -94,12 +96,67 @@ class RecipePoliciesTest {
         .containsExactly("the fencing of ash");
   }
 
+  private static ClusterState seenAt(ClusterState state, Instant now) {
+    return state.withMemory(state.status().memory().at(now.toEpochMilli()));
+  }
+
+  private static List<Instant> waitEnds(ClusterState state, Instant now) {
+    return RecipePolicies.scheduler()
+        .decide(state, now)
+        .executionPolicy()
+        .timedWaits()
+        .waits()
+        .stream()
+        .map(Wait::until)
+        .toList();
+  }
+
+  @Test
+  void wrongClockNeitherShortensWaitsNorMakesThemEndless() throws InputException {
+    Instant wrong = NOW.minusSeconds(86_400);
+    ClusterState state = seenAt(ClusterFileReader.read(CLUSTER, "c.yaml"), wrong);
+
+    assertThat(waitEnds(state, wrong.plusSeconds(100)))
+        .containsExactly(wrong.plusSeconds(120), wrong.plusSeconds(1860));
+    assertThat(waitEnds(state, wrong.plusSeconds(1860))).isEmpty();
+    assertThat(waitEnds(state, NOW)).containsExactly(NOW.plusSeconds(60), NOW.plusSeconds(1800));
+    assertThat(waitEnds(state, NOW.minusSeconds(65))).contains(NOW.plusSeconds(60));
+  }
+
+  @Test
+  void laterEventKeepsItsWaitIfTheClockIsSetBackAgain() {
+    long year = 365 * 86_400_000L;
+    ClusterMemory memory =
+        ClusterMemory.EMPTY
+            .withReboot("ash", 2 * year)
+            .at(year)
+            .withReboot("elm", year + 900_000)
+            .at(year + 5);
+
+    assertThat(memory.clockLag().toPresentClock(year + 900_000)).isEqualTo(year + 5);
+  }
+
+  @Test
+  void wrongClockKeepsTheAgeOfAnErasedValue() throws InputException {
+    Instant wrong = NOW.minusSeconds(3600);
+    ClusterMemory memory =
+        seenAt(ClusterFileReader.read(CLUSTER, "c.yaml"), wrong).status().memory();
+
+    assertThat(
+            memory.attributes().get("ash").values().get("height").toPresentClock(memory.clockLag()))
+        .isEqualTo(new Value("7", wrong.minusSeconds(60).toEpochMilli(), wrong.toEpochMilli()));
+  }
+
   @Test
   void cibKeepsTheMemory(@TempDir Path folder) throws Exception {
     ClusterState read = ClusterFileReader.read(CLUSTER, "c.yaml");
     ClusterState state =
         read.withMemory(
-            read.status().memory().withSkippedWait("signer", 1).withSkippedWait("signer", 2));
+            read.status()
+                .memory()
+                .withSkippedWait("signer", 1)
+                .withSkippedWait("signer", 2)
+                .withReboot("elm", 3));
     Path cib = folder.resolve("cib.xml");
     try (Writer out = Files.newBufferedWriter(cib)) {
       CibWriter.write(state, out);

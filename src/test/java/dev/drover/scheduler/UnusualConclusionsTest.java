@@ -76,6 +76,8 @@ class UnusualConclusionsTest {
       delimiter = '~',
       value = {
         "Ban(\"wob\", \"n1\", \"x\") ~ found `wob`, expected the id of a resource in Ban[resource=wob, node=n1, reason=x] in rule `Own`",
+        "StartNotBefore(\"wob\", 60, \"x\") ~ found `wob`, expected the id of a resource in StartNotBefore[",
+        "BanUntil(\"wob\", \"n1\", 0, \"x\") ~ found `wob`, expected the id of a resource in BanUntil[",
         "Ban(null, \"n1\", \"x\") ~ found `Ban[resource=null, node=n1, reason=x]`, expected a value instead of `null` in rule `Own`",
         "PlacementStrategy(dev.drover.model.Score.ZERO, true, null, null, null) ~ found `PlacementStrategy[minimumScore=0, capacityCounts=true, capacityScope=null, nodeCriteria=null, resourceCriteria=null]`, expected a value instead of `null` in rule `Own`",
       })
@@ -158,6 +160,7 @@ class UnusualConclusionsTest {
     String imports =
         Stream.of(
                 "Ban",
+                "BanUntil",
                 "Colocation",
                 "Fence",
                 "Node",
@@ -165,6 +168,7 @@ class UnusualConclusionsTest {
                 "PlacementStrategy",
                 "Priority",
                 "Resource",
+                "StartNotBefore",
                 "Usable")
             .map("import dev.drover.model.fact.%s;\n"::formatted)
             .collect(Collectors.joining());

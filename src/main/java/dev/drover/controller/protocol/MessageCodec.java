@@ -200,6 +200,11 @@ public final class MessageCodec {
     return decode(JSON, bytes, 0, StartRecord.class);
   }
 
+  /** Decodes what another process of this installation has encoded with {@link #toJson}. */
+  public static <T> T fromJson(byte[] bytes, Class<T> type) throws IOException {
+    return decode(JSON, bytes, 0, type);
+  }
+
   private static <T> T decode(ObjectMapper json, byte[] bytes, int from, Class<T> type)
       throws IOException {
     T value = json.readValue(bytes, from, bytes.length - from, type);
@@ -209,7 +214,8 @@ public final class MessageCodec {
     return value;
   }
 
-  private static byte[] toJson(Object value) {
+  /** Encodes a record without the number of its type. */
+  public static byte[] toJson(Object value) {
     try {
       return JSON.writeValueAsBytes(value);
     } catch (JsonProcessingException e) {

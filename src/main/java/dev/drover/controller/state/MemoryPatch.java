@@ -1,5 +1,6 @@
 package dev.drover.controller.state;
 
+import dev.drover.model.status.ClockLag;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterMemory.Fencing;
 import dev.drover.model.status.ClusterMemory.Location;
@@ -16,7 +17,9 @@ public record MemoryPatch(
     @Nullable MapPatch<Fencing> fencings,
     @Nullable MapPatch<Location> locations,
     @Nullable MapPatch<RememberedAttributes> attributes,
-    @Nullable MapPatch<SkippedWaits> skippedWaits) {
+    @Nullable MapPatch<SkippedWaits> skippedWaits,
+    @Nullable MapPatch<Long> reboots,
+    @Nullable ClockLag clockLag) {
 
   /**
    * The changes of one map.
@@ -87,7 +90,9 @@ public record MemoryPatch(
         MapPatch.between(before == null ? null : before.fencings(), after.fencings()),
         MapPatch.between(before == null ? null : before.locations(), after.locations()),
         MapPatch.between(before == null ? null : before.attributes(), after.attributes()),
-        MapPatch.between(before == null ? null : before.skippedWaits(), after.skippedWaits()));
+        MapPatch.between(before == null ? null : before.skippedWaits(), after.skippedWaits()),
+        MapPatch.between(before == null ? null : before.reboots(), after.reboots()),
+        before != null && before.clockLag().equals(after.clockLag()) ? null : after.clockLag());
   }
 
   ClusterMemory applyTo(ClusterMemory before) {
@@ -95,14 +100,17 @@ public record MemoryPatch(
         MapPatch.apply(fencings, before.fencings()),
         MapPatch.apply(locations, before.locations()),
         MapPatch.apply(attributes, before.attributes()),
-        MapPatch.apply(skippedWaits, before.skippedWaits()));
+        MapPatch.apply(skippedWaits, before.skippedWaits()),
+        MapPatch.apply(reboots, before.reboots()),
+        clockLag == null ? before.clockLag() : clockLag);
   }
 
   boolean canSplit() {
     return MapPatch.canSplit(fencings)
         || MapPatch.canSplit(locations)
         || MapPatch.canSplit(attributes)
-        || MapPatch.canSplit(skippedWaits);
+        || MapPatch.canSplit(skippedWaits)
+        || MapPatch.canSplit(reboots);
   }
 
   MemoryPatch half(boolean isFirst) {
@@ -110,6 +118,8 @@ public record MemoryPatch(
         MapPatch.half(fencings, isFirst),
         MapPatch.half(locations, isFirst),
         MapPatch.half(attributes, isFirst),
-        MapPatch.half(skippedWaits, isFirst));
+        MapPatch.half(skippedWaits, isFirst),
+        MapPatch.half(reboots, isFirst),
+        clockLag);
   }
 }

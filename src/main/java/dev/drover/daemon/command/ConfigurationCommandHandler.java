@@ -125,6 +125,7 @@ final class ConfigurationCommandHandler {
   void preview(PreviewConfiguration command, LeaderCommandContext request) {
     Configuration configuration = read(command.file());
     ClusterState after = stateWith(configuration, command.overrideChanges(), request);
+    List<ConfigurationOverride> overrides = overridesWith(command.overrideChanges());
     Decision decision = decide(after);
     checkAgents(
         command.file(),
@@ -138,6 +139,7 @@ final class ConfigurationCommandHandler {
                 unitWarnings ->
                     verification.describeNewFindings(
                         command.file(),
+                        overrides,
                         after,
                         decision,
                         request,
@@ -156,11 +158,13 @@ final class ConfigurationCommandHandler {
       Configuration configuration,
       List<ConfigurationOverride> changes,
       LeaderCommandContext request) {
-    List<ConfigurationOverride> overrides =
-        Overrides.change(
-            replicatedState.current().snapshot().overrides(), changes, context.currentTimeMillis());
-    Configuration overridden = new Overrides(overrides).apply(configuration);
+    Configuration overridden = new Overrides(overridesWith(changes)).apply(configuration);
     return new ClusterState(overridden, request.state().status());
+  }
+
+  private List<ConfigurationOverride> overridesWith(List<ConfigurationOverride> changes) {
+    return Overrides.change(
+        replicatedState.current().snapshot().overrides(), changes, context.currentTimeMillis());
   }
 
   private Decision decide(ClusterState state) {

@@ -6,6 +6,7 @@ import dev.drover.controller.protocol.OperatorRequest.ConfigurationFile;
 import dev.drover.controller.protocol.OperatorRequest.VerifyConfiguration;
 import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.controller.state.ClusterStateSnapshot;
+import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.NodeSurvey.Question;
 import dev.drover.daemon.core.ConfigurationTextReader;
@@ -47,10 +48,21 @@ final class VerificationHandler {
   /** How long a preview waits for the checks. */
   private static final Duration PREVIEW_TIMEOUT = Duration.ofSeconds(5);
 
+  /** The same for checks that run in a separate process, which has to load the rules twice. */
+  private static final Duration ISOLATED_PREVIEW_TIMEOUT = Duration.ofSeconds(30);
+
   private static final int MAX_NEW_FINDINGS = 20;
 
   /** Rules whose checks ran into the time limit. Each further run would lose another thread. */
   private record EndlessChecks(TransitionPlanner rules, String message) {}
+
+  /**
+   * A state to check, and the rules that check it.
+   *
+   * @param snapshot both in the form that a separate process reads
+   */
+  private record Input(
+      ClusterState state, TransitionPlanner planner, ClusterStateSnapshot snapshot) {}
 
   private final NodeContext context;
   private final ReplicatedState replicatedState;
@@ -72,8 +84,7 @@ final class VerificationHandler {
     List<Suppression> suppressions =
         command.suppressions().stream().map(Suppression::parse).toList();
     ClusterState state = request.state();
-    ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
-    TransitionPlanner planner = rules.plannerForReports();
+    Input input = currentInput(state);
     ObservationSurvey questions =
         new ObservationSurvey(survey.answeringNodes(state.configuration()));
     questions.askAboutInstallation(state.configuration());
@@ -87,11 +98,36 @@ final class VerificationHandler {
                   Observations observations =
                       questions.evaluate(answers, state.configuration(), context.site());
                   VerificationReport report =
-                      createReport(check(planner, state, observations, suppressions), snapshot);
+                      createReport(check(input, observations, suppressions), input.snapshot());
                   return new ChangePreview(false, List.of(), report.warnings())
                       .toResponse(command.isJson() ? report.toJson() : report.toText());
                 },
                 request.respond()));
+  }
+
+  private Input currentInput(ClusterState state) {
+    ClusterStateSnapshot current = replicatedState.current().snapshot();
+    return input(
+        state, current.configurationName(), current.configurationText(), current.overrides());
+  }
+
+  private Input input(
+      ClusterState state, String name, String text, List<ConfigurationOverride> overrides) {
+    return new Input(
+        state,
+        rules.plannerForReports(),
+        new ClusterStateSnapshot(
+            0,
+            0,
+            name,
+            text,
+            overrides,
+            0,
+            rules.filesForReports(),
+            state.status(),
+            List.of(),
+            List.of(),
+            null));
   }
 
   private static VerificationReport createReport(
@@ -114,11 +150,13 @@ final class VerificationHandler {
    * Describes the findings that a change would add. If the checks fail or are slow, it says so
    * instead.
    *
+   * @param overrides the overrides after the change
    * @param decision the decision after the change, whose warnings the preview shows anyway
    * @param onFinished is called once, on the event loop
    */
   void describeNewFindings(
       ConfigurationFile file,
+      List<ConfigurationOverride> overrides,
       ClusterState after,
       Decision decision,
       LeaderCommandContext request,
@@ -140,16 +178,20 @@ final class VerificationHandler {
             onFinished.accept(text.isEmpty() ? List.of() : List.of(text));
           }
         };
+    Duration timeout =
+        rules.loader().isolatesChecks(rules.filesForReports())
+            ? ISOLATED_PREVIEW_TIMEOUT
+            : PREVIEW_TIMEOUT;
     context
         .loop()
         .schedule(
-            PREVIEW_TIMEOUT,
+            timeout,
             () ->
                 finish.accept(
                     CommandResponse.unavailable(
-                        "the checks take longer than %d s"
-                            .formatted(PREVIEW_TIMEOUT.toSeconds()))));
-    TransitionPlanner planner = rules.plannerForReports();
+                        "the checks take longer than %d s".formatted(timeout.toSeconds()))));
+    Input current = currentInput(before);
+    Input changed = input(after, file.name(), file.text(), overrides);
     // The preview has its own warnings of missing agents, and of services that start at boot.
     ObservationSurvey questions =
         new ObservationSurvey(survey.answeringNodes(after.configuration()));
@@ -169,10 +211,12 @@ final class VerificationHandler {
                       decision.assessment().nodeProblems().stream()
                           .map(NodeProblem::text)
                           .collect(Collectors.toSet());
+                  Verification found = checkPartly(changed, questions, answers);
+                  if (found.findings().isEmpty()) {
+                    return CommandResponse.ok("");
+                  }
                   List<Finding> findings =
-                      checkPartly(planner, after, questions, answers)
-                          .findingsSince(checkPartly(planner, before, questions, answers))
-                          .stream()
+                      found.findingsSince(checkPartly(current, questions, answers)).stream()
                           .filter(finding -> !shown.contains(finding.text()))
                           .toList();
                   return CommandResponse.ok(
@@ -203,33 +247,32 @@ final class VerificationHandler {
   }
 
   private Verification checkPartly(
-      TransitionPlanner planner,
-      ClusterState state,
-      ObservationSurvey questions,
-      Map<Question, CommandResponse> answers) {
-    Observations some = questions.evaluate(answers, state.configuration(), context.site());
+      Input input, ObservationSurvey questions, Map<Question, CommandResponse> answers) {
+    Observations some = questions.evaluate(answers, input.state().configuration(), context.site());
     return check(
-        planner,
-        state,
+        input,
         new Observations(some.facts(), Observations.NONE.unchecked(), some.isPrivate()),
         List.of());
   }
 
   private Verification check(
-      TransitionPlanner planner,
-      ClusterState state,
-      Observations observations,
-      List<Suppression> suppressions) {
+      Input input, Observations observations, List<Suppression> suppressions) {
+    TransitionPlanner planner = input.planner();
+    ClusterState state = input.state();
     EndlessChecks endless = endlessChecks;
     if (endless != null && endless.rules().equals(planner)) {
       throw new IllegalArgumentException(endless.message());
     }
     Instant start = context.clock().instant();
     try {
-      Decision decision = planner.plan(state, start).decision();
+      Decision planned = planner.plan(state, start).decision();
+      Decision decision =
+          rules.loader().isolatesChecks(input.snapshot().rules())
+              ? planned.withChecks(rules.loader().isolatedChecks(input.snapshot(), start))
+              : planned;
       return DecisionTimeLimit.decideOffline(
           () -> Verification.of(decision, state, start, observations, suppressions));
-    } catch (InvalidRulesException failure) {
+    } catch (InvalidRulesException | IllegalArgumentException failure) {
       String message =
           "a check fails: %s%nhint: fix the rule, and run `drover policy apply`"
               .formatted(failure.getMessage());

@@ -17,6 +17,7 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationResult;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -241,6 +242,19 @@ public final class LocalController implements ActionDispatcher {
             leader -> leader.changeStatus(status -> {}, line, context.clock().instant()));
       }
     }
+  }
+
+  @Override
+  public void schedule(Duration delay, Consumer<Instant> task) {
+    context
+        .loop()
+        .schedule(
+            delay,
+            () -> {
+              if (!isEnded) {
+                task.accept(context.clock().instant());
+              }
+            });
   }
 
   /** Returns the known state, with the results of what was done here. */

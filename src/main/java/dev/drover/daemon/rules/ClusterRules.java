@@ -1,12 +1,14 @@
 package dev.drover.daemon.rules;
 
 import dev.drover.controller.TransitionPlanner;
+import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -14,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Provides the planner for the rules that the cluster uses now. On the event loop only. */
 public final class ClusterRules {
+  private static final Duration RELOAD_INTERVAL = Duration.ofSeconds(10);
+
   private final ReplicatedState replicatedState;
   private final PlannerLoader plannerLoader;
   private final RulesWithFallback rules;
@@ -25,6 +29,9 @@ public final class ClusterRules {
 
   /** The rules that {@link #prepare} has compiled last, or is compiling. */
   private Map<String, String> preparedFiles = Map.of();
+
+  /** Whether {@link #prepare} is compiling, or pauses after a failure. */
+  private boolean isPreparing;
 
   /**
    * Creates a provider that starts with the built-in rules.
@@ -45,7 +52,8 @@ public final class ClusterRules {
 
   /** Returns the planner for the rules in the replicated state. */
   public TransitionPlanner planner() {
-    rules.useRules(replicatedState.current().snapshot().rules());
+    ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
+    rules.useRules(snapshot.rules(), snapshot.rulesIndex());
     return rules;
   }
 
@@ -61,6 +69,11 @@ public final class ClusterRules {
     return rules.provenRules();
   }
 
+  /** Returns the files of the {@link #plannerForReports}; empty for the built-in rules. */
+  public Map<String, String> filesForReports() {
+    return rules.provenFiles();
+  }
+
   /** Returns why this member does not use the cluster's rules; null if it uses them. */
   public @Nullable String problem() {
     return rules.problem();
@@ -69,18 +82,42 @@ public final class ClusterRules {
   /**
    * Compiles the cluster's rules on another thread if this member has not compiled them yet. That
    * happens to a member that was unreachable when they were applied. Otherwise the next decision
-   * would compile them on the event loop, where nothing else is handled meanwhile.
+   * would compile them on the event loop, where nothing else is handled meanwhile. Also retries
+   * after an I/O error.
+   *
+   * @param onReloaded runs if a retry has succeeded, so that other rules decide from now on
    */
-  public void prepare(NodeContext context) {
+  public void prepare(NodeContext context, Runnable onReloaded) {
     Map<String, String> files = replicatedState.current().snapshot().rules();
-    if (files.isEmpty()
-        || files.equals(preparedFiles)
-        || files.equals(compiledFiles)
-        || rules.uses(files)) {
+    boolean isNeeded =
+        rules.uses(files)
+            ? rules.needsReload()
+            : !files.isEmpty() && !files.equals(preparedFiles) && !files.equals(compiledFiles);
+    if (isPreparing || !isNeeded) {
       return;
     }
+    isPreparing = true;
     preparedFiles = files;
     Map<String, String> formerCompiledFiles = compiledFiles;
+    Consumer<TransitionPlanner> onLoaded =
+        planner -> {
+          isPreparing = false;
+          if (rules.uses(files) && rules.needsReload()) {
+            rules.useLoaded(planner);
+            context.logger().log("the cluster's rules are in use again");
+            onReloaded.run();
+          } else if (compiledFiles == formerCompiledFiles) {
+            keepCompiled(files, planner);
+          }
+        };
+    Consumer<Throwable> onError =
+        error -> {
+          context.loop().schedule(RELOAD_INTERVAL, () -> isPreparing = false);
+          // If the rules are not in use yet, the next decision finds the problem, and reports it.
+          if (rules.uses(files) && rules.needsReload()) {
+            rules.loadingFailed(error);
+          }
+        };
     context
         .machine()
         .newThread("rules")
@@ -88,16 +125,9 @@ public final class ClusterRules {
             () -> {
               try {
                 TransitionPlanner planner = plannerLoader.loadAccepted(files);
-                context
-                    .loop()
-                    .execute(
-                        () -> {
-                          if (compiledFiles == formerCompiledFiles) {
-                            keepCompiled(files, planner);
-                          }
-                        });
-              } catch (RuntimeException | StackOverflowError invalid) {
-                // The next decision finds the same problem, and reports it.
+                context.loop().execute(() -> onLoaded.accept(planner));
+              } catch (RuntimeException | StackOverflowError error) {
+                context.loop().execute(() -> onError.accept(error));
               }
             });
   }
@@ -141,10 +171,11 @@ public final class ClusterRules {
     /**
      * Marks that the first decision starts.
      *
+     * @param index the index of the log entry that has applied the rules
      * @return false if the process crashed too often during the first decision by these rules
      */
-    boolean markStarted(Map<String, String> rules) {
-      String rulesHash = Integer.toHexString(new TreeMap<>(rules).hashCode());
+    boolean markStarted(Map<String, String> rules, long index) {
+      String rulesHash = Integer.toHexString(new TreeMap<>(rules).hashCode()) + "@" + index;
       try {
         String[] content =
             Files.exists(file) ? Files.readString(file).split(" ", 2) : new String[0];

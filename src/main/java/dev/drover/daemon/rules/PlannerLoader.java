@@ -5,8 +5,10 @@ import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.rules.RulesComparison.RulesChanges;
 import dev.drover.format.DurableFiles;
+import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
+import dev.drover.rules.source.StageNames;
 import dev.drover.rules.source.StoredRules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -130,6 +132,22 @@ public final class PlannerLoader {
     return command.isEmpty()
         ? compareHere(snapshot.rules(), newRules, state, losses, now)
         : RulesTrial.compareInNewProcess(command, snapshot, newRules, losses);
+  }
+
+  /** Returns whether rules have checks of their own, which run in a separate process. */
+  public boolean isolatesChecks(Map<String, String> files) {
+    return !ruleLoader.trialCommand().isEmpty()
+        && new StoredRules(files).ruleFiles().stages().contains(StageNames.VERIFY);
+  }
+
+  /**
+   * Returns checks that run in a separate process. They throw {@link IllegalArgumentException} if
+   * that fails.
+   *
+   * @param snapshot the state to check, with the rules
+   */
+  public ConfigurationChecks isolatedChecks(ClusterStateSnapshot snapshot, Instant now) {
+    return new IsolatedChecks(ruleLoader.trialCommand(), snapshot, now);
   }
 
   /** Compares decisions in this process. */

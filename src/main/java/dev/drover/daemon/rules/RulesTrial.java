@@ -32,6 +32,12 @@ public final class RulesTrial {
   /** Less than the minute that a member has to check rules. */
   private static final Duration TIMEOUT = Duration.ofSeconds(50);
 
+  /** The maximum size of the findings of {@link IsolatedChecks}, in bytes. */
+  static final int MAX_RESULT_SIZE = 4 << 20;
+
+  /** The maximum length of an output that is shown to people. */
+  private static final int MAX_TEXT_LENGTH = 64 << 10;
+
   private static final int ACCEPTED = 0;
   private static final int FAILED = 1;
 
@@ -43,7 +49,7 @@ public final class RulesTrial {
   /** Makes all decisions of a trial, and discards them. */
   static void tryDecisions(
       TransitionPlanner rules, ClusterState state, NodeLossRehearsal losses, Instant now) {
-    // A check that exhausts the memory must show that here, and not in a daemon.
+    // A check that fails already is rejected with its policy.
     rules.plan(state, now).decision().checks().run(List.of());
     losses.forEachLoss(
         state,
@@ -60,10 +66,20 @@ public final class RulesTrial {
    */
   static void runInNewProcess(
       List<String> command, ClusterStateSnapshot snapshot, NodeLossRehearsal losses) {
-    TimeLimitedProgram.Result result = run(command, MessageCodec.encode(snapshot), losses);
+    runSuccessfully(command, MessageCodec.encode(snapshot), losses.toArguments());
+  }
+
+  /**
+   * Runs the process, and returns its output.
+   *
+   * @throws IllegalArgumentException if the rules fail
+   */
+  static String runSuccessfully(List<String> command, byte[] input, List<String> arguments) {
+    TimeLimitedProgram.Result result = run(command, input, arguments);
     if (result.exitCode() != ACCEPTED) {
       throw new IllegalArgumentException(reason(result));
     }
+    return result.output();
   }
 
   /**
@@ -81,11 +97,11 @@ public final class RulesTrial {
     input.writeBytes(MessageCodec.encode(snapshot));
     input.write('\n');
     input.writeBytes(MessageCodec.encode(withRules(snapshot, newRules)));
-    TimeLimitedProgram.Result result = run(command, input.toByteArray(), losses);
+    TimeLimitedProgram.Result result = run(command, input.toByteArray(), losses.toArguments());
     if (result.exitCode() != ACCEPTED && result.exitCode() != HARMFUL) {
       throw new IllegalArgumentException(reason(result));
     }
-    return new RulesChanges(result.output(), result.exitCode() == HARMFUL);
+    return new RulesChanges(text(result), result.exitCode() == HARMFUL);
   }
 
   /** Returns a snapshot with other rules, and without the history, which no decision needs. */
@@ -106,11 +122,11 @@ public final class RulesTrial {
   }
 
   private static TimeLimitedProgram.Result run(
-      List<String> command, byte[] input, NodeLossRehearsal losses) {
-    List<String> arguments = new ArrayList<>(command);
-    arguments.addAll(losses.toArguments());
+      List<String> command, byte[] input, List<String> arguments) {
+    List<String> commandLine = new ArrayList<>(command);
+    commandLine.addAll(arguments);
     try {
-      return TimeLimitedProgram.run(arguments, input, TIMEOUT);
+      return TimeLimitedProgram.run(commandLine, input, TIMEOUT, MAX_RESULT_SIZE + MAX_TEXT_LENGTH);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
@@ -125,7 +141,11 @@ public final class RulesTrial {
     }
     return result.output().isEmpty()
         ? "the rules were tried in a process that exited with " + result.exitCode()
-        : result.output();
+        : text(result);
+  }
+
+  private static String text(TimeLimitedProgram.Result result) {
+    return result.output().substring(0, Math.min(result.output().length(), MAX_TEXT_LENGTH));
   }
 
   private static String timeoutMessage() {
@@ -139,19 +159,22 @@ public final class RulesTrial {
    * @param in contains the snapshot. If there are two, one in each line, the decisions by the rules
    *     of the second are compared with those by the rules of the first.
    * @param out receives the problem if the rules fail, and the changed decisions
-   * @param arguments the arguments of the process, which name the nodes whose loss is tried
+   * @param arguments the arguments of the process, which name the nodes whose loss is tried, or are
+   *     those of {@link IsolatedChecks}
    * @return the exit code of the process
    */
   public static int runAsProcess(
       InputStream in, PrintStream out, List<String> arguments, PlannerLoader loader) {
     limitThisProcess();
     try {
+      if (arguments.equals(IsolatedChecks.ARGUMENTS)) {
+        out.println(IsolatedChecks.answer(in.readAllBytes(), loader));
+        return ACCEPTED;
+      }
       List<String> snapshots =
           new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
       ClusterStateSnapshot first = readSnapshot(snapshots.get(0));
-      ClusterStateMachine stateReader = new ClusterStateMachine(ConfigurationTextReader::read);
-      stateReader.restore(first);
-      ClusterState state = stateReader.state();
+      ClusterState state = readState(first);
       Instant now = Instant.now();
       NodeLossRehearsal losses = NodeLossRehearsal.parse(arguments);
       if (snapshots.size() == 1) {
@@ -169,6 +192,12 @@ public final class RulesTrial {
       out.println("the rules take too much memory: " + tooMuch.getMessage());
     }
     return FAILED;
+  }
+
+  static ClusterState readState(ClusterStateSnapshot snapshot) {
+    ClusterStateMachine stateReader = new ClusterStateMachine(ConfigurationTextReader::read);
+    stateReader.restore(snapshot);
+    return stateReader.state();
   }
 
   private static ClusterStateSnapshot readSnapshot(String json) throws IOException {

@@ -4,10 +4,13 @@ import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.rules.ClusterRules.RulesTrialMarker;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,12 +26,18 @@ final class RulesWithFallback implements TransitionPlanner {
   /** The cluster's rules: text by path; empty for the built-in ones. */
   private Map<String, String> ruleFiles = Map.of();
 
+  /** The index of the log entry that has applied them. */
+  private long rulesIndex;
+
   private TransitionPlanner clusterRules;
 
   /** The rules that decide if the cluster's rules fail. */
   private TransitionPlanner fallbackRules;
 
+  private Map<String, String> fallbackFiles = Map.of();
+
   private @Nullable String problem;
+  private boolean needsReload;
   private boolean hasDecided;
 
   /**
@@ -50,25 +59,56 @@ final class RulesWithFallback implements TransitionPlanner {
     this.fallbackRules = shippedRules;
   }
 
-  /** Uses the given rules from now on, if they differ from the current ones. */
-  void useRules(Map<String, String> newFiles) {
-    if (newFiles.equals(ruleFiles)) {
+  /**
+   * Uses the given rules from now on. Rules that have failed are loaded again if they were applied
+   * again.
+   *
+   * @param index the index of the log entry that has applied them
+   */
+  void useRules(Map<String, String> newFiles, long index) {
+    boolean isUnchanged = newFiles.equals(ruleFiles) && (problem == null || index == rulesIndex);
+    rulesIndex = index;
+    if (isUnchanged) {
       return;
     }
     if (hasDecided && problem == null) {
       fallbackRules = clusterRules;
+      fallbackFiles = ruleFiles;
     }
     ruleFiles = newFiles;
-    problem = null;
     hasDecided = newFiles.isEmpty();
     if (newFiles.isEmpty()) {
-      clusterRules = shippedRules;
-      fallbackRules = shippedRules;
+      useLoaded(shippedRules);
+      fallBackOnShippedRules();
       return;
     }
     try {
-      clusterRules = compiler.apply(newFiles);
+      useLoaded(compiler.apply(newFiles));
     } catch (RuntimeException error) {
+      needsReload = false;
+      loadingFailed(error);
+    }
+  }
+
+  /** Returns whether the current rules could not be loaded because of an I/O error. */
+  boolean needsReload() {
+    return needsReload;
+  }
+
+  /** Decides by a planner that was loaded from the current rules. */
+  void useLoaded(TransitionPlanner planner) {
+    clusterRules = planner;
+    problem = null;
+    needsReload = false;
+  }
+
+  /** Handles a failure to load the current rules. Repeated I/O errors are reported once. */
+  void loadingFailed(Throwable error) {
+    boolean isRetry = needsReload;
+    needsReload =
+        Stream.iterate(error, Objects::nonNull, Throwable::getCause)
+            .anyMatch(IOException.class::isInstance);
+    if (!isRetry || !needsReload) {
       stopUsingClusterRules(String.valueOf(error.getMessage()));
     }
   }
@@ -88,12 +128,17 @@ final class RulesWithFallback implements TransitionPlanner {
     return hasDecided && problem == null ? clusterRules : fallbackRules;
   }
 
+  /** Returns the files of the {@link #provenRules}. */
+  Map<String, String> provenFiles() {
+    return hasDecided && problem == null ? ruleFiles : fallbackFiles;
+  }
+
   @Override
   public ExecutableDecision plan(ClusterState state, Instant now) {
     if (ruleFiles.isEmpty()) {
       return shippedRules.plan(state, now);
     }
-    if (problem == null && !hasDecided && !trialMarker.markStarted(ruleFiles)) {
+    if (problem == null && !hasDecided && !trialMarker.markStarted(ruleFiles, rulesIndex)) {
       stopUsingClusterRules("the daemon crashed each time that it used them");
     }
     if (problem == null) {
@@ -115,9 +160,14 @@ final class RulesWithFallback implements TransitionPlanner {
       if (fallbackRules == shippedRules) {
         throw fallbackError;
       }
-      fallbackRules = shippedRules;
+      fallBackOnShippedRules();
       return shippedRules.plan(state, now);
     }
+  }
+
+  private void fallBackOnShippedRules() {
+    fallbackRules = shippedRules;
+    fallbackFiles = Map.of();
   }
 
   private void stopUsingClusterRules(String reason) {
@@ -125,7 +175,12 @@ final class RulesWithFallback implements TransitionPlanner {
     String replacement =
         fallbackRules == shippedRules ? "the built-in rules" : "the previous rules";
     onFailure.accept(
-        "the cluster's rules are not in use: %s%nThe cluster uses %s until you replace them with `drover policy apply`"
-            .formatted(reason, replacement));
+        "the cluster's rules are not in use: %s%nThe cluster uses %s until %s"
+            .formatted(
+                reason,
+                replacement,
+                needsReload
+                    ? "it can load them; it keeps trying"
+                    : "you replace them with `drover policy apply`"));
   }
 }

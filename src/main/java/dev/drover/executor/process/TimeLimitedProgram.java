@@ -32,6 +32,12 @@ public final class TimeLimitedProgram {
    */
   public static Result run(List<String> command, byte[] input, Duration timeout)
       throws IOException, InterruptedException {
+    return run(command, input, timeout, MAX_OUTPUT_CHARACTERS);
+  }
+
+  /** Runs a program with another limit for its output. */
+  public static Result run(List<String> command, byte[] input, Duration timeout, int maxCharacters)
+      throws IOException, InterruptedException {
     Path outputFile = Files.createTempFile("drover-run", ".txt");
     try {
       Process process =
@@ -47,7 +53,7 @@ public final class TimeLimitedProgram {
         return new Result(
             hasExited,
             hasExited ? process.exitValue() : -1,
-            output.substring(0, Math.min(output.length(), MAX_OUTPUT_CHARACTERS)));
+            output.substring(0, Math.min(output.length(), maxCharacters)));
       } finally {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly();

@@ -101,6 +101,7 @@ final class MemoryElement {
                 skipped
                     .ends()
                     .forEach(end -> element.add("skipped", "for", resource, "until-ms", end)));
+    memory.reboots().forEach((node, time) -> element.add("rebooted", "host", node, "at-ms", time));
     return element;
   }
 
@@ -131,6 +132,9 @@ final class MemoryElement {
       }
     }
     ClusterMemory memory = ClusterMemory.of(fencings, locations, attributes);
+    for (XmlElement reboot : element.children("rebooted").toList()) {
+      memory = memory.withReboot(reboot.get("host", ""), document.number(reboot, "at-ms", 0));
+    }
     List<XmlElement> skipped = element.children("skipped").toList();
     for (int i = skipped.size() - 1; i >= 0; i--) {
       memory =

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,15 +19,19 @@ import org.jspecify.annotations.Nullable;
  * @param locations where each primitive ran last, by the name that its agent gets
  * @param attributes the last values of each node's transient attributes, by node name
  * @param skippedWaits the waits that an operator has ended, by the resource that they name
+ * @param reboots when each node last came back from an unexpected reboot, by node name
+ * @param clockLag converts the times to the present clock
  */
 public record ClusterMemory(
     Map<String, Fencing> fencings,
     Map<String, Location> locations,
     Map<String, RememberedAttributes> attributes,
-    Map<String, SkippedWaits> skippedWaits) {
+    Map<String, SkippedWaits> skippedWaits,
+    Map<String, Long> reboots,
+    ClockLag clockLag) {
   /** The memory of a new cluster. */
   public static final ClusterMemory EMPTY =
-      new ClusterMemory(Map.of(), Map.of(), Map.of(), Map.of());
+      new ClusterMemory(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), ClockLag.NONE);
 
   /** The number of moves that are kept of each primitive. */
   public static final int MAX_MOVES = 10;
@@ -86,20 +91,6 @@ public record ClusterMemory(
       return new Location(
           role, target, time, null, Stream.concat(moves.stream(), Stream.of(move)).toList());
     }
-
-    private Location notAfter(long now) {
-      if (since <= now && moves.stream().allMatch(move -> move.time <= now)) {
-        return this;
-      }
-      return new Location(
-          role,
-          node,
-          Math.min(since, now),
-          departure,
-          moves.stream()
-              .map(move -> new Move(Math.min(move.time, now), move.source, move.target, move.cause))
-              .toList());
-    }
   }
 
   /** A start or promotion on another node than before. */
@@ -120,12 +111,19 @@ public record ClusterMemory(
       Map<String, Map<String, RememberedAttributes.Value>> valuesByNode) {
     Map<String, RememberedAttributes> attributes = new TreeMap<>();
     valuesByNode.forEach((node, values) -> attributes.put(node, new RememberedAttributes(values)));
-    return new ClusterMemory(fencings, locations, attributes, Map.of());
+    return new ClusterMemory(fencings, locations, attributes, Map.of(), Map.of(), ClockLag.NONE);
   }
 
   /** Returns the memory after a node was fenced. */
   public ClusterMemory withFencing(String node, Fencing fencing) {
-    return new ClusterMemory(put(fencings, node, fencing), locations, attributes, skippedWaits);
+    return new ClusterMemory(
+        put(fencings, node, fencing), locations, attributes, skippedWaits, reboots, clockLag);
+  }
+
+  /** Returns the memory after a node came back from an unexpected reboot. */
+  public ClusterMemory withReboot(String node, long time) {
+    return new ClusterMemory(
+        fencings, locations, attributes, skippedWaits, put(reboots, node, time), clockLag);
   }
 
   /** Records that a fenced node is in the cluster again; returns this object if that is no news. */
@@ -143,7 +141,7 @@ public record ClusterMemory(
 
   /** Returns the memory with other locations of all primitives. */
   public ClusterMemory withLocations(Map<String, Location> all) {
-    return new ClusterMemory(fencings, all, attributes, skippedWaits);
+    return new ClusterMemory(fencings, all, attributes, skippedWaits, reboots, clockLag);
   }
 
   /** Returns the memory after an operator has ended a wait of a resource. */
@@ -155,57 +153,73 @@ public record ClusterMemory(
                 .distinct()
                 .limit(MAX_SKIPPED_WAITS)
                 .toList());
-    return new ClusterMemory(fencings, locations, attributes, put(skippedWaits, resource, skipped));
+    return new ClusterMemory(
+        fencings, locations, attributes, put(skippedWaits, resource, skipped), reboots, clockLag);
   }
 
   /** Records the current attributes of a node; returns this object if they have not changed. */
   public ClusterMemory withAttributesOf(NodeState node, long now) {
     RememberedAttributes known = attributes.getOrDefault(node.name(), RememberedAttributes.NONE);
-    RememberedAttributes updated = known.update(node, now);
+    RememberedAttributes updated = known.update(node, now, clockLag);
     return updated == known
         ? this
         : new ClusterMemory(
-            fencings, locations, put(attributes, node.name(), updated), skippedWaits);
+            fencings,
+            locations,
+            put(attributes, node.name(), updated),
+            skippedWaits,
+            reboots,
+            clockLag);
   }
 
   /** Forgets all other nodes and resources; returns this object if there are none. */
   public ClusterMemory retain(Set<String> nodes, Predicate<String> isResource) {
-    return with(
-        replace(fencings, (node, fencing) -> nodes.contains(node) ? fencing : null),
-        replace(locations, (resource, location) -> nodes.contains(location.node) ? location : null),
-        replace(attributes, (node, values) -> nodes.contains(node) ? values : null),
-        replace(skippedWaits, (resource, skipped) -> isResource.test(resource) ? skipped : null));
+    return thisIfEqual(
+        new ClusterMemory(
+            replace(fencings, (node, fencing) -> nodes.contains(node) ? fencing : null),
+            replace(
+                locations, (resource, location) -> nodes.contains(location.node) ? location : null),
+            replace(attributes, (node, values) -> nodes.contains(node) ? values : null),
+            replace(
+                skippedWaits, (resource, skipped) -> isResource.test(resource) ? skipped : null),
+            replace(reboots, (node, time) -> nodes.contains(node) ? time : null),
+            clockLag));
   }
 
   /**
-   * Replaces times in the future by the current one, and removes skipped waits that are over. After
-   * the clock was set back, a wait therefore lasts at most its full duration once more.
+   * Updates the {@link #clockLag}, and removes skipped waits that are over.
    *
    * @return this object if nothing has changed
    */
   public ClusterMemory at(long now) {
-    return with(
-        replace(
+    return thisIfEqual(
+        new ClusterMemory(
             fencings,
-            (node, last) ->
-                last.time <= now
-                    ? last
-                    : new Fencing(now, last.reason, last.result, last.returnedAt)),
-        replace(locations, (resource, location) -> location.notAfter(now)),
-        replace(attributes, (node, values) -> values.notAfter(now)),
-        replace(
-            skippedWaits,
-            (resource, skipped) ->
-                skipped.ends.stream().anyMatch(end -> end > now) ? skipped : null));
+            locations,
+            attributes,
+            replace(
+                skippedWaits,
+                (resource, skipped) ->
+                    skipped.ends.stream().anyMatch(end -> end > now) ? skipped : null),
+            reboots,
+            clockLag.update(times(), now)));
   }
 
-  private ClusterMemory with(
-      Map<String, Fencing> newFencings,
-      Map<String, Location> newLocations,
-      Map<String, RememberedAttributes> newAttributes,
-      Map<String, SkippedWaits> newSkippedWaits) {
-    ClusterMemory changed =
-        new ClusterMemory(newFencings, newLocations, newAttributes, newSkippedWaits);
+  private LongStream times() {
+    LongStream.Builder times = LongStream.builder();
+    fencings.values().forEach(fencing -> times.add(fencing.time));
+    reboots.values().forEach(times::add);
+    for (Location location : locations.values()) {
+      times.add(location.since);
+      location.moves.forEach(move -> times.add(move.time));
+    }
+    attributes
+        .values()
+        .forEach(node -> node.values().values().forEach(value -> times.add(value.latestTime())));
+    return times.build();
+  }
+
+  private ClusterMemory thisIfEqual(ClusterMemory changed) {
     return changed.equals(this) ? this : changed;
   }
 
@@ -216,7 +230,8 @@ public record ClusterMemory(
   }
 
   /** Replaces each value, or removes it for null. The map is copied only if a value changes. */
-  static <V> Map<String, V> replace(Map<String, V> map, BiFunction<String, V, @Nullable V> change) {
+  private static <V> Map<String, V> replace(
+      Map<String, V> map, BiFunction<String, V, @Nullable V> change) {
     Map<String, V> result = map;
     for (Map.Entry<String, V> entry : map.entrySet()) {
       V value = change.apply(entry.getKey(), entry.getValue());

@@ -27,18 +27,29 @@ public record RememberedAttributes(Map<String, Value> values) {
    * @param changedAt when the attribute got this value, in milliseconds since 1970
    * @param erasedAt when it was erased or its node was lost, likewise; 0 if it is still valid
    */
-  public record Value(String text, long changedAt, long erasedAt) {}
+  public record Value(String text, long changedAt, long erasedAt) {
+    long latestTime() {
+      return Math.max(changedAt, erasedAt);
+    }
+
+    /** Converts both times alike, so that the age at which the value was erased stays. */
+    public Value toPresentClock(ClockLag clockLag) {
+      long lag = clockLag.of(latestTime());
+      return new Value(text, changedAt - lag, erasedAt == 0 ? 0 : erasedAt - lag);
+    }
+  }
 
   /** Records the current attributes; returns this object if they have not changed. */
-  RememberedAttributes update(NodeState node, long now) {
+  RememberedAttributes update(NodeState node, long now, ClockLag clockLag) {
     Map<String, String> current = node.attributes();
     Map<String, Value> updated = new TreeMap<>(values);
     new TreeMap<>(current).forEach((name, text) -> record(updated, name, text, current, now));
     updated.replaceAll(
         (name, last) -> {
           boolean isValid = current.containsKey(name) && !node.wasLost();
-          return new Value(
-              last.text, last.changedAt, isValid ? 0 : last.erasedAt > 0 ? last.erasedAt : now);
+          // Both times of a value count on the same clock.
+          long erasedAt = last.erasedAt > 0 ? last.erasedAt : now + clockLag.of(last.changedAt);
+          return new Value(last.text, last.changedAt, isValid ? 0 : erasedAt);
         });
     return updated.equals(values) ? this : new RememberedAttributes(updated);
   }
@@ -74,17 +85,5 @@ public record RememberedAttributes(Map<String, Value> values) {
         .min(Comparator.comparingLong(entry -> entry.getValue().changedAt))
         .map(oldest -> all.remove(oldest.getKey()))
         .isPresent();
-  }
-
-  RememberedAttributes notAfter(long now) {
-    Map<String, Value> limited =
-        ClusterMemory.replace(
-            values,
-            (name, last) ->
-                Math.max(last.changedAt, last.erasedAt) <= now
-                    ? last
-                    : new Value(
-                        last.text, Math.min(last.changedAt, now), Math.min(last.erasedAt, now)));
-    return limited == values ? this : new RememberedAttributes(limited);
   }
 }

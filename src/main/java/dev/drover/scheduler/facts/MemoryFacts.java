@@ -3,7 +3,9 @@ package dev.drover.scheduler.facts;
 import dev.drover.model.fact.LastFencing;
 import dev.drover.model.fact.LastLocation;
 import dev.drover.model.fact.LastNodeAttribute;
+import dev.drover.model.fact.LastUnexpectedReboot;
 import dev.drover.model.fact.PastMove;
+import dev.drover.model.status.ClockLag;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterMemory.Fencing;
 import dev.drover.model.status.ClusterMemory.Location;
@@ -15,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Creates the facts about past fencings, moves and attribute values. */
+/** Creates the facts about past fencings, reboots, moves and attribute values. */
 public final class MemoryFacts {
   private MemoryFacts() {}
 
@@ -25,13 +27,26 @@ public final class MemoryFacts {
    * @param isRead whether any rule reads a class of facts; the others are left out
    */
   public static List<Object> of(
-      ClusterMemory memory, NodeTable nodes, Instant now, Predicate<Class<?>> isRead) {
+      ClusterMemory stored, NodeTable nodes, Instant now, Predicate<Class<?>> isRead) {
+    // The clock may have changed since the leader's last decision.
+    ClusterMemory memory = stored.at(now.toEpochMilli());
+    ClockLag lag = memory.clockLag();
     List<Object> facts = new ArrayList<>();
     if (isRead.test(LastFencing.class)) {
       for (NodeTable.NodeEntry node : nodes.entries()) {
         Fencing fencing = memory.fencings().get(node.name());
         if (fencing != null) {
-          facts.add(new LastFencing(node.id(), seconds(fencing.time()), fencing.reason()));
+          facts.add(
+              new LastFencing(
+                  node.id(), seconds(lag.toPresentClock(fencing.time())), fencing.reason()));
+        }
+      }
+    }
+    if (isRead.test(LastUnexpectedReboot.class)) {
+      for (NodeTable.NodeEntry node : nodes.entries()) {
+        Long time = memory.reboots().get(node.name());
+        if (time != null) {
+          facts.add(new LastUnexpectedReboot(node.id(), seconds(lag.toPresentClock(time))));
         }
       }
     }
@@ -42,10 +57,13 @@ public final class MemoryFacts {
               (resource, last) ->
                   facts.add(
                       new LastLocation(
-                          resource, last.role(), id(nodes, last.node()), seconds(last.since()))));
+                          resource,
+                          last.role(),
+                          id(nodes, last.node()),
+                          seconds(lag.toPresentClock(last.since())))));
     }
     if (isRead.test(PastMove.class)) {
-      memory.locations().forEach((resource, last) -> addMoves(facts, resource, last, nodes));
+      memory.locations().forEach((resource, last) -> addMoves(facts, resource, last, nodes, lag));
     }
     if (isRead.test(LastNodeAttribute.class)) {
       nodes.entries().forEach(node -> addAttributes(facts, memory, node, now));
@@ -54,7 +72,7 @@ public final class MemoryFacts {
   }
 
   private static void addMoves(
-      List<Object> facts, String resource, Location last, NodeTable nodes) {
+      List<Object> facts, String resource, Location last, NodeTable nodes, ClockLag lag) {
     int number = last.moves().size();
     for (Move move : last.moves()) {
       facts.add(
@@ -63,7 +81,7 @@ public final class MemoryFacts {
               last.role(),
               id(nodes, move.source()),
               id(nodes, move.target()),
-              seconds(move.time()),
+              seconds(lag.toPresentClock(move.time())),
               move.cause(),
               number--));
     }
@@ -82,7 +100,8 @@ public final class MemoryFacts {
     attributes
         .values()
         .forEach(
-            (name, last) -> {
+            (name, value) -> {
+              RememberedAttributes.Value last = value.toPresentClock(memory.clockLag());
               long changedAt = seconds(last.changedAt());
               long age = Math.max(0, now.getEpochSecond() - changedAt);
               facts.add(

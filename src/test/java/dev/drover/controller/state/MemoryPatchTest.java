@@ -32,7 +32,9 @@ class MemoryPatchTest {
                       new Location(Role.STARTED, "a", 1, null, List.of())
                           .movedTo("b", MoveCause.STANDBY, 2)),
                   Map.of("a", Map.of("height", new Value("7", 3, 4))))
-              .withSkippedWait("web", 9));
+              .withSkippedWait("web", 9)
+              .withReboot("b", 900_000)
+              .at(6));
 
   private final ClusterStateMachine member =
       new ClusterStateMachine(

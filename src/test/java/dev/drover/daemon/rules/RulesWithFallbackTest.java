@@ -39,10 +39,10 @@ class RulesWithFallbackTest {
   @Test
   void failingRulesAreReplacedByLastWorkingRules() {
     RulesWithFallback rules = rules();
-    rules.useRules(GOOD);
+    rules.useRules(GOOD, 1);
     assertSame(OWN, decide(rules));
 
-    rules.useRules(BAD);
+    rules.useRules(BAD, 1);
     assertSame(OWN, decide(rules));
     assertSame(OWN, decide(rules));
 
@@ -50,7 +50,7 @@ class RulesWithFallbackTest {
     assertEquals(1, failures.size(), "it is logged once");
     assertTrue(failures.get(0).contains("`drover policy apply`"), failures.get(0));
 
-    rules.useRules(Map.of());
+    rules.useRules(Map.of(), 1);
     assertSame(SHIPPED, decide(rules));
     assertNull(rules.problem());
   }
@@ -58,9 +58,9 @@ class RulesWithFallbackTest {
   @Test
   void rulesThatFailLaterAreReplacedByPreviousRules() {
     RulesWithFallback rules = rules();
-    rules.useRules(GOOD);
+    rules.useRules(GOOD, 1);
     assertSame(OWN, decide(rules));
-    rules.useRules(LATER_BAD);
+    rules.useRules(LATER_BAD, 1);
     assertSame(OTHER, decide(rules));
     hasStartedFailing = true;
     assertSame(OWN, decide(rules));
@@ -70,7 +70,7 @@ class RulesWithFallbackTest {
   @Test
   void failingRulesAreReplacedByShippedRulesAfterRestart() {
     RulesWithFallback rules = rules();
-    rules.useRules(BAD);
+    rules.useRules(BAD, 1);
     assertSame(SHIPPED, decide(rules));
   }
 
@@ -78,14 +78,44 @@ class RulesWithFallbackTest {
   void rulesThatCrashedProcessTwiceAreNotTriedAgain() {
     mustNotBeTried = true;
     for (int i = 0; i < 2; i++) {
-      RulesTrialMarker.in(data, daemonLogger()).markStarted(BAD);
+      RulesTrialMarker.in(data, daemonLogger()).markStarted(BAD, 1);
     }
     RulesWithFallback rules = rules();
-    rules.useRules(BAD);
+    rules.useRules(BAD, 1);
     assertSame(SHIPPED, decide(rules));
     assertTrue(failures.get(0).contains("the daemon crashed each time"), failures.get(0));
 
-    rules.useRules(GOOD);
+    rules.useRules(GOOD, 1);
+    assertSame(OWN, decide(rules));
+  }
+
+  @Test
+  void failedRulesGetAnotherTryOnlyIfAppliedAgain() {
+    RulesWithFallback rules = rules();
+    rules.useRules(LATER_BAD, 1);
+    hasStartedFailing = true;
+    assertSame(SHIPPED, decide(rules));
+    hasStartedFailing = false;
+    rules.useRules(LATER_BAD, 1);
+    assertSame(SHIPPED, decide(rules));
+
+    rules.useRules(LATER_BAD, 2);
+
+    assertSame(OTHER, decide(rules));
+    assertNull(rules.problem());
+  }
+
+  @Test
+  void crashesDoNotCountAfterTheRulesAreAppliedAgain() {
+    for (int i = 0; i < 2; i++) {
+      RulesTrialMarker.in(data, daemonLogger()).markStarted(GOOD, 1);
+    }
+    RulesWithFallback rules = rules();
+    rules.useRules(GOOD, 1);
+    assertSame(SHIPPED, decide(rules));
+
+    rules.useRules(GOOD, 2);
+
     assertSame(OWN, decide(rules));
   }
 

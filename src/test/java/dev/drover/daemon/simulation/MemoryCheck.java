@@ -9,7 +9,7 @@ import dev.drover.model.status.ClusterMemory;
 final class MemoryCheck {
   private final SimulatedCluster cluster;
 
-  /** A leader whose clock is behind an earlier one lowers the remembered times. */
+  /** With a clock that is behind, a later fencing may have an earlier time. */
   private boolean hasClockJumped;
 
   MemoryCheck(SimulatedCluster cluster) {

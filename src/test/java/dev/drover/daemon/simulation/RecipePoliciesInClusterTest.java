@@ -76,6 +76,36 @@ class RecipePoliciesInClusterTest {
   }
 
   @Test
+  void nodeThatRebootsWithoutFencingCausesTheWait() {
+    try (ScriptedCluster cluster = start(3, "x-wait-after-fencing: 2min")) {
+      cluster.breakFencing();
+      long joins = cluster.countLogLines("n1: joined the cluster");
+      cluster.machine("n1").reset();
+      cluster.awaitLog("n1: joined the cluster", joins + 1);
+
+      assertStartsAfter(cluster, cluster.now(), 120);
+    }
+  }
+
+  @Test
+  void waitEndsWithoutQuorum() {
+    try (ScriptedCluster cluster = start(3, "x-wait-after-fencing: 2min")) {
+      cluster.apply(
+          cluster
+              .configuration()
+              .replace("priority: 10", "x-wait-after-fencing: 2min")
+              .replace("fencing-action:", "no-quorum-policy: ignore, fencing-action:"));
+      cluster.cutPower("n1");
+      cluster.awaitLog("n1: fencing succeeded");
+      Duration fenced = cluster.now();
+      cluster.runFor(Duration.ofSeconds(2));
+      cluster.shutDown("n3");
+
+      assertStartsAfter(cluster, fenced, 120);
+    }
+  }
+
+  @Test
   void secondFailoverWaitsForTheInterval() {
     try (ScriptedCluster cluster = start(3, "x-failover-interval: 100s")) {
       cluster.cutPower("n1");

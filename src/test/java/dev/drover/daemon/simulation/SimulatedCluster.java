@@ -55,6 +55,11 @@ final class SimulatedCluster implements AutoCloseable {
   /** Decides for daemons that start from now on, unless the cluster has rules of its own. */
   Scheduler scheduler = SCHEDULER;
 
+  /** Loads the rules of daemons that start from now on. */
+  PlannerLoader.RuleLoader ruleLoader =
+      folder ->
+          (folder.equals(RULES) ? scheduler : SchedulerLoader.create(folder))::decideWithAgentCalls;
+
   /** The resources that have died, or whose agent or device has failed, at any time. */
   final Set<String> failedServices = new HashSet<>();
 
@@ -146,12 +151,7 @@ final class SimulatedCluster implements AutoCloseable {
   }
 
   PlannerLoader rules(DaemonLogger logger) {
-    return new PlannerLoader(
-        RULES,
-        folder ->
-            (folder.equals(RULES) ? scheduler : SchedulerLoader.create(folder))
-                ::decideWithAgentCalls,
-        logger);
+    return new PlannerLoader(RULES, ruleLoader, logger);
   }
 
   DaemonLogger logger(String machine) {

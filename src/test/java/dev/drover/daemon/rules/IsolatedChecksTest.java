@@ -1,0 +1,72 @@
+package dev.drover.daemon.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.cli.common.SchedulerLoader;
+import dev.drover.controller.TransitionPlanner;
+import dev.drover.controller.state.ClusterStateSnapshot;
+import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.model.fact.AdvisedTimeout;
+import dev.drover.model.fact.MissingAgent;
+import dev.drover.model.fact.ParameterMistake;
+import dev.drover.model.fact.ReportedUnit;
+import dev.drover.model.fact.StartsAtBoot;
+import dev.drover.model.fact.Voters;
+import dev.drover.model.plan.ConfigurationChecks.Result;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class IsolatedChecksTest {
+  private static final Instant NOW = Instant.parse("2026-05-04T10:00:00Z");
+  private static final List<Object> REPORTED =
+      List.of(
+          new Voters(List.of("a", "b"), List.of(), false),
+          new AdvisedTimeout("web", "start", 900_000),
+          new MissingAgent("web", "a", ""),
+          new ParameterMistake("web", "port", true, ""),
+          new ReportedUnit("web", "b", "oneshot", false, "run", "", 900_000),
+          new StartsAtBoot("web", "b", "systemctl disable web"));
+
+  @Test
+  void findsTheSameAsChecksInTheDaemon(@TempDir Path folder) throws Exception {
+    String text = "nodes: [a, b]\nresources: [{primitive: web, agent: \"systemd:web\"}]";
+    ClusterStateSnapshot snapshot =
+        new ClusterStateSnapshot(
+            0,
+            0,
+            "c.yaml",
+            text,
+            List.of(),
+            0,
+            Map.of(),
+            ClusterStateSnapshot.empty().status(),
+            List.of(),
+            List.of(),
+            null);
+    TransitionPlanner planner = SchedulerLoader.create(Path.of("rules"))::decideWithAgentCalls;
+    PlannerLoader loader =
+        new PlannerLoader(
+            folder, rules -> planner, new DaemonLogger(new PrintWriter(Writer.nullWriter())));
+    Path output = folder.resolve("output");
+    IsolatedChecks checks =
+        new IsolatedChecks(List.of("sh", "-c", "cat \"$0\"", output.toString()), snapshot, NOW);
+    Files.writeString(
+        output, "a warning\n" + IsolatedChecks.answer(checks.encodeRequest(REPORTED), loader));
+
+    Result isolated = checks.run(REPORTED);
+
+    Result expected =
+        planner.plan(RulesTrial.readState(snapshot), NOW).decision().checks().run(REPORTED);
+    assertThat(isolated.findings())
+        .containsExactlyInAnyOrderElementsOf(expected.findings())
+        .anyMatch(finding -> expected.checksOfReports().contains(finding.check()));
+    assertThat(isolated.checks()).isEqualTo(expected.checks());
+  }
+}
