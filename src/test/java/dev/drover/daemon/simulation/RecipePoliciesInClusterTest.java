@@ -63,8 +63,9 @@ class RecipePoliciesInClusterTest {
       cluster.succeed("cleanup", Map.of("resource", "web"));
       cluster.runFor(Duration.ofSeconds(10));
       assertThat(cluster.status().replaceAll("\\s+", " "))
-          .contains("the fencing of n1 (waits until 20");
-      assertThat(cluster.succeed("why", Map.of("subject", "web"))).contains("waits until 20");
+          .contains("holds it back until 20", "(the fencing of n1)");
+      assertThat(cluster.succeed("why", Map.of("subject", "web")).replaceAll("\\s+", " "))
+          .contains("holds it back until 20");
       assertThat(cluster.countCalls("start web n2")).isZero();
 
       assertThat(cluster.succeed("skip-wait", Map.of("resource", "web")))
