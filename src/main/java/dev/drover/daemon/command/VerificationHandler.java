@@ -264,10 +264,11 @@ final class VerificationHandler {
       throw new IllegalArgumentException(endless.message());
     }
     Instant start = context.clock().instant();
+    boolean isIsolated = rules.loader().isolatesChecks(input.snapshot().rules());
     try {
       Decision planned = planner.plan(state, start).decision();
       Decision decision =
-          rules.loader().isolatesChecks(input.snapshot().rules())
+          isIsolated
               ? planned.withChecks(rules.loader().isolatedChecks(input.snapshot(), start))
               : planned;
       return DecisionTimeLimit.decideOffline(
@@ -276,7 +277,7 @@ final class VerificationHandler {
       String message =
           "a check fails: %s%nhint: fix the rule, and run `drover policy apply`"
               .formatted(failure.getMessage());
-      if (context.clock().instant().isAfter(start.plus(DecisionTimeLimit.DEFAULT))) {
+      if (!isIsolated && context.clock().instant().isAfter(start.plus(DecisionTimeLimit.DEFAULT))) {
         endlessChecks = new EndlessChecks(planner, message);
       }
       throw new IllegalArgumentException(message, failure);
