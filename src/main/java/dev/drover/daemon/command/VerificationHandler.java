@@ -175,7 +175,7 @@ final class VerificationHandler {
                     ? response.text()
                     : "warning: the change was not checked for dangers: %s\nhint: run `drover cluster verify` afterwards"
                         .formatted(response.text());
-            onFinished.accept(text.isEmpty() ? List.of() : List.of(text));
+            onFinished.accept(text.lines().toList());
           }
         };
     Duration timeout =
