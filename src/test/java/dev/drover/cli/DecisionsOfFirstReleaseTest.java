@@ -1,5 +1,6 @@
 package dev.drover.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -100,6 +101,7 @@ class DecisionsOfFirstReleaseTest {
 
     assertFalse(current.placements().isEmpty());
     assertEquals(current.placements(), former.placements());
-    assertEquals(2, out.toString().lines().count(), "one name and the number of others: " + out);
+    assertThat(out.toString().lines()).as("two warnings, each with a hint").hasSize(4);
+    assertThat(out.toString()).contains("the old name still works (and ", "safety rules");
   }
 }

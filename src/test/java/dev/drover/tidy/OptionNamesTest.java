@@ -34,6 +34,8 @@ class OptionNamesTest {
           "cli/demo/DemoFolder.java",
           // metrics show them under the names of Pacemaker's exporter
           "daemon/metrics/ClusterMetrics.java",
+          // explanations name the option that the rules have read
+          "scheduler/explanation/",
           // nothing is decided about alert agents, so only their caller reads their options
           "daemon/alerts/AlertSender.java",
           // commands that change them in a configuration

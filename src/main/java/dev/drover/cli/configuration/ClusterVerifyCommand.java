@@ -58,7 +58,7 @@ import picocli.CommandLine.Spec;
     footerHeading = "%nExamples:%n",
     footer = {
       "  drover cluster verify cluster.yaml",
-      "  drover cluster verify --strict --suppress maintenance-on:node2=upgrade"
+      "  drover cluster verify --suppress maintenance-on:node2=upgrade"
     })
 public final class ClusterVerifyCommand implements Callable<Integer> {
   @Mixin private SiteOption site = new SiteOption();

@@ -77,8 +77,12 @@ class SavedFilesTest {
   }
 
   private static Object read(Path file) throws IOException, InputException {
-    return file.toString().endsWith(".feature")
-        ? TestFiles.read(file, warning -> {})
-        : SimulationInput.read(file);
+    if (file.toString().endsWith(".feature")) {
+      return TestFiles.read(file, warning -> {});
+    }
+    SimulationInput input = SimulationInput.read(file);
+    return input instanceof SimulationInput.ScenarioInput scenario
+        ? List.of(scenario.scenario(), scenario.warnings())
+        : input;
   }
 }

@@ -46,9 +46,13 @@ class SchedulerFactsTest {
           "Priority", StageNames.ASSESS,
           "RoleAfterOutcome", StageNames.ASSESS);
 
+  /** {@code WaitFacts} reads these facts before the end. */
+  private static final Map<String, String> READ_FOR_WAITS =
+      Map.of("Active", StageNames.FENCE, "BanUntil", StageNames.PLACE);
+
   /** The facts that only rules of operators conclude. */
   private static final Set<String> FOR_OPERATORS =
-      Set.of("AvoidsNode", "EmptiedOneByOne", "NodeCapacity");
+      Set.of("AvoidsNode", "BanUntil", "EmptiedOneByOne", "NodeCapacity");
 
   @Test
   void listsEachFactWithTheLastStageThatCanConcludeIt() throws IOException {
@@ -80,7 +84,9 @@ class SchedulerFactsTest {
           String stage =
               name.equals("Scheduler")
                   ? READ_BY_SCHEDULER.getOrDefault(fact, StageNames.EXECUTE)
-                  : STAGES.getOrDefault(name, StageNames.EXECUTE);
+                  : name.equals("WaitFacts")
+                      ? READ_FOR_WAITS.getOrDefault(fact, StageNames.EXECUTE)
+                      : STAGES.getOrDefault(name, StageNames.EXECUTE);
           lastReads.merge(fact, stage, (a, b) -> a.compareTo(b) >= 0 ? a : b);
         }
       }
@@ -90,6 +96,7 @@ class SchedulerFactsTest {
 
   private static Set<String> findFacts(String pattern) {
     return RuleCatalogue.read(Path.of("rules")).rules().stream()
+        .filter(rule -> !rule.stage().equals(StageNames.VERIFY))
         .map(rule -> new RuleSourceText(rule.text()).code())
         .flatMap(code -> findAll(Pattern.compile(pattern), code).stream())
         .collect(Collectors.toSet());
