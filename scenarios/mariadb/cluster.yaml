@@ -7,7 +7,7 @@ cluster: mariadb
 options:
   # A fenced primary stays off, because it must be rebuilt before it can be a replica.
   fencing-action: "off"
-  x-suppress-fencing-shares-power: >-
+  x-suppress-fencing-shares-power:
     The example has only IPMI. Give each machine two power supplies, or add a switched outlet as a second fencing level.
 
 defaults:

@@ -5,7 +5,7 @@ cluster: redis
 
 options:
   fencing-action: "off"
-  x-suppress-fencing-shares-power: >-
+  x-suppress-fencing-shares-power:
     The example has only IPMI. Give each machine two power supplies, or add a switched outlet as a second fencing level.
 
 defaults:

@@ -7,7 +7,7 @@ cluster: validator-pair
 options:
   # If the two nodes lose their connection, the one that runs Peer fences the other one first.
   priority-fencing-delay: 15s
-  x-suppress-fencing-shares-power: >-
+  x-suppress-fencing-shares-power:
     The example has only IPMI. Give each machine two power supplies, or add a switched outlet as a second fencing level.
   x-suppress-stop-timeout-too-short: A service that does not stop within 20 s is fenced, so that the backup signs sooner.
 

@@ -82,7 +82,7 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
       dependencies
           .daemonLogger()
           .warn(
-              "%s was lost while the majority was unreachable: it has %d s to report"
+              "%s may only be cut off from this member: it has %d s to report"
                   .formatted(node, dependencies.reportTimeout().toSeconds()));
     }
   }
