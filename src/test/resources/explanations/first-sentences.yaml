@@ -491,3 +491,42 @@ cluster:
     - {primitive: pdu, agent: "stonith:fence_xvm"}
 steps:
   - when: []
+---
+scenario: drbd-has-banned-promotion
+# why db: db is not promoted: the constraint `drbd-fence-by-handler-r0` bans its promotion on n2 (set by DRBD's fence-peer handler, because the data there may be outdated), and n1 is in standby.
+# why vip: vip runs on n2: n1 is in standby; it is beside an unpromoted instance of db, because the colocation `near` is optional (score 4000).
+cluster:
+  nodes: [n1, n2]
+  resources:
+    - {clone: db, options: {promotable: true}, of: {primitive: pg, agent: "ocf:pacemaker:Stateful"}}
+    - {primitive: vip, agent: "ocf:pacemaker:Dummy"}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+  constraints:
+    - {id: near, colocate: vip, with: db, with-role: Promoted, score: 4000}
+    - {id: drbd-fence-by-handler-r0, locate: db, role: Promoted, where: {attribute: "#uname", is-not: n1}, score: -INFINITY}
+steps:
+  - when: [reports: {node: n1, name: master-pg, value: 10}, reports: {node: n2, name: master-pg, value: 10}]
+  - when: [standby: n1]
+---
+scenario: idle-node-is-fenced
+# why web: web runs on n1: it has been there since 2026-01-01 00:00:02Z, and no other node is possible now: n2 was fenced at 2026-01-01 00:00:04Z, because peer is no longer part of the cluster.
+cluster:
+  nodes: [n1, n2]
+  resources:
+    - {primitive: web, agent: "ocf:pacemaker:Dummy"}
+    - {primitive: pdu, agent: "stonith:fence_xvm"}
+steps:
+  - when: []
+  - when: [loses-power: n2]
+---
+scenario: operator-confirms-that-node-is-off
+# why n1: n1 was confirmed to be off by an operator at 2026-01-01 00:01:27Z.
+cluster:
+  nodes: [n1, n2]
+  resources:
+    - {primitive: web, agent: "ocf:pacemaker:Dummy"}
+    - {primitive: pdu, agent: "stonith:fence_xvm", parameters: {pcmk_host_list: n2}}
+steps:
+  - when: []
+  - when: [loses-power: n1]
+  - when: [confirmed-down: n1]

@@ -231,10 +231,15 @@ public final class ClusterController {
    * its clones are notified as after fencing.
    *
    * @param edit marks the node as down
+   * @param isByOperator whether only an operator's word tells that it is off
    */
   public void nodeConfirmedOff(
-      String node, Consumer<StatusDraft> edit, EventLine reason, Instant now) {
-    recordFencing(node, null, reason.text(), now);
+      String node,
+      Consumer<StatusDraft> edit,
+      EventLine reason,
+      boolean isByOperator,
+      Instant now) {
+    recordFencing(node, null, reason.text(), isByOperator, now);
     operationTracker.removeOperationsOf(node);
     needsPlan = true;
     changeStatus(edit, reason, now);
@@ -247,7 +252,8 @@ public final class ClusterController {
    * @param reason why the node was fenced; null to ask the rules
    * @param result how the node is known to be off
    */
-  private void recordFencing(String node, @Nullable String reason, String result, Instant now) {
+  private void recordFencing(
+      String node, @Nullable String reason, String result, boolean isByOperator, Instant now) {
     Decision decision;
     PlannedNotifications planned;
     if (latestTransition != null && latestTransition.uncleanNodes().contains(node)) {
@@ -267,7 +273,7 @@ public final class ClusterController {
     String cause =
         memoryRecorder.withFailure(
             reason == null ? uncleanReason : reason, node, decision.assessment());
-    memoryRecorder.recordFencing(node, cause, result, now);
+    memoryRecorder.recordFencing(node, cause, result, isByOperator, now);
     // The transition was planned before the rules could see this fencing.
     needsPlan |= decision.executionPolicy().timedWaits().readsFencings();
   }
@@ -446,7 +452,8 @@ public final class ClusterController {
             EventLine.fencingFinished(fencing, succeeded, reason), !succeeded, fencing.token()));
     if (succeeded && !fencing.action().equals("on")) {
       Action requested = pending.originalAction;
-      recordFencing(fencing.target(), requested == null ? null : requested.reason(), reason, now);
+      recordFencing(
+          fencing.target(), requested == null ? null : requested.reason(), reason, false, now);
       // Actions may be held for the operations that fencing has completed.
       needsPlan |= operationTracker.hasOperationsOn(fencing.target());
     }

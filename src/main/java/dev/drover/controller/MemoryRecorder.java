@@ -67,8 +67,12 @@ final class MemoryRecorder {
    *
    * @param result how that is known
    */
-  void recordFencing(String node, String reason, String result, Instant now) {
-    set(memory().withFencing(node, new ClusterMemory.Fencing(now.toEpochMilli(), reason, result)));
+  void recordFencing(String node, String reason, String result, boolean isConfirmed, Instant now) {
+    set(
+        memory()
+            .withFencing(
+                node,
+                new ClusterMemory.Fencing(now.toEpochMilli(), reason, result, null, isConfirmed)));
   }
 
   /** Records that a node is back from a reboot, without a shutdown or fencing before it. */

@@ -12,7 +12,9 @@ import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.StageNames;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -41,6 +43,7 @@ public final class RuleEngine {
   private volatile @Nullable KieSessionsPool sessionPool;
   private volatile @Nullable RuleCatalogue catalogue;
   private @Nullable RuleEngine checks;
+  private @Nullable Set<String> checkIds;
 
   private RuleEngine(
       RuleModels models,
@@ -254,6 +257,16 @@ public final class RuleEngine {
               isPackaged);
     }
     return checks;
+  }
+
+  /** Returns the ids of all checks, including built-in ones that these rules do without. */
+  public synchronized Set<String> checkIds() {
+    if (checkIds == null) {
+      Set<String> ids = new HashSet<>(catalogue().checkIds());
+      ids.addAll(RuleCatalogue.of(BuiltInRules.read()).checkIds());
+      checkIds = Set.copyOf(ids);
+    }
+    return checkIds;
   }
 
   private static RuleSession.SessionSettings settings(@Nullable RuleCoverage coverage) {

@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the rules of the stage {@code 8-verify} on all facts of a decision. */
 final class CheckRunner implements ConfigurationChecks {
-  private static final Pattern CHECK_ID =
-      Pattern.compile("\\bFinding\\s*(?:\\.\\s*of\\w+\\s*)?\\(\\s*\"([^\"]+)\"");
   private static final Pattern REPORTED_FACT =
       Pattern.compile(
           "\\b(?:AdvisedTimeout|MissingAgent|ParameterMistake|ReportedUnit|StartsAtBoot)\\s*\\(");
@@ -47,16 +45,12 @@ final class CheckRunner implements ConfigurationChecks {
       session.fireStage(StageNames.VERIFY);
       findings = session.facts(Finding.class);
     }
-    Set<String> checks = new TreeSet<>();
+    Set<String> checks = new TreeSet<>(engine.checkIds());
     Set<String> checksOfReports = new TreeSet<>();
     findings.forEach(finding -> checks.add(finding.check()));
     for (RuleDescription rule : engine.catalogue().rules()) {
-      if (rule.stage().equals(StageNames.VERIFY)) {
-        List<String> ids = CHECK_ID.matcher(rule.text()).results().map(id -> id.group(1)).toList();
-        checks.addAll(ids);
-        if (REPORTED_FACT.matcher(rule.text()).find()) {
-          checksOfReports.addAll(ids);
-        }
+      if (REPORTED_FACT.matcher(rule.text()).find()) {
+        checksOfReports.addAll(rule.checkIds());
       }
     }
     return new Result(findings, checks, checksOfReports);

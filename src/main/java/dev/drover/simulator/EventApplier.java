@@ -177,6 +177,7 @@ final class EventApplier {
                   node,
                   status -> FencingEffects.markDown(status.node(node)),
                   EventLine.info(event.description()),
+                  true,
                   machines.clock());
         }
       }

@@ -171,6 +171,7 @@ class InterruptedPromotionTest {
         "c",
         status -> FencingEffects.markDown(status.node("c")),
         EventLine.info("off"),
+        true,
         ControllerFixture.NOW);
     for (String node : List.of("a", "b")) {
       Map<String, String> meta = predecessor.lastAssignment("notify db " + node).call().meta();

@@ -41,6 +41,10 @@ class BuiltInChecksTest {
       "resource: {primitive: ping, agent: \"ocf:pacemaker:ping\", parameters: {host_list: x y}}";
   private static final String SECOND_GROUP =
       "resource: {group: g, members: [{primitive: p, agent: \"lsb:p\"}]}";
+  private static final String ORDER = "{order: [promote db-clone, start site]} => ";
+  private static final String NO_ORDER = ORDER + "{order: [db-clone, site]}";
+  private static final String PROXY =
+      "resource: {clone: proxy, of: {primitive: p, agent: \"lsb:p\", options: {migration-threshold: 0}, operations: {monitor: 5s}}}";
   private static final Voters PAIR = new Voters(List.of("a", "b"), List.of(), false);
   private static final Voters WITH_WITNESS = new Voters(List.of("a", "b"), List.of("w"), false);
 
@@ -238,6 +242,44 @@ class BuiltInChecksTest {
           reports("no-stickiness", "site", "resource-stickiness: 100,  => ")
               .fixed()
               .unless(ofWeb("resource-stickiness: 1")),
+          reports("no-order-after-promotion", "site", NO_ORDER)
+              .fixed()
+              .unless("{order: [promote db-clone, start ip], kind: Optional}")
+              .unless(
+                  "{order: [promote db-clone, start web]}",
+                  "ocf:test:address => ocf:heartbeat:IPaddr2")
+              .unless(SECOND_GROUP, "{order: [promote db-clone, start p]}", "{order: [g, site]}")
+              .unless(
+                  SECOND_GROUP,
+                  "{order-sets: [{resources: [db-clone], action: promote}, {resources: [g, off-a], action: start, sequential: false, require-all: false}, {resources: [site], action: start}]}")
+              .unless("score: INFINITY => score: 4000")
+              .unless(
+                  "ocf:test:address => ocf:heartbeat:IPaddr2",
+                  "systemd:web => ocf:heartbeat:azure-lb")
+              .butNot(ORDER + "{order: [start site, promote db-clone]}"),
+          reports(
+                  "no-order-after-promotion",
+                  "site",
+                  ORDER + "{order: [promote db-clone, start web]}")
+              .fixed(),
+          reports(
+                  "no-order-after-promotion",
+                  "site",
+                  ORDER + "{order: [promote db-clone, promote site]}")
+              .fixed(),
+          reports(
+                  "no-migration-threshold",
+                  "proxy",
+                  PROXY,
+                  "{colocate: proxy, with: ip, score: INFINITY}")
+              .unless("migration-threshold: 0 => migration-threshold: 2")
+              .butNot(PROXY),
+          reports(
+                  "no-migration-threshold",
+                  "proxy",
+                  PROXY,
+                  "{colocate: site, with: proxy, score: INFINITY}")
+              .butNot(PROXY, "{colocate: site, with: proxy, score: 10}"),
           reports("no-migration-threshold", "site", ", migration-threshold: 5 => ").fixed(),
           reports(
                   "moves-back-and-forth",

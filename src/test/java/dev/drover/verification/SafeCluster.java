@@ -51,6 +51,7 @@ final class SafeCluster {
         - {primitive: off-b, agent: "stonith:fence_wti", parameters: {pcmk_host_map: "b:2"}}
       constraints:
         - {colocate: site, with: db-clone, with-role: Promoted, score: INFINITY}
+        - {order: [promote db-clone, start site]}
       """;
 
   private SafeCluster() {}

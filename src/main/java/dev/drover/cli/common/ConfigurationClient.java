@@ -42,6 +42,17 @@ public record ConfigurationClient(
             isForAdministrators));
   }
 
+  /** Asks what a whole file would change, and waits for the checks of the cluster's policy too. */
+  public CommandResponse previewWithOwnChecks(String name, String text, boolean isForAdministrators)
+      throws IOException {
+    return session.send(
+        new PreviewConfiguration(
+            new ConfigurationFile(name, text, isForced, isRestoring),
+            List.of(),
+            isForAdministrators,
+            true));
+  }
+
   /**
    * Keeps the former configuration as a checkpoint, and replaces it by a file.
    *

@@ -136,7 +136,7 @@ final class ConfigurationApplier {
       sender.print(describeDifference(present, file));
     }
     int planExitCode =
-        sender.print(client.preview(file.name(), file.text(), List.of(), !mode.isDryRun()));
+        sender.print(client.previewWithOwnChecks(file.name(), file.text(), !mode.isDryRun()));
     if (planExitCode != ExitCode.OK.number() || mode.isDryRun()) {
       return planExitCode;
     }

@@ -148,11 +148,13 @@ public sealed interface OperatorRequest {
    * @param overrideChanges the overrides that would be made or removed as well
    * @param isForAdministrators whether the preview precedes a change that needs the role {@code
    *     administer}, which a rejection then names
+   * @param runsOwnChecks whether to wait for the checks of the cluster's policy, which take seconds
    */
   record PreviewConfiguration(
       ConfigurationFile file,
       List<ConfigurationOverride> overrideChanges,
-      boolean isForAdministrators)
+      boolean isForAdministrators,
+      boolean runsOwnChecks)
       implements OperatorRequest {
     public static final String VERB = "config-plan";
 
@@ -161,12 +163,21 @@ public sealed interface OperatorRequest {
 
     public static final String FOR_ADMINISTRATORS = "for-administrators";
 
+    /** Creates a request for a preview that runs only the built-in checks. */
+    public PreviewConfiguration(
+        ConfigurationFile file,
+        List<ConfigurationOverride> overrideChanges,
+        boolean isForAdministrators) {
+      this(file, overrideChanges, isForAdministrators, false);
+    }
+
     @Override
     public Encoded encode() {
       CommandArguments arguments =
           file.arguments()
               .with("removed", removals().isEmpty() ? null : removals())
-              .withFlag(FOR_ADMINISTRATORS, isForAdministrators);
+              .withFlag(FOR_ADMINISTRATORS, isForAdministrators)
+              .withFlag("own-checks", runsOwnChecks);
       List<ConfigurationOverride> added =
           overrideChanges.stream().filter(change -> change.value() != null).toList();
       for (int i = 0; i < added.size(); i++) {
@@ -206,7 +217,10 @@ public sealed interface OperatorRequest {
                 .withRole(readRole(arguments.get(i + ".role"))));
       }
       return new PreviewConfiguration(
-          ConfigurationFile.read(arguments), changes, arguments.has(FOR_ADMINISTRATORS));
+          ConfigurationFile.read(arguments),
+          changes,
+          arguments.has(FOR_ADMINISTRATORS),
+          arguments.has("own-checks"));
     }
   }
 

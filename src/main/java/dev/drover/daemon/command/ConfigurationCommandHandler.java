@@ -138,7 +138,7 @@ final class ConfigurationCommandHandler {
                 request.requestedBy(),
                 unitWarnings ->
                     verification.describeNewFindings(
-                        command.file(),
+                        command,
                         overrides,
                         after,
                         decision,

@@ -74,6 +74,7 @@ final class FencingConfirmationHandler {
             node,
             status -> FencingEffects.markDown(status.node(node)),
             EventLine.info(by + " confirms that " + node + " is down"),
+            true,
             context.clock().instant());
   }
 

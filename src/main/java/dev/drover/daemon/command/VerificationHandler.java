@@ -3,6 +3,7 @@ package dev.drover.daemon.command;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ConfigurationFile;
+import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.VerifyConfiguration;
 import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.controller.state.ClusterStateSnapshot;
@@ -60,15 +61,23 @@ final class VerificationHandler {
    * A state to check, and the rules that check it.
    *
    * @param snapshot both in the form that a separate process reads
+   * @param runsOwnChecks whether checks run that need such a process
    */
   private record Input(
-      ClusterState state, TransitionPlanner planner, ClusterStateSnapshot snapshot) {}
+      ClusterState state,
+      TransitionPlanner planner,
+      ClusterStateSnapshot snapshot,
+      boolean runsOwnChecks) {}
 
   private final NodeContext context;
   private final ReplicatedState replicatedState;
   private final ClusterRules rules;
   private final NodeSurvey survey;
   private final QueryThread thread;
+
+  /** Waits for separate processes, so that other previews do not queue behind them. */
+  private final QueryThread isolatedThread;
+
   private volatile @Nullable EndlessChecks endlessChecks;
 
   VerificationHandler(
@@ -78,13 +87,14 @@ final class VerificationHandler {
     this.rules = rules;
     this.survey = survey;
     this.thread = new QueryThread("checks", context);
+    this.isolatedThread = new QueryThread("own-checks", context);
   }
 
   void verify(VerifyConfiguration command, LeaderCommandContext request) {
     List<Suppression> suppressions =
         command.suppressions().stream().map(Suppression::parse).toList();
     ClusterState state = request.state();
-    Input input = currentInput(state);
+    Input input = currentInput(state, true);
     ObservationSurvey questions =
         new ObservationSurvey(survey.answeringNodes(state.configuration()));
     questions.askAboutInstallation(state.configuration());
@@ -93,26 +103,43 @@ final class VerificationHandler {
         questions.questions(),
         request.requestedBy(),
         answers ->
-            thread.answer(
-                () -> {
-                  Observations observations =
-                      questions.evaluate(answers, state.configuration(), context.site());
-                  VerificationReport report =
-                      createReport(check(input, observations, suppressions), input.snapshot());
-                  return new ChangePreview(false, List.of(), report.warnings())
-                      .toResponse(command.isJson() ? report.toJson() : report.toText());
-                },
-                request.respond()));
+            threadFor(input)
+                .answer(
+                    () -> {
+                      Observations observations =
+                          questions.evaluate(answers, state.configuration(), context.site());
+                      VerificationReport report =
+                          createReport(check(input, observations, suppressions), input.snapshot());
+                      return new ChangePreview(false, List.of(), report.warnings())
+                          .toResponse(command.isJson() ? report.toJson() : report.toText());
+                    },
+                    request.respond()));
   }
 
-  private Input currentInput(ClusterState state) {
+  private boolean isIsolated(Input input) {
+    return input.runsOwnChecks() && rules.loader().isolatesChecks(input.snapshot().rules());
+  }
+
+  private QueryThread threadFor(Input input) {
+    return isIsolated(input) ? isolatedThread : thread;
+  }
+
+  private Input currentInput(ClusterState state, boolean runsOwnChecks) {
     ClusterStateSnapshot current = replicatedState.current().snapshot();
     return input(
-        state, current.configurationName(), current.configurationText(), current.overrides());
+        state,
+        current.configurationName(),
+        current.configurationText(),
+        current.overrides(),
+        runsOwnChecks);
   }
 
   private Input input(
-      ClusterState state, String name, String text, List<ConfigurationOverride> overrides) {
+      ClusterState state,
+      String name,
+      String text,
+      List<ConfigurationOverride> overrides,
+      boolean runsOwnChecks) {
     return new Input(
         state,
         rules.plannerForReports(),
@@ -127,7 +154,8 @@ final class VerificationHandler {
             state.status(),
             List.of(),
             List.of(),
-            null));
+            null),
+        runsOwnChecks);
   }
 
   private static VerificationReport createReport(
@@ -155,7 +183,7 @@ final class VerificationHandler {
    * @param onFinished is called once, on the event loop
    */
   void describeNewFindings(
-      ConfigurationFile file,
+      PreviewConfiguration command,
       List<ConfigurationOverride> overrides,
       ClusterState after,
       Decision decision,
@@ -178,10 +206,9 @@ final class VerificationHandler {
             onFinished.accept(text.lines().toList());
           }
         };
-    Duration timeout =
-        rules.loader().isolatesChecks(rules.filesForReports())
-            ? ISOLATED_PREVIEW_TIMEOUT
-            : PREVIEW_TIMEOUT;
+    ConfigurationFile file = command.file();
+    Input changed = input(after, file.name(), file.text(), overrides, command.runsOwnChecks());
+    Duration timeout = isIsolated(changed) ? ISOLATED_PREVIEW_TIMEOUT : PREVIEW_TIMEOUT;
     context
         .loop()
         .schedule(
@@ -190,8 +217,8 @@ final class VerificationHandler {
                 finish.accept(
                     CommandResponse.unavailable(
                         "the checks take longer than %d s".formatted(timeout.toSeconds()))));
-    Input current = currentInput(before);
-    Input changed = input(after, file.name(), file.text(), overrides);
+    Input current = currentInput(before, command.runsOwnChecks());
+
     // The preview has its own warnings of missing agents, and of services that start at boot.
     ObservationSurvey questions =
         new ObservationSurvey(survey.answeringNodes(after.configuration()));
@@ -202,34 +229,35 @@ final class VerificationHandler {
         questions.questions(),
         request.requestedBy(),
         answers ->
-            thread.answer(
-                () -> {
-                  if (isFinished.get()) {
-                    return CommandResponse.ok("");
-                  }
-                  Set<String> shown =
-                      decision.assessment().nodeProblems().stream()
-                          .map(NodeProblem::text)
-                          .collect(Collectors.toSet());
-                  Verification found = checkPartly(changed, questions, answers);
-                  if (found.findings().isEmpty()) {
-                    return CommandResponse.ok("");
-                  }
-                  List<Finding> findings =
-                      found.findingsSince(checkPartly(current, questions, answers)).stream()
-                          .filter(finding -> !shown.contains(finding.text()))
-                          .toList();
-                  return CommandResponse.ok(
-                      findings.isEmpty()
-                          ? ""
-                          : String.join(
-                              "\n",
-                              VerificationReport.describe(
-                                  findings,
-                                  ConfigurationTextReader.positions(file.name(), file.text()),
-                                  MAX_NEW_FINDINGS)));
-                },
-                finish));
+            threadFor(changed)
+                .answer(
+                    () -> {
+                      if (isFinished.get()) {
+                        return CommandResponse.ok("");
+                      }
+                      Set<String> shown =
+                          decision.assessment().nodeProblems().stream()
+                              .map(NodeProblem::text)
+                              .collect(Collectors.toSet());
+                      Verification found = checkPartly(changed, questions, answers);
+                      if (found.findings().isEmpty()) {
+                        return CommandResponse.ok("");
+                      }
+                      List<Finding> findings =
+                          found.findingsSince(checkPartly(current, questions, answers)).stream()
+                              .filter(finding -> !shown.contains(finding.text()))
+                              .toList();
+                      return CommandResponse.ok(
+                          findings.isEmpty()
+                              ? ""
+                              : String.join(
+                                  "\n",
+                                  VerificationReport.describe(
+                                      findings,
+                                      ConfigurationTextReader.positions(file.name(), file.text()),
+                                      MAX_NEW_FINDINGS)));
+                    },
+                    finish));
   }
 
   /** Returns the agents of the resources that a change can affect. */
@@ -264,13 +292,16 @@ final class VerificationHandler {
       throw new IllegalArgumentException(endless.message());
     }
     Instant start = context.clock().instant();
-    boolean isIsolated = rules.loader().isolatesChecks(input.snapshot().rules());
+    boolean isIsolated = isIsolated(input);
+    Map<String, String> files = input.snapshot().rules();
     try {
       Decision planned = planner.plan(state, start).decision();
       Decision decision =
           isIsolated
               ? planned.withChecks(rules.loader().isolatedChecks(input.snapshot(), start))
-              : planned;
+              : rules.loader().isolatesChecks(files)
+                  ? planned.withChecks(rules.builtInChecks(files, state, start))
+                  : planned;
       return DecisionTimeLimit.decideOffline(
           () -> Verification.of(decision, state, start, observations, suppressions));
     } catch (InvalidRulesException | IllegalArgumentException failure) {

@@ -481,6 +481,7 @@ public final class ActiveLeader
               status -> PreviousLeaderFencing.markFenced(status, earlier),
               new EventLine(
                   PreviousLeaderFencing.eventText(by, earlier), false, assignment.token()),
+              false,
               now);
           dependencies
               .loop()

@@ -146,6 +146,7 @@ public final class LeadershipManager implements PausableLeadership {
             lostMember.name(),
             status -> FencingEffects.markDown(status.node(lostMember.name())),
             EventLine.info("%s; %s continues alone".formatted(lostMember.reason(), context.node())),
+            lostMember.isConfirmed(),
             context.clock().instant());
   }
 

@@ -91,7 +91,7 @@ public final class PowerOffConfirmation {
     leadership.stopDeciding();
     String loss = problem.isPresent() ? ", and accepts the loss of changes that only it has" : "";
     failover.continueAlone(
-        node, by + " confirms that " + node + " is down" + loss, problem.isPresent());
+        node, by + " confirms that " + node + " is down" + loss, true, problem.isPresent());
     return CommandResponse.ok("");
   }
 

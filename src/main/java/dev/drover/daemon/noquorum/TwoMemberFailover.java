@@ -70,11 +70,16 @@ public final class TwoMemberFailover {
    * The other member, which is known to be off.
    *
    * @param reason how that is known
+   * @param isConfirmed whether an operator has confirmed it, in place of fencing
    * @param epoch the last epoch in which both took part
    * @param replayLocalActions reports to the next leader what was done on this node meanwhile
    */
   public record LostMember(
-      String name, String reason, long epoch, Consumer<ClusterController> replayLocalActions) {}
+      String name,
+      String reason,
+      boolean isConfirmed,
+      long epoch,
+      Consumer<ClusterController> replayLocalActions) {}
 
   /**
    * Creates a failover that does nothing yet.
@@ -360,7 +365,7 @@ public final class TwoMemberFailover {
             (assignment, lost, ended) ->
                 fencingService.startFencing(assignment, lost, context.node(), ended),
             this::runWhenNetworkIsReachable,
-            reason -> continueAlone(peer, reason, false));
+            (reason, isConfirmed) -> continueAlone(peer, reason, isConfirmed, false));
     // A fencing that a leader has assigned would be joined, and then cancelled with its term.
     fencingService.cancelFencing(peer, "this member fences it without a leader");
     fencing.start();
@@ -378,7 +383,7 @@ public final class TwoMemberFailover {
    * @param reason how it is known that the other member is off
    * @param isLossAccepted whether changes may be lost that only the other member knows
    */
-  void continueAlone(String peer, String reason, boolean isLossAccepted) {
+  void continueAlone(String peer, String reason, boolean isConfirmed, boolean isLossAccepted) {
     RaftReplica replica = logSelection.replica();
     if (replica == null) {
       return;
@@ -395,7 +400,11 @@ public final class TwoMemberFailover {
         new PairState.SwitchingLog(
             loss,
             new LostMember(
-                peer, reason, replica.epoch(), stops == null ? next -> {} : stops::replayTo),
+                peer,
+                reason,
+                isConfirmed,
+                replica.epoch(),
+                stops == null ? next -> {} : stops::replayTo),
             stops);
     blockingTasks.execute(
         () -> {

@@ -16,6 +16,7 @@ import dev.drover.model.status.ClusterState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -39,7 +40,7 @@ final class TwoMemberFencing {
   private final ClusterState state;
   private final FencingStarter fencingStarter;
   private final Consumer<Runnable> retryWhenReachable;
-  private final Consumer<String> onPoweredOff;
+  private final BiConsumer<String, Boolean> onPoweredOff;
   private Duration retryInterval = FIRST_RETRY_INTERVAL;
 
   /** Why the rules have the member fenced; empty if they do not. */
@@ -52,7 +53,8 @@ final class TwoMemberFencing {
    *
    * @param state the last known state, in which the member is not lost yet
    * @param retryWhenReachable runs the next attempt once this node reaches its network
-   * @param onPoweredOff receives how it is known that the member is off
+   * @param onPoweredOff receives how it is known that the member is off, and whether an operator
+   *     has confirmed it
    */
   TwoMemberFencing(
       NodeContext context,
@@ -61,7 +63,7 @@ final class TwoMemberFencing {
       ClusterState state,
       FencingStarter fencingStarter,
       Consumer<Runnable> retryWhenReachable,
-      Consumer<String> onPoweredOff) {
+      BiConsumer<String, Boolean> onPoweredOff) {
     this.context = context;
     this.peer = peer;
     this.planner = planner;
@@ -147,7 +149,8 @@ final class TwoMemberFencing {
                   .formatted(peer, reason, peer));
     } else if (!hasFailed) {
       isEnded = true;
-      onPoweredOff.accept("fencing %s done: %s; because %s".formatted(peer, reason, fencingReason));
+      onPoweredOff.accept(
+          "fencing %s done: %s; because %s".formatted(peer, reason, fencingReason), false);
     } else {
       context.loop().schedule(retryInterval, () -> retryWhenReachable.accept(this::start));
       Duration doubled = retryInterval.multipliedBy(2);
@@ -159,7 +162,7 @@ final class TwoMemberFencing {
   void confirmedByOperator(String by) {
     if (!isEnded) {
       isEnded = true;
-      onPoweredOff.accept("%s confirms that %s is down".formatted(by, peer));
+      onPoweredOff.accept("%s confirms that %s is down".formatted(by, peer), true);
     }
   }
 

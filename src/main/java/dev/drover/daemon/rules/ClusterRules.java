@@ -5,10 +5,14 @@ import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.model.plan.ConfigurationChecks;
+import dev.drover.model.status.ClusterState;
+import dev.drover.rules.source.StoredRules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -67,6 +71,17 @@ public final class ClusterRules {
    */
   public TransitionPlanner plannerForReports() {
     return rules.provenRules();
+  }
+
+  /**
+   * Returns the built-in checks that some rules have not disabled. It can be used on any thread.
+   *
+   * @param files text by path
+   */
+  public ConfigurationChecks builtInChecks(
+      Map<String, String> files, ClusterState state, Instant now) {
+    return new BuiltInChecks(
+        rules.shippedRules().plan(state, now).decision().checks(), new StoredRules(files));
   }
 
   /** Returns the files of the {@link #plannerForReports}; empty for the built-in rules. */

@@ -128,6 +128,10 @@ final class RulesWithFallback implements TransitionPlanner {
     return hasDecided && problem == null ? clusterRules : fallbackRules;
   }
 
+  TransitionPlanner shippedRules() {
+    return shippedRules;
+  }
+
   /** Returns the files of the {@link #provenRules}. */
   Map<String, String> provenFiles() {
     return hasDecided && problem == null ? ruleFiles : fallbackFiles;

@@ -42,7 +42,9 @@ final class MemoryElement {
                     "reason",
                     last.reason(),
                     "result",
-                    last.result()));
+                    last.result(),
+                    "confirmed",
+                    last.isConfirmed()));
     memory
         .locations()
         .forEach(
@@ -114,7 +116,14 @@ final class MemoryElement {
       String node = child.get("host", "");
       switch (child.name()) {
         case "fenced" ->
-            fencings.put(node, new Fencing(time, child.get("reason", ""), child.get("result", "")));
+            fencings.put(
+                node,
+                new Fencing(
+                    time,
+                    child.get("reason", ""),
+                    child.get("result", ""),
+                    null,
+                    document.booleanValue(child, "confirmed", false)));
         case "ran" -> {
           Role role =
               document.booleanValue(child, "promoted", false) ? Role.PROMOTED : Role.STARTED;

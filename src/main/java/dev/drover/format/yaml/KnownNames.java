@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Checks names of nodes, resources and constraints against those already read. */
@@ -60,15 +61,14 @@ public final class KnownNames {
       templatesAndTags.add(resource.template());
     }
     resource.members().forEach(this::addResource);
-    resource
-        .meta()
-        .forEach(set -> set.values().computeIfPresent("remote-node", this::addGuestNode));
+    resource.meta().stream()
+        .flatMap(set -> Stream.ofNullable(set.values().get("remote-node")))
+        .forEach(this::addGuestNode);
   }
 
-  private String addGuestNode(String name, String node) {
+  private void addGuestNode(String node) {
     nodes.add(node);
     guestConnections.add(node);
-    return node;
   }
 
   /**

@@ -48,11 +48,13 @@ public record ClusterMemory(
    * @param reason why the node was fenced
    * @param result how the node is known to be off, such as by which device
    * @param returnedAt when the node joined the cluster again; null if it has not
+   * @param isConfirmed whether an operator has confirmed that the node is off, in place of fencing
    */
-  public record Fencing(long time, String reason, String result, @Nullable Long returnedAt) {
+  public record Fencing(
+      long time, String reason, String result, @Nullable Long returnedAt, boolean isConfirmed) {
     /** Creates the fencing of a node that has not returned. */
     public Fencing(long time, String reason, String result) {
-      this(time, reason, result, null);
+      this(time, reason, result, null, false);
     }
 
     public Fencing {
@@ -131,7 +133,8 @@ public record ClusterMemory(
     Fencing last = fencings.get(node.name());
     return last == null || last.returnedAt != null || !node.belongsToCluster()
         ? this
-        : withFencing(node.name(), new Fencing(last.time, last.reason, last.result, now));
+        : withFencing(
+            node.name(), new Fencing(last.time, last.reason, last.result, now, last.isConfirmed));
   }
 
   /** Returns the memory with another location of a primitive. */

@@ -3,6 +3,7 @@ package dev.drover.rules.compiler;
 import dev.drover.format.SpellingSuggestion;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.regex.MatchResult;
@@ -35,6 +36,8 @@ record CompilerErrorExplanation(
   private static final Set<String> ACCUMULATE_FUNCTIONS =
       Set.of("average", "collectList", "collectSet", "count", "max", "min", "sum");
   private static final String IMPORTED_FACT = "a fact that the file imports";
+  private static final Pattern DURATION =
+      Pattern.compile("(?<![\\w$.])\\d+(?:ms|s|sec|m|min|h)\\b");
   private static final Pattern BOUND_VARIABLE = Pattern.compile("(\\$\\w+)\\s*:");
 
   private static final List<MessagePattern> MESSAGE_PATTERNS =
@@ -87,6 +90,8 @@ record CompilerErrorExplanation(
                   new CompilerErrorExplanation(
                       1, "then", "`" + m.group(1) + "` in the conclusion", null)),
           messagePattern(
+              "Syntax error on token(?: \"(.+?)\")?", CompilerErrorExplanation::wrongToken),
+          messagePattern(
               "'<eof>'",
               (m, c) ->
                   new CompilerErrorExplanation(
@@ -129,6 +134,22 @@ record CompilerErrorExplanation(
     return missingImport != null
         ? new CompilerErrorExplanation(0, type, IMPORTED_FACT, missingImport)
         : withClosestName(0, type, IMPORTED_FACT, context.vocabulary().typeNames());
+  }
+
+  private static CompilerErrorExplanation wrongToken(MatchResult match, Context context) {
+    String text = context.ruleText();
+    Matcher duration = DURATION.matcher(text);
+    return duration.find(Math.max(0, text.indexOf("then")))
+        ? new CompilerErrorExplanation(
+            0,
+            duration.group(),
+            "a number without a unit",
+            "convert it to the unit of the field, such as `30 * 60` for 30 minutes in seconds")
+        : new CompilerErrorExplanation(
+            1,
+            Objects.requireNonNullElse(match.group(1), "then"),
+            "valid Java in the conclusion",
+            null);
   }
 
   private static CompilerErrorExplanation unknownVariable(MatchResult match, Context context) {

@@ -1,5 +1,7 @@
 package dev.drover.rules.compiler;
 
+import com.github.javaparser.JavaParser;
+import com.github.javaparser.TokenRange;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
@@ -165,8 +167,15 @@ final class CompilerErrorLocator {
       int from = Math.max(start, line == 0 ? 0 : source.offset(line));
       if (error instanceof RuleBuildError) {
         from += Math.max(0, ruleText(source, from).indexOf("then"));
+        line = source.line(from);
+        if (message.contains("Syntax error on") && !explanation.found().equals("then")) {
+          from = skipValidLines(file, source, from);
+          line = source.line(from);
+        }
       }
-      Optional<Integer> offset = findOffset(explanation.found(), source, from);
+      Optional<Integer> offset =
+          findOffset(explanation.found(), source, from)
+              .filter(found -> description == null || found < source.endOfRule(start));
       line = offset.map(source::line).orElse(line);
       column = offset.map(source::column).orElse(0);
     }
@@ -201,6 +210,21 @@ final class CompilerErrorLocator {
       }
     }
     return folder.files().size() == 1 ? folder.files().get(0) : null;
+  }
+
+  /** Returns the offset of the last valid token's line in a conclusion with a syntax error. */
+  private static int skipValidLines(RuleFile file, RuleSourceText source, int then) {
+    String conclusion =
+        file.text()
+            .substring(then, source.endOfRule(then))
+            .replaceFirst("\\Athen", "{")
+            .replaceFirst("end\\z", "}");
+    return new JavaParser()
+        .parseBlock(conclusion).getProblems().stream()
+            .flatMap(problem -> problem.getLocation().flatMap(TokenRange::toRange).stream())
+            .findFirst()
+            .map(range -> Math.max(then, source.offset(source.line(then) + range.begin.line - 1)))
+            .orElse(then);
   }
 
   private static String ruleText(RuleSourceText source, int start) {

@@ -116,6 +116,7 @@ final class SchedulerFacts {
   static final Set<String> ONLY_FOR_CHECKS =
       Set.of(
           "AdvisedTimeout",
+          "AwaitsPromotion",
           "ConfiguredAgent",
           "DeviceForNode",
           "ExcludedNode",

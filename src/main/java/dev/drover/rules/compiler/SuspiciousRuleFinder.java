@@ -56,6 +56,7 @@ public final class SuspiciousRuleFinder {
     FactFlowCheck factFlow = new FactFlowCheck(rules, shippedRules, simpleNames(declaredFacts));
     problems.addAll(factFlow.findMisplacedRules());
     problems.addAll(new EndlessRuleCheck(rules).check());
+    rules.forEach(rule -> problems.addAll(SwappedArgumentCheck.check(rule)));
     problems.addAll(
         CompetingRulesCheck.check(
             rules,

@@ -56,12 +56,11 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
    */
   public RuleFolder extend(RuleFolder builtIn, Consumer<RuleProblem> problems) {
     manifest.problems().forEach(problems);
+    RuleCatalogue known = RuleCatalogue.of(builtIn);
     Set<String> builtInNames =
-        RuleCatalogue.of(builtIn).rules().stream()
-            .map(RuleDescription::name)
-            .collect(Collectors.toSet());
+        known.rules().stream().map(RuleDescription::name).collect(Collectors.toSet());
     List<RuleDescription> own = RuleCatalogue.of(ownRules).rules();
-    Map<String, Change> changes = findChanges(builtInNames, own, problems);
+    Map<String, Change> changes = findChanges(known, own, problems);
     Set<String> activeNames = new HashSet<>(builtInNames);
     activeNames.removeAll(changes.keySet());
     reportClashes(own, builtInNames, changes, problems);
@@ -97,9 +96,7 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
     problems.forEach(warnings);
     RuleCatalogue known = RuleCatalogue.of(builtIn);
     List<Entry> entries =
-        manifest.entries().stream()
-            .filter(entry -> known.find(entry.currentName()).isPresent())
-            .toList();
+        manifest.entries().stream().filter(entry -> !findRules(entry, known).isEmpty()).toList();
     List<RuleFile> files =
         merged.files().stream()
             .filter(file -> file.name().startsWith(FILE_PREFIX))
@@ -117,17 +114,17 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
 
   /** Returns what the manifest does with each built-in rule, by the rule's current name. */
   private Map<String, Change> findChanges(
-      Set<String> builtInNames, List<RuleDescription> own, Consumer<RuleProblem> problems) {
+      RuleCatalogue builtIn, List<RuleDescription> own, Consumer<RuleProblem> problems) {
     Set<String> ownNames =
         own.stream().map(RuleDescription::currentName).collect(Collectors.toSet());
     Map<String, Change> changes = new HashMap<>();
     for (Entry entry : manifest.entries()) {
       String name = entry.currentName();
-      if (!builtInNames.contains(name)) {
+      List<String> names = findRules(entry, builtIn);
+      if (names.isEmpty()) {
         problems.accept(
-            manifest.problemAt(
-                entry, "the name of a built-in rule", suggestName(name, builtInNames)));
-      } else if (changes.containsKey(name)) {
+            manifest.problemAt(entry, "the name of a built-in rule", suggestName(name, builtIn)));
+      } else if (names.stream().anyMatch(changes::containsKey)) {
         problems.accept(manifest.problemAt(entry, "each rule once", "remove one of its entries"));
       } else if (entry.change() == Change.REPLACE && !ownNames.contains(name)) {
         problems.accept(
@@ -137,13 +134,30 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
                 "copy the rule that `drover rules show %s` prints to a file of the policy, or list the name under `disable`"
                     .formatted(ShellCommand.quote(name))));
       } else {
-        changes.put(name, entry.change());
+        names.forEach(rule -> changes.put(rule, entry.change()));
       }
     }
     return changes;
   }
 
-  private static String suggestName(String name, Set<String> builtInNames) {
+  /** Returns the built-in rules of an entry: one by its name, or all of a disabled check. */
+  private static List<String> findRules(Entry entry, RuleCatalogue builtIn) {
+    String name = entry.currentName();
+    return builtIn.rules().stream()
+        .filter(
+            rule ->
+                rule.name().equals(name)
+                    || (entry.change() == Change.DISABLE && rule.checkIds().contains(name)))
+        .map(RuleDescription::name)
+        .toList();
+  }
+
+  private static String suggestName(String name, RuleCatalogue builtIn) {
+    Set<String> builtInNames = new HashSet<>(builtIn.checkIds());
+    if (builtInNames.contains(name)) {
+      return "list the id of a check under `disable`, and give your own check a rule with another name";
+    }
+    builtIn.rules().forEach(rule -> builtInNames.add(rule.name()));
     List<String> longer = builtInNames.stream().filter(known -> known.contains(name)).toList();
     return (longer.size() == 1
             ? Optional.of(longer.get(0))

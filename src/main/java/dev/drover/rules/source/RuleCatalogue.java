@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +23,8 @@ import java.util.stream.Stream;
  */
 public record RuleCatalogue(List<String> stages, List<RuleDescription> rules) {
   private static final Pattern KEYWORD = Pattern.compile("(?m)(?:^|\\bend|;)[ \\t]*\\b(rule)\\b");
+  private static final Pattern CHECK_ID =
+      Pattern.compile("\\bFinding\\s*(?:\\.\\s*of\\w+\\s*)?\\(\\s*\"([^\"]+)\"");
   private static final Pattern NAME =
       Pattern.compile("\\s+(?:\"([^\"\\n]*)\"|'([^'\\n]*)'|([\\w-]+))");
   private static final Pattern HEADER =
@@ -78,6 +82,11 @@ public record RuleCatalogue(List<String> stages, List<RuleDescription> rules) {
     return rules;
   }
 
+  /** Returns the ids of all checks of {@code cluster verify}. */
+  public Set<String> checkIds() {
+    return rules.stream().flatMap(rule -> rule.checkIds().stream()).collect(Collectors.toSet());
+  }
+
   /** Finds a rule by its name. */
   public Optional<RuleDescription> find(String name) {
     return rules.stream().filter(rule -> rule.name().equals(name)).findFirst();
@@ -108,6 +117,13 @@ public record RuleCatalogue(List<String> stages, List<RuleDescription> rules) {
     /** Returns whether the rule is a policy's own, among the built-in rules. */
     public boolean isFromPolicy() {
       return file.startsWith(Policy.FILE_PREFIX);
+    }
+
+    /** Returns the ids of the checks whose findings the rule concludes. */
+    public List<String> checkIds() {
+      return stage.equals(StageNames.VERIFY)
+          ? CHECK_ID.matcher(text).results().map(id -> id.group(1)).toList()
+          : List.of();
     }
 
     /** Returns the name that a built-in rule of this name has today. */

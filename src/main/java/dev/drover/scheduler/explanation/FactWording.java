@@ -281,6 +281,14 @@ final class FactWording {
         .collect(Collectors.joining(", "));
   }
 
+  /** Returns the failure or other event that the rule of a conclusion has read. */
+  Optional<String> describeSource(Object conclusion) {
+    return conclusions.conclusionsOf(conclusion).stream()
+        .flatMap(found -> found.sources().stream())
+        .flatMap(source -> words(source).stream())
+        .findFirst();
+  }
+
   /** Returns whether a node in maintenance or a block is the reason, which says more. */
   private boolean isExplainedFurther(ManagementSuspended suspended) {
     return conclusions.conclusionsOf(suspended).stream()

@@ -1,11 +1,13 @@
 package dev.drover.scheduler.explanation;
 
+import dev.drover.model.Role;
 import dev.drover.model.config.ConditionExpression;
 import dev.drover.model.config.ConditionExpression.AttributeTest;
 import dev.drover.model.config.ConditionExpression.DateTest;
 import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.config.LocationConstraint.LocationRule;
 import dev.drover.model.fact.LocationPreference;
+import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.SubjectExplanation.Advice;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.ConditionEvaluator;
@@ -38,6 +40,21 @@ record LocationWording(ExplanationContext context) {
       return LocationConstraint.isMadeByCommand(id);
     }
 
+    /** Returns whether DRBD's fence-peer handler made the constraint, to protect current data. */
+    boolean isMadeByDrbd() {
+      return id.startsWith("drbd-fence-by-handler");
+    }
+
+    /** Returns what to check before this ban of the promoted role is removed. */
+    Advice promotionWarning() {
+      return new Advice(
+          (isMadeByDrbd()
+                  ? "do not remove `%s` unless you have checked that the data on the banned node is current: DRBD's handler removes it after the resynchronization, and promoting outdated data loses writes"
+                  : "before you remove `%s`, check that the data on the banned node is current: promoting outdated data loses writes")
+              .formatted(id),
+          List.of());
+    }
+
     /** Returns how to undo the command that made the constraint; empty for other constraints. */
     List<Advice> advice() {
       return isMadeByCommand()
@@ -57,6 +74,21 @@ record LocationWording(ExplanationContext context) {
         .sources(score, LocationPreference.class)
         .findFirst()
         .map(this::apply);
+  }
+
+  /** Returns a warning for each of the constraints that keeps a node from being promoted. */
+  Stream<Advice> findPromotionWarnings(Set<StateReference> removed) {
+    Set<String> ids =
+        removed.stream()
+            .filter(each -> each.kind() == StateReference.Kind.CONSTRAINT)
+            .map(StateReference::name)
+            .collect(Collectors.toSet());
+    return context.conclusions.facts(LocationPreference.class).stream()
+        .filter(each -> each.role() == Role.PROMOTED && each.score().isNegative())
+        .map(this::apply)
+        .filter(ban -> ids.contains(ban.id()))
+        .map(AppliedLocation::promotionWarning)
+        .distinct();
   }
 
   private AppliedLocation apply(LocationPreference preference) {

@@ -100,8 +100,12 @@ final class OwnRuleWording {
                     .orElseGet(
                         () ->
                             Reason.withDetails(
-                                rule + " " + effect,
-                                Objects.requireNonNullElse(FactWording.reasonOf(fact), ""))));
+                                    rule + " " + effect,
+                                    Objects.requireNonNullElse(FactWording.reasonOf(fact), ""))
+                                + wording
+                                    .describeSource(fact)
+                                    .map(", because "::concat)
+                                    .orElse("")));
   }
 
   /** The scheduler implies a ban or a withheld start with the rule and the sources of a wait. */

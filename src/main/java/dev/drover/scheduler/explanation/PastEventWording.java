@@ -12,6 +12,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Puts remembered fencings and moves into words. A CIB has no such memory. */
@@ -34,9 +35,11 @@ final class PastEventWording {
 
   /** Returns a verb phrase such as {@code was fenced at …, because …}. */
   static String describe(Fencing fencing) {
-    return "was fenced at "
+    return (fencing.isConfirmed() ? "was confirmed to be off by an operator at " : "was fenced at ")
         + date(fencing.time())
-        + (fencing.reason().isEmpty() ? "" : ", because " + fencing.reason());
+        + (fencing.reason().isEmpty() || fencing.isConfirmed()
+            ? ""
+            : ", because " + fencing.reason());
   }
 
   /** Writes a time in milliseconds since 1970 as reports do. */
@@ -79,9 +82,7 @@ final class PastEventWording {
       Role role,
       String node,
       Predicate<String> couldReturn) {
-    return Optional.ofNullable(
-            memory.locations().get(role == Role.PROMOTED ? primitive.baseName() : primitive.id()))
-        .filter(location -> location.role() == role)
+    return findLocation(primitive, role)
         .flatMap(PastEventWording::lastMove)
         .filter(
             move ->
@@ -95,6 +96,46 @@ final class PastEventWording {
                         .formatted(
                             date(move.time()), describeCause(move, primitive), present.text())))
         .orElse(present);
+  }
+
+  private Optional<Location> findLocation(ResourceAssessment primitive, Role role) {
+    return Optional.ofNullable(
+            memory.locations().get(role == Role.PROMOTED ? primitive.baseName() : primitive.id()))
+        .filter(location -> location.role() == role);
+  }
+
+  /** Returns whether a primitive already had its role on a node when another node was fenced. */
+  boolean wasThereBeforeFencing(
+      ResourceAssessment primitive, Role role, String node, String other) {
+    return findLocation(primitive, role)
+        .filter(location -> location.node().equals(node))
+        .flatMap(
+            location ->
+                findFencing(other)
+                    .filter(
+                        fencing ->
+                            fencing.returnedAt() == null && fencing.time() > location.since()))
+        .isPresent();
+  }
+
+  /**
+   * Keeps a later fencing from reading as the cause of a placement.
+   *
+   * @param obstacles why no other node is possible
+   */
+  Reason addArrival(
+      Reason obstacles, ResourceAssessment primitive, Role role, String node, Set<String> others) {
+    return findLocation(primitive, role)
+        .filter(
+            location ->
+                others.stream()
+                    .anyMatch(other -> wasThereBeforeFencing(primitive, role, node, other)))
+        .map(
+            location ->
+                obstacles.reworded(
+                    "it has been there since %s, and no other node is possible now: %s"
+                        .formatted(date(location.since()), obstacles.text())))
+        .orElse(obstacles);
   }
 
   private String describeCause(Move move, ResourceAssessment primitive) {

@@ -32,7 +32,40 @@ final class PlacementExplainer {
 
   /** Returns why a primitive is placed on a node. */
   Reason explain(ResourceAssessment primitive, String nodeName) {
-    return explain(primitive, nodeName, new HashSet<>());
+    Reason reason = explain(primitive, nodeName, new HashSet<>());
+    return findMissedPromotion(primitive, nodeName)
+        .map(missed -> reason.reworded(reason.text() + "; " + missed))
+        .orElse(reason);
+  }
+
+  /** Returns a clause if an optional colocation with a promoted instance is not met. */
+  private Optional<String> findMissedPromotion(ResourceAssessment primitive, String node) {
+    Set<String> names = context.namesInConstraints(primitive.id());
+    for (Colocation wish : context.conclusions.facts(Colocation.class)) {
+      if (wish.primaryRole() != Role.PROMOTED
+          || wish.dependentRole() == Role.PROMOTED
+          || !wish.score().isPositive()
+          || wish.score().isInfinity()
+          || !wish.nodeAttribute().equals(Colocation.NODE)
+          || !names.contains(wish.dependent())) {
+        continue;
+      }
+      List<String> instances =
+          context.primitivesNamed(wish.primary()).stream()
+              .map(ResourceAssessment::id)
+              .filter(id -> context.placedNode(id).equals(Optional.of(node)))
+              .toList();
+      if (instances.stream().noneMatch(context::isPromotedNext)) {
+        return Optional.of(
+            "it is %s instance of %s, because the colocation `%s` is optional (score %s)"
+                .formatted(
+                    instances.isEmpty() ? "without the promoted" : "beside an unpromoted",
+                    wish.primary(),
+                    wish.id(),
+                    wish.score()));
+      }
+    }
+    return Optional.empty();
   }
 
   /**
@@ -54,6 +87,7 @@ final class PlacementExplainer {
     Map<String, Reason> obstacles = new LinkedHashMap<>();
     Map<String, Reason> decisiveObstacles = new LinkedHashMap<>();
     List<NodeScore> rivals = new ArrayList<>();
+    PastEventWording past = new PastEventWording(context);
     for (NodeAssessment other : context.nodesFor(primitive)) {
       if (other.equals(node)) {
         continue;
@@ -65,7 +99,8 @@ final class PlacementExplainer {
         continue;
       }
       obstacles.put(other.name(), obstacle.get());
-      if (mightHaveWon(primitive, otherScore, score)) {
+      if (mightHaveWon(primitive, otherScore, score)
+          && !past.wasThereBeforeFencing(primitive, Role.STARTED, nodeName, other.name())) {
         decisiveObstacles.put(other.name(), obstacle.get());
       }
     }
@@ -75,21 +110,25 @@ final class PlacementExplainer {
               () ->
                   obstacles.isEmpty()
                       ? Reason.of("there is no other node")
-                      : Reason.ofNodes(obstacles, context));
+                      : past.addArrival(
+                          Reason.ofNodes(obstacles, context),
+                          primitive,
+                          Role.STARTED,
+                          nodeName,
+                          obstacles.keySet()));
     }
     if (decisiveObstacles.isEmpty()) {
-      return new PastEventWording(context)
-          .addMove(
-              compare(primitive, score, rivals, "there"),
-              primitive,
-              Role.STARTED,
-              nodeName,
-              source ->
-                  rivals.stream()
-                      .anyMatch(
-                          rival ->
-                              rival.node().name().equals(source)
-                                  && rival.preference().compareTo(score.preference()) >= 0));
+      return past.addMove(
+          compare(primitive, score, rivals, "there"),
+          primitive,
+          Role.STARTED,
+          nodeName,
+          source ->
+              rivals.stream()
+                  .anyMatch(
+                      rival ->
+                          rival.node().name().equals(source)
+                              && rival.preference().compareTo(score.preference()) >= 0));
     }
     Reason others = Reason.ofNodes(decisiveObstacles);
     Reason comparison = compare(primitive, score, rivals, "on " + nodeName);

@@ -230,6 +230,8 @@ final class PromotionExplainer {
       return stay.get();
     }
     Map<String, Reason> excluded = findObstacles(clone);
+    PastEventWording past = new PastEventWording(context);
+    ResourceAssessment first = instance(chosen).primitives().findFirst().orElseThrow();
     Optional<Candidate> runnerUp =
         candidates(clone).stream()
             .filter(each -> !isChosen(each) && !excluded.containsKey(nodeName(each)))
@@ -240,20 +242,20 @@ final class PromotionExplainer {
               candidates(clone).size() == 1
                   ? "it has no other instance"
                   : "all instances may be promoted (promoted-max=%d)".formatted(promotedMax(clone)))
-          : Reason.ofNodes(excluded);
+          : past.addArrival(
+              Reason.ofNodes(excluded), first, Role.PROMOTED, nodeName(chosen), excluded.keySet());
     }
-    excluded.keySet().removeIf(node -> !mightHaveWon(clone, node, chosen));
+    excluded
+        .keySet()
+        .removeIf(
+            node ->
+                !mightHaveWon(clone, node, chosen)
+                    || past.wasThereBeforeFencing(first, Role.PROMOTED, nodeName(chosen), node));
     Reason comparison =
         compare(
             clone, chosen, runnerUp.get(), excluded.isEmpty() ? "there" : "on " + nodeName(chosen));
     if (excluded.isEmpty()) {
-      return new PastEventWording(context)
-          .addMove(
-              comparison,
-              instance(chosen).primitives().findFirst().orElseThrow(),
-              Role.PROMOTED,
-              nodeName(chosen),
-              source -> true);
+      return past.addMove(comparison, first, Role.PROMOTED, nodeName(chosen), source -> true);
     }
     Reason others = Reason.ofNodes(excluded);
     return Reason.from(

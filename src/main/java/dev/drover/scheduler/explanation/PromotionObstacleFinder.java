@@ -157,7 +157,11 @@ final class PromotionObstacleFinder {
     }
     String source =
         location.isMadeByCommand() ? "a command" : "the constraint `%s`".formatted(location.id());
-    return Reason.of(Reason.withDetails(source + " " + effect, location.condition()), cause)
+    String details =
+        location.isMadeByDrbd()
+            ? "set by DRBD's fence-peer handler, because the data there may be outdated"
+            : location.condition();
+    return Reason.of(Reason.withDetails(source + " " + effect, details), cause)
         .withAdvice(
             location.condition().isEmpty()
                 ? List.of()

@@ -149,7 +149,12 @@ record Reason(
         text.replaceFirst("^" + NODE + " is ", NODE + " are ")
             .replaceFirst("^" + NODE + " was ", NODE + " were ")
             .replaceFirst("^" + NODE + " has ", NODE + " have ")
-            .replaceFirst("^" + NODE + " lacks ", NODE + " lack ");
+            .replaceFirst("^" + NODE + " lacks ", NODE + " lack ")
+            .replace("because " + NODE + " is ", "because " + NODE + " are ")
+            .replace(", which has to be fenced", ", which have to be fenced")
+            .replace("because it has never joined", "because they have never joined")
+            .replace(", but is not fenced", ", but are not fenced")
+            .replace("its connection is restored", "their connections are restored");
     return plural.replace(NODE, joinNames(nodes));
   }
 

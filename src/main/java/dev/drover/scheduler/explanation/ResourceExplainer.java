@@ -7,17 +7,20 @@ import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.SubjectExplanation;
+import dev.drover.model.plan.SubjectExplanation.Advice;
 import dev.drover.model.plan.SubjectExplanation.Effect;
 import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
 import dev.drover.scheduler.explanation.RequiredChangeFinder.Goal;
 import dev.drover.scheduler.explanation.StoppedResourceExplainer.StopReason;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Explains why a resource runs where it does, or why it does not run. */
 final class ResourceExplainer {
@@ -119,14 +122,16 @@ final class ResourceExplainer {
         promotable
             .<Goal>map(clone -> new PromotedClone(clone.id()))
             .orElse(new RunningResource(main.id()));
+    List<List<StateReference>> changes =
+        withTrials && answer.needsChange()
+            ? new RequiredChangeFinder(context, goal).find()
+            : List.of();
     return new SubjectExplanation(
         name,
         answer.sentence(),
         promotable.isPresent() ? Effect.BE_PROMOTED : Effect.RUN,
-        withTrials && answer.needsChange()
-            ? new RequiredChangeFinder(context, goal).find()
-            : List.of(),
-        answer.reason().allAdvice(),
+        changes,
+        findAdvice(answer, changes),
         assessNodes(
             primitives,
             promotable
@@ -145,6 +150,19 @@ final class ResourceExplainer {
             .limit(MAX_PARTS)
             .map(primitive -> answer(primitive).sentence())
             .toList());
+  }
+
+  /** Begins with a warning if a change or an obstacle is a ban of the promoted role. */
+  private List<Advice> findAdvice(Answer answer, List<List<StateReference>> changes) {
+    if (!answer.needsChange()) {
+      return answer.reason().allAdvice();
+    }
+    Set<StateReference> obstacles = new HashSet<>(answer.reason().allReferences(context.citations));
+    changes.forEach(obstacles::addAll);
+    return Stream.concat(
+            new LocationWording(context).findPromotionWarnings(obstacles),
+            answer.reason().allAdvice().stream())
+        .toList();
   }
 
   /** Leaves out inactive instances that exist only because a node has a history of the clone. */

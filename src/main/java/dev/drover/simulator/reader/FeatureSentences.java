@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -156,22 +155,31 @@ public final class FeatureSentences {
    */
   void addUnknown(
       String text, TextPosition position, Set<SentenceKind> kinds, ProblemCollector problems) {
-    Map<String, String> examples =
+    Map<String, Sentence> examples =
         all().stream()
-            .filter(sentence -> kinds.contains(sentence.kind()))
             .collect(
                 Collectors.toMap(
                     sentence -> withoutNames(sentence.example()),
-                    Sentence::exampleWithText,
-                    (first, other) -> first,
-                    LinkedHashMap::new));
-    String closest =
-        SpellingSuggestion.closestOfAll(withoutNames(text), examples.keySet()).orElseThrow();
+                    sentence -> sentence,
+                    (first, other) -> kinds.contains(first.kind()) ? first : other));
+    List<String> possible =
+        examples.entrySet().stream()
+            .filter(each -> kinds.contains(each.getValue().kind()))
+            .map(Map.Entry::getKey)
+            .toList();
+    String words = withoutNames(text);
+    Sentence closest =
+        SpellingSuggestion.closest(words, possible)
+            .or(() -> SpellingSuggestion.closest(words, examples.keySet()))
+            .or(() -> SpellingSuggestion.closestOfAll(words, possible))
+            .map(examples::get)
+            .orElseThrow();
     problems.add(
         position,
         text,
         "a step that `drover test --steps` lists",
-        SpellingSuggestion.didYouMean(Objects.requireNonNull(examples.get(closest))));
+        SpellingSuggestion.didYouMean(
+            kinds.contains(closest.kind()) ? closest.exampleWithText() : closest.line()));
   }
 
   /** Returns whether a text is a known sentence. Its parameters may be invalid. */

@@ -87,8 +87,12 @@ class FailingPolicyTest {
 
       assertThat(cluster.send("config-verify", Map.of()).text())
           .contains("a check fails: no memory for --checks");
-      assertThat(cluster.succeed("config-plan", Map.of("name", "c.yaml", "text", changed)))
+      assertThat(
+              cluster.succeed(
+                  "config-plan", Map.of("name", "c.yaml", "text", changed, "own-checks", "yes")))
           .contains("not checked for dangers", "no memory for --checks");
+      assertThat(cluster.succeed("config-plan", Map.of("name", "c.yaml", "text", changed)))
+          .doesNotContain("not checked for dangers");
     }
   }
 }

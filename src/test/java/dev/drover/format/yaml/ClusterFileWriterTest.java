@@ -1,5 +1,6 @@
 package dev.drover.format.yaml;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.cli.common.SchedulerLoader;
@@ -230,5 +231,20 @@ class ClusterFileWriterTest {
         ClusterFileWriter.write(
             CibReader.read(new ByteArrayInputStream(cib.getBytes(StandardCharsets.UTF_8)), "x.xml")
                 .configuration()));
+  }
+
+  @Test
+  void writesMasterOfOlderCib() throws Exception {
+    String cib =
+        """
+        <cib validate-with="pacemaker-3.0"><configuration><crm_config/><nodes/><resources>
+          <master id="ms-db"><primitive id="db" class="ocf" provider="test" type="db"/></master>
+        </resources><constraints/></configuration><status/></cib>""";
+    assertThat(
+            ClusterFileWriter.write(
+                CibReader.read(
+                        new ByteArrayInputStream(cib.getBytes(StandardCharsets.UTF_8)), "old.xml")
+                    .configuration()))
+        .contains("clone: ms-db", "promotable: true");
   }
 }

@@ -48,6 +48,8 @@ class SuspiciousRuleFinderTest {
         "1-assess ~ Operation(millis(\"timeout\") > 5) ~ ~ ~",
         "3-score ~ Placed($r : resource) ~ ~ 4:1 `Placed` ~ move the rule to `5-act`, the first stage that knows `Placed`",
         "5-act ~ Placed($r : resource) ~ ~ ~",
+        "3-score ~ Resource($r : id) LastFencing($n : node) ~ BanUntil($n, $r, 5, \"x\") ~ 6:21 `BanUntil` ~ swap `$n` and `$r`",
+        "3-score ~ Resource($r : id) LastFencing($n : node) ~ BanUntil($r, $n, 5, \"x\") ~ ~",
         "5-act ~ Resource($r : id) ~ ScoreOnAllNodes($r, Score.ZERO, \"x\") ~ 6:21 `ScoreOnAllNodes` ~ move the rule to `4-place`, the last stage that can conclude `ScoreOnAllNodes`",
         "4-place ~ Resource($r : id) ~ ScoreOnAllNodes($r, Score.ZERO, \"x\") ~ ~",
         "2-fence ~ FencingFailed($n : node, $t : times) ~ FencingFailed($n, $t + 1) ~ 6:21 `FencingFailed` ~ add a condition with a limit, such as `field < 10`",

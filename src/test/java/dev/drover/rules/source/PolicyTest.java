@@ -56,6 +56,19 @@ class PolicyTest {
   }
 
   @Test
+  void idOfCheckDisablesAllItsRulesAndStaysKnown() throws IOException {
+    write("policy.yaml", "disable: [no-monitor]");
+    RuleEngine rules = RuleEngine.load(folder);
+    assertThat(rules.catalogue().rules()).hasSize(BUILT_IN_RULES.rules().size() - 2);
+    assertThat(rules.catalogue().checkIds()).doesNotContain("no-monitor");
+    assertThat(rules.checkIds()).isEqualTo(BUILT_IN_RULES.checkIds());
+    write("policy.yaml", "disable: [no-monitr]");
+    assertRejected("did you mean `no-monitor`?");
+    write("policy.yaml", "replace: [no-monitor]");
+    assertRejected("under `disable`");
+  }
+
+  @Test
   void replacesRuleInFilesFromWindows() throws IOException {
     write("policy.yaml", "\uFEFFreplace:\r\n  - " + STOP_ALL + "\r\n");
     write("4-place/mine.drl", "\uFEFF" + rule(STOP_ALL).replace("\n", "\r\n"));

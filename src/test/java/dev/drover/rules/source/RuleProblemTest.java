@@ -47,6 +47,8 @@ class RuleProblemTest {
         "insertLogical(new Isolate($n));   | 6:17: found `new Isolate(String)`, expected `new Isolate(String node, int spares)` |",
         "insertLogical(Standby.of($n));  | 6:17: found `Standby`, expected a fact that the file imports | add `import dev.drover.model.fact.Standby;`",
         "insertLogical(dev.drover.model.fact.Standby.afterFailur($n)); | 6:47: found `afterFailur`, expected a field or method of `Standby` | did you mean `afterFailure`?",
+        "insertLogical(new Isolate($n, 1 + 30m)); | 6:37: found `30m`, expected a number without a unit | convert it to the unit of the field, such as `30 * 60` for 30 minutes in seconds",
+        "insertLogical(new Usable($n))); | 6:31: found `)`, expected valid Java in the conclusion |",
         "insertLogical(new Usable($n))   | 5:1: found `then`, expected `;` in the conclusion |",
       })
   void reportsPositionOfWrongConclusion(String then, String problem, String suggestion) {

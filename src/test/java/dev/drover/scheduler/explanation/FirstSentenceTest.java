@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -102,6 +103,52 @@ class FirstSentenceTest {
         .containsExactly(
             List.of(new StateReference(Kind.NODE, "n1", "")),
             List.of(new StateReference(Kind.CONSTRAINT, "db", "stale")));
+  }
+
+  @Test
+  void removalOfPromotionBanComesWithWarning() {
+    assertThat(report(explanationOf("drbd-has-banned-promotion"), "db"))
+        .contains("do not remove `drbd-fence-by-handler-r0` unless you have checked that the data");
+    assertThat(report(explanationOf("replica-is-too-far-behind"), "vip"))
+        .contains("before you remove `stale`, check that the data");
+  }
+
+  @Test
+  void severalNodesAreDescribedInThePlural() {
+    String text = "%s has to be fenced, because it has never joined the cluster, but is not fenced";
+    assertThat(
+            Reason.ofNodes(
+                    new TreeMap<>(
+                        Map.of(
+                            "a",
+                            Reason.of(text.formatted("a")),
+                            "b",
+                            Reason.of(text.formatted("b")))))
+                .text())
+        .isEqualTo(
+            "a and b have to be fenced, because they have never joined the cluster, but are not fenced");
+  }
+
+  @Test
+  void ruleOfPolicyNamesTheFailureThatItHasRead() {
+    DecisionExplanation explanation =
+        run(
+            SchedulerLoader.create(SCENARIOS.resolveSibling("policy")),
+            """
+        scenario: fails
+        cluster:
+          nodes: [n1, n2]
+          resources:
+            - {primitive: frail, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
+            - {primitive: pdu, agent: "stonith:fence_xvm"}
+          constraints:
+            - {locate: frail, on: n1, score: 50}
+        steps:
+          - when: []
+          - when: [fails: {resource: frail, operation: monitor, on: n1, code: 7}]
+        """);
+    assertThat(explanation.explainBriefly("frail").orElseThrow().sentence())
+        .contains("bans it from n1 (one failure), because its monitor on n1 failed");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.drover.simulator.reader;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -179,6 +180,12 @@ class FeatureReaderTest {
         features/test.feature:5:38: found `node "node1" looses its power`, expected a step that `drover test --steps` lists
         hint: did you mean `node "node1" loses power`?""",
         problems("Given before the cluster starts, node \"node1\" looses its power"));
+  }
+
+  @Test
+  void similarStepOfAnotherKindIsSuggestedWithItsKeyword() {
+    assertThat(problems("When node \"node1\" is fenced"))
+        .endsWith("did you mean `Then node \"node1\" was fenced`?");
   }
 
   @Test
