@@ -69,7 +69,12 @@ public final class ActionOrderer {
       dependencyFilter.disableInvalid(actionDrafts.get(i));
     }
     propagation.updateCloneActions();
+    boolean hasBlocked = BlockedStopPropagation.blockWaitingActions(actions, dependencyFilter);
     notificationActions.create();
+    if (hasBlocked) {
+      // Notifications have made further actions required.
+      BlockedStopPropagation.blockWaitingActions(actions, dependencyFilter);
+    }
     TransitionGraphBuilder builder =
         new TransitionGraphBuilder(actions, resourceLookup, dependencyFilter, timeouts);
     return new OrderedActions(
