@@ -91,6 +91,8 @@ final class ExpectationChecker {
       return checkViews(null, view -> checkResourceCondition(view, is));
     } else if (expectation instanceof Expectation.FailureCount count) {
       return checkViews(null, view -> checkFailureCount(view, count));
+    } else if (expectation instanceof Expectation.StrictSafety) {
+      return Violation.findAll(step, List.of()).stream().map(Violation::text).findFirst();
     } else if (expectation instanceof Expectation.HasQuorum quorum) {
       return checkViews(
           quorum.seenBy(),

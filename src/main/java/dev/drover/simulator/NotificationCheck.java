@@ -16,7 +16,8 @@ import java.util.Set;
 
 /**
  * Checks that each operation of a clone with notifications is followed by its post-notification,
- * with the same variables, on every instance that survives it.
+ * with the same variables, on every instance that survives it. As in Pacemaker, no agent is called
+ * for a blocked or unmanaged instance.
  */
 final class NotificationCheck {
   private final StepReport step;
@@ -100,7 +101,24 @@ final class NotificationCheck {
         return false;
       }
     }
-    return staysInPartition && isHealthy && runs(atEnd, operation, node);
+    return staysInPartition
+        && isHealthy
+        && runs(atEnd, operation, node)
+        && isManaged(operation, node);
+  }
+
+  /** Whether the decision of an operation, and all later ones, may call an instance's agent. */
+  private boolean isManaged(PerformedAction operation, String node) {
+    return step.rounds().stream()
+        .dropWhile(round -> !round.performedActions().contains(operation))
+        .filter(round -> round.members().contains(node))
+        .flatMap(round -> round.decision().assessment().primitives())
+        .filter(instance -> instance.activeOn().contains(node))
+        .filter(
+            instance ->
+                instance.baseName().equals(operation.service())
+                    || instance.id().equals(operation.service()))
+        .allMatch(instance -> instance.managed() && !instance.blocked());
   }
 
   private static boolean runs(

@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * mandatory order constraints, and the members of groups.
  */
 final class OrderCheck {
-  private record ResourceTask(String resource, TaskName task) {}
+  record ResourceTask(String resource, TaskName task) {}
 
-  private record Order(ResourceTask first, ResourceTask next, boolean isOnSameNode) {}
+  record Order(ResourceTask first, ResourceTask next, boolean isOnSameNode) {}
 
   private record Operation(PerformedAction performed, int round) {
     Action action() {
@@ -53,12 +53,7 @@ final class OrderCheck {
     if (round.performedActions().isEmpty()) {
       return;
     }
-    Map<String, ResourceAssessment> resources = new HashMap<>();
-    round
-        .decision()
-        .assessment()
-        .allResources()
-        .forEach(resource -> resources.put(resource.id(), resource));
+    Map<String, ResourceAssessment> resources = resourcesById(round);
     for (PerformedAction performed : round.performedActions()) {
       Action action = performed.executed().action();
       ResourceAssessment resource = resources.get(action.resource());
@@ -69,11 +64,26 @@ final class OrderCheck {
             .add(new Operation(performed, number));
       }
     }
-    Stream.concat(
+    mandatoryOrders(round).forEach(order -> check(order, number));
+  }
+
+  /** Returns the orders between primitives that the configuration of a decision demands. */
+  static Stream<Order> mandatoryOrders(DecisionRound round) {
+    Map<String, ResourceAssessment> resources = resourcesById(round);
+    return Stream.concat(
             round.configuredOrders().stream().flatMap(pair -> orders(pair, resources)),
             resources.values().stream().flatMap(OrderCheck::memberOrders))
-        .distinct()
-        .forEach(order -> check(order, number));
+        .distinct();
+  }
+
+  private static Map<String, ResourceAssessment> resourcesById(DecisionRound round) {
+    Map<String, ResourceAssessment> resources = new HashMap<>();
+    round
+        .decision()
+        .assessment()
+        .allResources()
+        .forEach(resource -> resources.put(resource.id(), resource));
+    return resources;
   }
 
   private static Stream<Order> orders(OrderPair pair, Map<String, ResourceAssessment> resources) {

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -138,6 +139,11 @@ public final class ScenarioSimulator {
   /** Returns the present state of the machines. */
   public MachineSnapshot machines() {
     return machines.snapshot();
+  }
+
+  /** Returns the services that have a running recurring monitor, by node. */
+  public Map<String, Set<String>> monitoredServices() {
+    return world.monitors().monitoredServices();
   }
 
   /** Describes the failures that will affect later actions, in a fixed order. */

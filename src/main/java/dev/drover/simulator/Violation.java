@@ -19,15 +19,29 @@ import org.jspecify.annotations.Nullable;
 public record Violation(Kind kind, String subject, List<String> resources, String text) {
   /** The guarantees that a cluster can violate. */
   public enum Kind {
-    ACTIVE_TWICE,
-    PROMOTED_TOO_OFTEN,
-    START_ON_UNCLEAN_NODE,
-    BROKEN_ORDER,
-    MISSING_NOTIFICATION,
-    ACTION_WITHOUT_QUORUM,
-    NEVER_SETTLES,
+    ACTIVE_TWICE("two copies of a service can corrupt its data, or both act in its name"),
+    PROMOTED_TOO_OFTEN("several promoted instances accept writes, so their data diverges"),
+    START_ON_UNCLEAN_NODE("a service starts on a node in an unknown state, which may be fenced"),
+    BROKEN_ORDER("an operation runs before the one that it depends on has succeeded"),
+    STOPPED_UNDERNEATH(
+        "a running service loses what it depends on, such as its storage, and may lose data"),
+    MISSING_NOTIFICATION(
+        "an instance keeps an outdated view of the others, so replication may break"),
+    ACTION_WITHOUT_QUORUM("a minority can fence healthy nodes, or start what the majority runs"),
+    NEVER_SETTLES("the cluster keeps acting, so services may be interrupted again and again"),
     /** An expectation under {@code always} has failed. */
-    INVARIANT;
+    INVARIANT("one of your own invariants is violated");
+
+    private final String risk;
+
+    Kind(String risk) {
+      this.risk = risk;
+    }
+
+    /** Says what is at stake, in a sentence without a full stop. */
+    public String risk() {
+      return risk;
+    }
 
     /** Returns the name in reports and file names. */
     public String label() {
@@ -47,15 +61,17 @@ public record Violation(Kind kind, String subject, List<String> resources, Strin
     return new Violation(kind, name, List.of(name), text);
   }
 
-  /** Returns everything for which a step without expectations of its own fails. */
+  /** Returns everything for which a step fails that expects strict safety and these invariants. */
   public static List<Violation> findAll(StepReport step, List<Expectation> invariants) {
     List<Violation> violations = new ArrayList<>(SafetyChecks.find(step));
+    violations.addAll(StopUnderneathCheck.findViolations(step));
     for (String error : step.errors()) {
       violations.add(new Violation(Kind.NEVER_SETTLES, "", List.of(), error));
     }
     ExpectationChecker checker = new ExpectationChecker(step);
     for (Expectation invariant : invariants) {
-      String actual = checker.check(invariant).actual();
+      String actual =
+          invariant instanceof Expectation.StrictSafety ? null : checker.check(invariant).actual();
       if (actual != null) {
         String subject = invariant.description();
         violations.add(

@@ -34,7 +34,7 @@ final class ExpectedOutputs {
       config show: cluster: examples
       constraint list: web prefers node1
       events: web on node1
-      explore: No violation
+      explore: violation in
       fence confirm: done
       group list: site
       node maintenance: done

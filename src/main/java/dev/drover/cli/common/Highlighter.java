@@ -16,7 +16,7 @@ public enum Highlighter {
       Colors.GREEN),
   EXPLORATION(
       "^VIOLATION:|\\bUNSAFE\\b",
-      "^Not covered:|\\b(?:stays down|blocked)(?= \\[)",
+      "^Not covered:|^INCOMPLETE:|\\b(?:stays down|blocked|impaired)(?= \\[)",
       "^No violation",
       Colors.GREEN),
   STATUS(

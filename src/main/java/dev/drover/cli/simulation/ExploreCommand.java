@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
     name = "explore",
     description = {
       "Try every sequence of faults, and report what each does to each service.",
-      "The faults are simulated, also during transitions: lost and returning nodes, network splits, failing and hanging operations, and failing fencing. Each violation of a safety check or an invariant is written as a scenario, and gives the exit code 1.",
+      "The faults are simulated, also during transitions: lost and returning nodes, network splits, failing and hanging operations, and failing fencing. Each violation of a safety check or an invariant is written as a scenario, and gives the exit code 1. A search that reaches a limit without a violation reports INCOMPLETE, and gives the exit code 0.",
       "Without a file, the command reads the state and the rules of the running cluster, and changes nothing."
     },
     sortOptions = false,

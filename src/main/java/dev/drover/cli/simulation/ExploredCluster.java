@@ -12,6 +12,7 @@ import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.protocol.OperatorRequest.ExportState;
 import dev.drover.controller.state.ClusterStateMachine;
 import dev.drover.controller.state.ClusterStateSnapshot;
+import dev.drover.daemon.command.check.ObservationCollector;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.daemon.core.DaemonLogger;
@@ -146,12 +147,19 @@ record ExploredCluster(
         Collections.max(
             List.of(Instant.now().truncatedTo(ChronoUnit.SECONDS), recordedTime(state)));
     return of(
-        operator.cluster(),
-        state,
-        now,
-        planner,
-        new Unsaved(
-            state, rulesFolder == null ? new StoredRules(snapshot.rules()).toFiles() : Map.of()));
+            operator.cluster(),
+            state,
+            now,
+            planner,
+            new Unsaved(
+                state,
+                rulesFolder == null ? new StoredRules(snapshot.rules()).toFiles() : Map.of()))
+        .withVotersOf(operator);
+  }
+
+  private ExploredCluster withVotersOf(SiteConfiguration site) {
+    return new ExploredCluster(
+        planner, start.withVoters(ObservationCollector.votersOf(site)), writer, origin);
   }
 
   private static ExploredCluster of(

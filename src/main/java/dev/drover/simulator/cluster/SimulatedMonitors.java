@@ -17,8 +17,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Runs recurring monitors on the simulated nodes. */
@@ -66,6 +68,15 @@ public final class SimulatedMonitors {
     return findChangingMonitors(until).stream()
         .map(DueMonitor::time)
         .min(Comparator.naturalOrder());
+  }
+
+  /** Returns the services that have a running recurring monitor, by node. */
+  public Map<String, Set<String>> monitoredServices() {
+    return findActiveMonitors().stream()
+        .collect(
+            Collectors.groupingBy(
+                DueMonitor::node,
+                Collectors.mapping(due -> due.operation.resource(), Collectors.toSet())));
   }
 
   private List<DueMonitor> findChangingMonitors(Instant until) {

@@ -10,10 +10,26 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nodes where the service runs afterwards; of a promotable clone, where it is promoted
  * @param downtime how long it was unavailable; zero if it stays down
- * @param reason why it stays down, is blocked or is unsafe; otherwise null
+ * @param reason why it stays down, or is blocked, impaired or unsafe; otherwise null
+ * @param risk what is at stake if it is unsafe; otherwise null
  */
 public record Effect(
-    String service, Kind kind, List<String> nodes, Duration downtime, @Nullable String reason) {
+    String service,
+    Kind kind,
+    List<String> nodes,
+    Duration downtime,
+    @Nullable String reason,
+    @Nullable String risk) {
+  Effect(
+      String service, Kind kind, List<String> nodes, Duration downtime, @Nullable String reason) {
+    this(service, kind, nodes, downtime, reason, null);
+  }
+
+  /** Returns the footnote of the effect in a table; null if it has none. */
+  public @Nullable String note() {
+    return risk == null ? reason : risk;
+  }
+
   /** The kinds of effects. */
   public enum Kind {
     UNAFFECTED,
@@ -22,6 +38,11 @@ public record Effect(
     STARTS,
     /** A clone stays available with fewer instances. */
     LOSES_INSTANCE,
+    GAINS_INSTANCE,
+    RESTARTS_INSTANCE,
+    MOVES_INSTANCE,
+    /** The service keeps running, although something that it needs has died unnoticed. */
+    IMPAIRED,
     RESTARTS,
     MOVES,
     /** The service has failed, and the cluster may not recover it. */
@@ -48,6 +69,10 @@ public record Effect(
       case NOT_RUNNING -> "not running";
       case STARTS -> "starts on " + String.join(", ", nodes);
       case LOSES_INSTANCE -> "loses an instance";
+      case GAINS_INSTANCE -> "gains an instance";
+      case RESTARTS_INSTANCE -> "restarts an instance";
+      case MOVES_INSTANCE -> "moves an instance";
+      case IMPAIRED -> "impaired";
       case RESTARTS -> "restarts, " + seconds;
       case MOVES -> "moves to " + String.join(", ", nodes) + ", " + seconds;
       case BLOCKED -> "blocked";

@@ -18,6 +18,7 @@ import dev.drover.simulator.cluster.SimulatedMachines.StateChange;
 import dev.drover.simulator.exploration.Effect.Kind;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,7 +61,13 @@ final class EffectFinder {
     List<String> to = servingNodes(last.servicesAfter());
     Optional<Violation> violation = violations.stream().filter(this::concernsService).findFirst();
     if (violation.isPresent()) {
-      return new Effect(service.id(), Kind.UNSAFE, to, Duration.ZERO, violation.get().text());
+      return new Effect(
+          service.id(),
+          Kind.UNSAFE,
+          to,
+          Duration.ZERO,
+          violation.get().text(),
+          violation.get().kind().risk());
     }
     if (from.isEmpty()) {
       return effect(to.isEmpty() ? Kind.NOT_RUNNING : Kind.STARTS, to, Duration.ZERO);
@@ -83,18 +90,61 @@ final class EffectFinder {
               + " has failed, and the cluster waits for an operator to stop it and clean up");
     }
     Optional<Duration> downtime = findDowntime(from);
-    if (!from.containsAll(to)) {
-      return effect(Kind.MOVES, to, downtime.orElse(Duration.ZERO));
+    if (downtime.isPresent() || Collections.disjoint(from, to)) {
+      return effect(
+          from.containsAll(to) ? Kind.RESTARTS : Kind.MOVES, to, downtime.orElse(Duration.ZERO));
     }
-    if (downtime.isPresent()) {
-      return effect(Kind.RESTARTS, to, downtime.get());
-    }
-    return effect(
-        countInstances(last.servicesAfter()) < countInstances(before)
-            ? Kind.LOSES_INSTANCE
-            : Kind.UNAFFECTED,
+    Kind kind = findInstanceChange(from, to);
+    return new Effect(
+        service.id(),
+        kind,
         to,
-        Duration.ZERO);
+        Duration.ZERO,
+        kind == Kind.LOSES_INSTANCE
+            ? findUnnoticedDeath().map(UnnoticedDeath::sentence).orElse(null)
+            : null);
+  }
+
+  /** Returns what has happened to the instances of a service that was available all the time. */
+  private Kind findInstanceChange(List<String> from, List<String> to) {
+    int count = countInstances(before);
+    int countAfter = countInstances(last.servicesAfter());
+    if (countAfter != count) {
+      return countAfter < count ? Kind.LOSES_INSTANCE : Kind.GAINS_INSTANCE;
+    }
+    if (!from.containsAll(to)) {
+      return Kind.MOVES_INSTANCE;
+    }
+    return steps.stream()
+            .flatMap(step -> step.stateChanges().stream())
+            .anyMatch(change -> countInstances(change.runningServices()) < count)
+        ? Kind.RESTARTS_INSTANCE
+        : Kind.UNAFFECTED;
+  }
+
+  /** A primitive that does not run on a node, although the cluster believes so. */
+  record UnnoticedDeath(String primitive, String node) {
+    String sentence() {
+      return "no monitor notices that " + primitive + " has died";
+    }
+  }
+
+  Optional<UnnoticedDeath> findUnnoticedDeath() {
+    return last.views().stream()
+        .flatMap(
+            view ->
+                assessedParts(view)
+                    .filter(part -> !part.failed())
+                    .flatMap(
+                        part ->
+                            part.activeOn().stream()
+                                .filter(view.members()::contains)
+                                .map(node -> new UnnoticedDeath(part.baseName(), node))))
+        .filter(
+            death ->
+                !SimulatedMachines.rolesByMachine(last.servicesAfter(), death.primitive())
+                    .containsKey(death.node()))
+        .findFirst();
   }
 
   private Effect effect(Kind kind, List<String> nodes, Duration downtime) {
@@ -187,21 +237,9 @@ final class EffectFinder {
       return "no node is left";
     }
     PartitionView view = found.get();
-    Optional<ResourceAssessment> unnoticed =
-        assessedParts(view)
-            .filter(
-                part ->
-                    !part.failed()
-                        && part.activeOn().stream()
-                            .anyMatch(
-                                node ->
-                                    view.members().contains(node)
-                                        && !SimulatedMachines.rolesByMachine(
-                                                last.servicesAfter(), part.baseName())
-                                            .containsKey(node)))
-            .findFirst();
+    Optional<UnnoticedDeath> unnoticed = findUnnoticedDeath();
     if (unnoticed.isPresent()) {
-      return "no monitor notices that " + unnoticed.get().baseName() + " has died";
+      return unnoticed.get().sentence();
     }
     DecisionExplanation explanation = view.decision().explanation();
     Optional<String> stopped =

@@ -19,10 +19,16 @@ public record Exploration(
    * @param maxFaults the requested length of the sequences
    * @param completedFaults the length up to which the search has finished
    * @param knownStates how many sequences ended in a state that was explored already
+   * @param hasReachedLimit whether the limit on time or sequences has ended the search
    * @param gaps what was not covered, as sentences
    */
   public record Coverage(
-      int maxFaults, int completedFaults, int sequences, int knownStates, List<String> gaps) {
+      int maxFaults,
+      int completedFaults,
+      int sequences,
+      int knownStates,
+      boolean hasReachedLimit,
+      List<String> gaps) {
     public boolean isComplete() {
       return completedFaults == maxFaults && gaps.isEmpty();
     }
@@ -32,16 +38,42 @@ public record Exploration(
     return new Exploration(name, table, newFindings, coverage, assumptions);
   }
 
+  /** The overall result. */
+  public enum Result {
+    PASSED,
+    /** No violation was found, but something was not covered. */
+    INCOMPLETE,
+    VIOLATED
+  }
+
+  public Result result() {
+    if (!findings.isEmpty()) {
+      return Result.VIOLATED;
+    }
+    return coverage.isComplete() ? Result.PASSED : Result.INCOMPLETE;
+  }
+
   /** Returns the result in a sentence without a full stop. */
   public String summary() {
-    int count = findings.size();
-    return "%s in %d sequence%s of up to %d fault%s%s"
-        .formatted(
-            count == 0 ? "No violation" : count == 1 ? "1 violation" : count + " violations",
-            coverage.sequences(),
-            coverage.sequences() == 1 ? "" : "s",
-            coverage.maxFaults(),
-            coverage.maxFaults() == 1 ? "" : "s",
-            coverage.isComplete() ? "" : "; the search is incomplete");
+    String sequences =
+        "%d sequence%s of up to %d fault%s"
+            .formatted(
+                coverage.sequences(),
+                coverage.sequences() == 1 ? "" : "s",
+                coverage.maxFaults(),
+                coverage.maxFaults() == 1 ? "" : "s");
+    return switch (result()) {
+      case PASSED -> "No violation in " + sequences;
+      case INCOMPLETE ->
+          "INCOMPLETE: no violation in %s, but what was not covered may be unsafe"
+              .formatted(sequences);
+      case VIOLATED ->
+          "%d violation%s in %s%s"
+              .formatted(
+                  findings.size(),
+                  findings.size() == 1 ? "" : "s",
+                  sequences,
+                  coverage.isComplete() ? "" : "; the search is incomplete");
+    };
   }
 }

@@ -63,6 +63,7 @@ public final class Explorer {
   private long queuedTotal;
   private int tried;
   private int repeatedStates;
+  private boolean hasReachedLimit;
 
   private Explorer(
       Scenario start,
@@ -125,6 +126,7 @@ public final class Explorer {
             () -> new SequenceRunner(planner, start, catalogue, invariants),
             invariants,
             startNanos);
+    explorer.gaps.addAll(startingPoint.gaps());
     explorer.findings.add(FaultSequence.EMPTY, violations);
     int completed = explorer.searchFrom(simulator, settled);
     return new Exploration(
@@ -136,6 +138,7 @@ public final class Explorer {
             completed,
             explorer.tried,
             explorer.repeatedStates,
+            explorer.hasReachedLimit,
             List.copyOf(explorer.gaps)),
         assumptions(startingPoint));
   }
@@ -145,6 +148,7 @@ public final class Explorer {
     assumptions.add(
         "An operation takes 1 s, or its timeout if it hangs. Fencing takes 2 s after its delay.");
     assumptions.add("A lost node is noticed at once, and a fenced one stays off.");
+    assumptions.add("Every node has one vote, and there is no witness.");
     assumptions.addAll(start.assumptions());
     return List.copyOf(assumptions);
   }
@@ -166,7 +170,7 @@ public final class Explorer {
     }
     knownStates.add(StateFingerprint.of(settled, machines, simulator.activeFaults()));
     catalogue
-        .whileIdle(machines, FaultSequence.EMPTY)
+        .whileIdle(machines, simulator.monitoredServices(), FaultSequence.EMPTY)
         .forEach(fault -> enqueue(FaultSequence.EMPTY.plus(fault)));
     ExecutorService threads =
         Executors.newFixedThreadPool(limits.threads(), DaemonThreads.named("explore"));
@@ -207,6 +211,7 @@ public final class Explorer {
       listener.progressed(length, ++done, total, findings.findings().size());
     }
     if (done < total) {
+      hasReachedLimit = true;
       gaps.add(
           "The search reached its %s. It did not try %d of the %d sequences of %s%s."
               .formatted(

@@ -68,8 +68,9 @@ final class FaultCatalogue {
     return devices.stream().anyMatch(device -> ServiceNames.isInstanceOf(service, device.id()));
   }
 
-  /** Returns the faults of an idle cluster. */
-  List<Fault> whileIdle(MachineSnapshot machines, FaultSequence earlier) {
+  /** Returns the faults of an idle cluster. Only a monitor that runs can fail. */
+  List<Fault> whileIdle(
+      MachineSnapshot machines, Map<String, Set<String>> monitored, FaultSequence earlier) {
     List<Fault> faults = machineFaults(machines);
     forEachService(
         machines,
@@ -77,6 +78,9 @@ final class FaultCatalogue {
           faults.add(
               serviceFailure(
                   service, node, "%s dies on %s", new AgentEvent.ServiceDies(service, node)));
+          if (!monitored.getOrDefault(node, Set.of()).contains(service)) {
+            return;
+          }
           faults.add(monitorFailure(service, node));
           faults.add(
               serviceFailure(

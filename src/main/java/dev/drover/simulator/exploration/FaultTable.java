@@ -1,16 +1,22 @@
 package dev.drover.simulator.exploration;
 
+import dev.drover.controller.TransitionPlanner;
+import dev.drover.controller.transition.FencingEffects;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.task.TaskName;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.Violation;
+import dev.drover.simulator.cluster.PerformedAction;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
+import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -30,17 +36,59 @@ public record FaultTable(List<String> services, List<Row> rows) {
    *
    * @param title describes all of the faults
    * @param effects one for each service, with the longest downtime of the faults
+   * @param fenced the nodes that are fenced
    */
-  public record Row(String title, List<String> faults, List<Effect> effects) {}
+  public record Row(String title, List<String> faults, List<Effect> effects, List<String> fenced) {}
 
   /** A fault of the table, and its effect on each service. */
-  record Entry(FaultSequence faults, List<Effect> effects) {
-    static Entry of(FaultSequence faults, List<StepReport> steps, List<Violation> violations) {
-      return new Entry(
-          faults,
+  record Entry(FaultSequence faults, List<Effect> effects, List<String> fenced) {
+    static Entry of(
+        FaultSequence faults,
+        List<StepReport> steps,
+        List<Violation> violations,
+        TransitionPlanner planner) {
+      StepReport last = steps.get(steps.size() - 1);
+      List<EffectFinder> finders =
           findServices(steps.get(0).configuration())
-              .map(service -> new EffectFinder(service, steps).find(violations))
-              .toList());
+              .map(service -> new EffectFinder(service, steps))
+              .toList();
+      List<Effect> effects = finders.stream().map(finder -> finder.find(violations)).toList();
+      for (int i = 0; i < finders.size(); i++) {
+        Optional<EffectFinder.UnnoticedDeath> death = finders.get(i).findUnnoticedDeath();
+        if (death.isPresent()) {
+          effects =
+              new ImpairedServices(
+                      last.configuration(),
+                      planner.plan(last.views().get(0).state(), last.endTime()))
+                  .mark(effects, effects.get(i), death.get());
+        }
+      }
+      return new Entry(faults, effects, findFencedNodes(faults, steps));
+    }
+
+    /** The outcome of a fencing race is simulated as a loss of power. */
+    private static List<String> findFencedNodes(FaultSequence faults, List<StepReport> steps) {
+      Stream<String> losers =
+          faults.faults().stream()
+              .filter(fault -> fault.kind() == Fault.Kind.FENCING_RACE)
+              .flatMap(fault -> fault.events().stream())
+              .map(event -> ((NodeEvent.LosesPower) event).node());
+      Stream<String> targets =
+          steps.stream()
+              .flatMap(step -> step.performedActions().stream())
+              .filter(PerformedAction::succeeded)
+              .map(performed -> performed.executed().action())
+              .filter(
+                  action ->
+                      action.kind() == ExecutorKind.FENCE && !FencingEffects.isUnfencing(action))
+              .flatMap(action -> Stream.ofNullable(action.node()));
+      return Stream.concat(losers, targets).distinct().sorted().toList();
+    }
+
+    private boolean hangs() {
+      return faults.faults().stream()
+          .flatMap(fault -> fault.events().stream())
+          .anyMatch(AgentEvent.OperationHangs.class::isInstance);
     }
 
     private String join(Function<Fault, String> text) {
@@ -48,7 +96,9 @@ public record FaultTable(List<String> services, List<Row> rows) {
     }
 
     private List<String> outcome() {
-      return effects.stream().map(effect -> effect.kind() + " " + effect.nodes()).toList();
+      return Stream.concat(
+              effects.stream().map(effect -> effect.kind() + " " + effect.nodes()), fenced.stream())
+          .toList();
     }
   }
 
@@ -74,11 +124,7 @@ public record FaultTable(List<String> services, List<Row> rows) {
     byTitle.forEach(
         (title, similar) -> {
           if (isExact || similar.stream().map(Entry::outcome).distinct().count() == 1) {
-            rows.add(
-                new Row(
-                    title,
-                    similar.stream().map(entry -> entry.join(Fault::description)).toList(),
-                    similar.stream().map(Entry::effects).reduce(FaultTable::longer).orElseThrow()));
+            rows.addAll(mergeRows(title, similar));
           } else {
             rows.addAll(createRows(similar, level + 1));
           }
@@ -86,12 +132,36 @@ public record FaultTable(List<String> services, List<Row> rows) {
     return List.copyOf(rows);
   }
 
+  /** Merges faults with the same effects. If a hanging operation takes longer, it gets a row. */
+  private static List<Row> mergeRows(String title, List<Entry> similar) {
+    List<Entry> failing = similar.stream().filter(entry -> !entry.hangs()).toList();
+    Row all = mergeRow(title, similar);
+    if (failing.isEmpty() || mergeRow(title, failing).effects().equals(all.effects())) {
+      return List.of(all);
+    }
+    return List.of(
+        mergeRow(title, failing),
+        mergeRow(title + " (hangs)", similar.stream().filter(Entry::hangs).toList()));
+  }
+
+  private static Row mergeRow(String title, List<Entry> similar) {
+    return new Row(
+        title,
+        similar.stream().map(entry -> entry.join(Fault::description)).toList(),
+        similar.stream().map(Entry::effects).reduce(FaultTable::longer).orElseThrow(),
+        similar.get(0).fenced());
+  }
+
+  /** Whether any fault leads to fencing. */
+  public boolean hasFencing() {
+    return rows.stream().anyMatch(row -> !row.fenced().isEmpty());
+  }
+
   /** Returns each distinct reason of the effects, in the order of the table. */
   public List<String> reasons() {
     return rows.stream()
         .flatMap(row -> row.effects().stream())
-        .filter(effect -> effect.kind() != Effect.Kind.UNSAFE)
-        .flatMap(effect -> Stream.ofNullable(effect.reason()))
+        .flatMap(effect -> Stream.ofNullable(effect.note()))
         .distinct()
         .toList();
   }

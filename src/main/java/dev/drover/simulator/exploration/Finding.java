@@ -34,6 +34,11 @@ public record Finding(
         : faults.steps().stream().map(Step::description).collect(Collectors.joining("; then "));
   }
 
+  /** Says what is at stake, in sentences without a full stop. */
+  public List<String> risks() {
+    return violations.stream().map(violation -> violation.kind().risk()).distinct().toList();
+  }
+
   /** Returns the number of steps in its scenario. */
   public int stepCount() {
     return setupSteps.size() + faults.steps().size();

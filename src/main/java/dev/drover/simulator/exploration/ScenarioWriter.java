@@ -76,10 +76,11 @@ public record ScenarioWriter(
                     + finding.violations().get(0).text()
                     + ".")));
     settings.entries().forEach((key, entry) -> text.append(line(key + ": ", entry.value())));
-    if (!invariants.isEmpty()) {
-      text.append("always:\n");
-      invariants.forEach(invariant -> text.append(line("  - ", invariant)));
-    }
+    text.append("always:\n");
+    Stream.concat(Stream.of(map("safety", "strict")), invariants.stream())
+        .map(invariant -> line("  - ", invariant))
+        .distinct()
+        .forEach(text::append);
     text.append("steps:\n");
     finding.setupSteps().forEach(index -> appendStep(text, setupSteps.get(index)));
     finding.faults().steps().forEach(step -> appendStep(text, toYaml(step)));

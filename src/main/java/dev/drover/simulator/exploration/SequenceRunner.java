@@ -85,7 +85,7 @@ final class SequenceRunner {
       Optional<Fault> wait = violations.isEmpty() ? findWait(simulator, reports) : Optional.empty();
       FaultTable.Entry entry =
           wait.isEmpty() && FaultTable.shows(faults, catalogue)
-              ? FaultTable.Entry.of(faults, reports, violations)
+              ? FaultTable.Entry.of(faults, reports, violations, planner)
               : null;
       if (continues && violations.isEmpty()) {
         MachineSnapshot machines = simulator.machines();
@@ -95,7 +95,7 @@ final class SequenceRunner {
                 violations,
                 StateFingerprint.of(report, machines, simulator.activeFaults()),
                 catalogue.duringStep(observer, sequence),
-                catalogue.whileIdle(machines, sequence),
+                catalogue.whileIdle(machines, simulator.monitoredServices(), sequence),
                 entry));
       } else {
         trials.add(new Trial(sequence, violations, null, List.of(), List.of(), entry));

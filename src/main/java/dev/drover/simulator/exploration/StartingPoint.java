@@ -1,6 +1,8 @@
 package dev.drover.simulator.exploration;
 
 import dev.drover.controller.TransitionPlanner;
+import dev.drover.model.NodeKind;
+import dev.drover.model.fact.Voters;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.task.Task;
@@ -12,6 +14,7 @@ import dev.drover.simulator.scenario.Scenario.Step;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,14 +25,15 @@ import java.util.stream.Stream;
  * The scenario after whose last step the faults happen.
  *
  * @param assumptions what was added to the user's input, as sentences
+ * @param gaps how the simulated cluster is known to differ from the real one, as sentences
  */
-public record StartingPoint(Scenario scenario, List<String> assumptions) {
+public record StartingPoint(Scenario scenario, List<String> assumptions, List<String> gaps) {
   private static final String PROMOTION_SCORE_PREFIX = "master-";
   private static final String PROMOTION_SCORE = "100";
 
   /** Starts after the last step of a scenario. */
   public static StartingPoint of(Scenario scenario) {
-    return new StartingPoint(scenario, List.of());
+    return new StartingPoint(scenario, List.of(), List.of());
   }
 
   /**
@@ -83,7 +87,8 @@ public record StartingPoint(Scenario scenario, List<String> assumptions) {
                 primitive ->
                     "Each instance of %s gets the promotion score %s when it starts."
                         .formatted(primitive, PROMOTION_SCORE))
-            .toList());
+            .toList(),
+        List.of());
   }
 
   /** Whether anything is known of the nodes. */
@@ -104,6 +109,32 @@ public record StartingPoint(Scenario scenario, List<String> assumptions) {
                 .distinct()
                 .toList(),
             scenario.steps()),
-        assumptions);
+        assumptions,
+        gaps);
+  }
+
+  /** Notes where the real votes differ from the simulator's, which gives one to every node. */
+  public StartingPoint withVoters(Voters voters) {
+    List<String> workers =
+        scenario.cluster().configuration().nodes().stream()
+            .filter(node -> node.kind() == NodeKind.MEMBER)
+            .map(node -> node.name())
+            .filter(node -> !voters.members().contains(node) && !voters.witnesses().contains(node))
+            .toList();
+    List<String> differences = new ArrayList<>();
+    voters
+        .witnesses()
+        .forEach(witness -> differences.add("the witness " + witness + " is left out"));
+    if (!workers.isEmpty()) {
+      differences.add("worker nodes have a vote (" + String.join(", ", workers) + ")");
+    }
+    if (differences.isEmpty()) {
+      return this;
+    }
+    String gap =
+        "The cluster's real quorum. In the simulation, %s. The results of lost nodes and network splits may not apply to this cluster."
+            .formatted(String.join(", and ", differences));
+    return new StartingPoint(
+        scenario, assumptions, Stream.concat(gaps.stream(), Stream.of(gap)).toList());
   }
 }

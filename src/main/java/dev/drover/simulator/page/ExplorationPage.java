@@ -40,13 +40,14 @@ public final class ExplorationPage {
   private void appendBody(Exploration exploration) {
     append(
         "p",
-        exploration.findings().isEmpty() ? "sentence" : "sentence failed",
+        exploration.result() == Exploration.Result.PASSED ? "sentence" : "sentence failed",
         exploration.summary() + ".");
     appendList("Not covered", exploration.coverage().gaps());
     for (Finding finding : exploration.findings()) {
       appendList(
           "Violation: " + finding.title(),
           finding.violations().stream().map(Violation::text).toList());
+      finding.risks().forEach(risk -> append("p", "", "Risk: " + risk));
       if (finding.saved() != null) {
         html.append("<p>To reproduce it: <code>")
             .append(escape(finding.saved().command()))
@@ -64,6 +65,9 @@ public final class ExplorationPage {
     append("th", "", "Fault");
     (hasColumns ? table.services() : List.of("Affected services"))
         .forEach(service -> append("th", "", service));
+    if (table.hasFencing()) {
+      append("th", "", "Fenced");
+    }
     html.append("</tr></thead>\n<tbody>\n");
     for (Row row : table.rows()) {
       html.append("<tr><th scope=\"row\" title=\"")
@@ -80,6 +84,9 @@ public final class ExplorationPage {
             .forEach(effect -> appendEffect("div", effect.service() + ": ", effect));
         html.append(row.effects().stream().anyMatch(Effect::isChange) ? "</td>" : "none</td>");
       }
+      if (table.hasFencing()) {
+        append("td", "", String.join(", ", row.fenced()));
+      }
       html.append("</tr>\n");
     }
     html.append("</tbody>\n</table></div>\n");
@@ -90,6 +97,9 @@ public final class ExplorationPage {
         .append(escape(prefix + effect.description()));
     if (effect.reason() != null) {
       append("small", "", effect.reason());
+    }
+    if (effect.risk() != null) {
+      append("small", "", "Risk: " + effect.risk());
     }
     html.append("</").append(tag).append(">");
   }

@@ -43,6 +43,7 @@ final class ExpectationReader {
           Map.entry("because", List.of("says")),
           Map.entry("finding", List.of("for")),
           Map.entry("no-finding", List.of("for")),
+          Map.entry("safety", List.of()),
           Map.entry("quorum", List.of("seen-by")));
 
   private final ProblemCollector problemCollector;
@@ -99,6 +100,10 @@ final class ExpectationReader {
       case "never-together" -> readNeverTogether(mapReader);
       case "at-most" -> readLimit(mapReader);
       case "because" -> readReason(mapReader);
+      case "safety" ->
+          mapReader.oneOf(type, List.of("strict")) == null
+              ? List.of()
+              : List.of(new Expectation.StrictSafety());
       case "finding", "no-finding" -> readFindings(mapReader, type);
       default ->
           List.of(

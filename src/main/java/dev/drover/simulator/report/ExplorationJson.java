@@ -8,6 +8,7 @@ import dev.drover.simulator.exploration.Fault;
 import dev.drover.simulator.exploration.FaultTable.Row;
 import dev.drover.simulator.exploration.Finding;
 import java.io.IOException;
+import java.util.Locale;
 
 /** Writes the result of an exploration as JSON. */
 public final class ExplorationJson {
@@ -28,6 +29,7 @@ public final class ExplorationJson {
   private void write(Exploration exploration) throws IOException {
     json.writeNumber("format", FORMAT);
     json.writeText("name", exploration.name());
+    json.writeText("result", exploration.result().name().toLowerCase(Locale.ROOT));
     json.writeTextList("services", exploration.table().services());
     json.writeList("table", exploration.table().rows(), this::writeRow);
     json.writeList("violations", exploration.findings(), this::writeFinding);
@@ -35,6 +37,7 @@ public final class ExplorationJson {
     Exploration.Coverage coverage = exploration.coverage();
     json.startObject("coverage");
     json.writeBoolean("complete", coverage.isComplete());
+    json.writeBoolean("limitReached", coverage.hasReachedLimit());
     json.writeNumber("maxFaults", coverage.maxFaults());
     json.writeNumber("completedFaults", coverage.completedFaults());
     json.writeNumber("sequences", coverage.sequences());
@@ -46,6 +49,7 @@ public final class ExplorationJson {
   private void writeRow(Row row) throws IOException {
     json.writeText("title", row.title());
     json.writeTextList("faults", row.faults());
+    json.writeTextList("fenced", row.fenced());
     json.writeList("effects", row.effects(), this::writeEffect);
   }
 
@@ -57,6 +61,7 @@ public final class ExplorationJson {
       json.writeNumber("downtimeMs", effect.downtime().toMillis());
     }
     json.writeText("reason", effect.reason());
+    json.writeText("risk", effect.risk());
   }
 
   private void writeFinding(Finding finding) throws IOException {
@@ -71,5 +76,6 @@ public final class ExplorationJson {
     json.writeText("kind", violation.kind().label());
     json.writeTextList("resources", violation.resources());
     json.writeText("text", violation.text());
+    json.writeText("risk", violation.kind().risk());
   }
 }

@@ -35,9 +35,12 @@ public final class ExplorationReport {
     ExplorationReport report = new ExplorationReport(exploration.table());
     StringBuilder text = report.text;
     if (!exploration.table().rows().isEmpty()) {
+      if (!exploration.coverage().isComplete()) {
+        text.append("INCOMPLETE: read `Not covered` at the end before you rely on this table.\n\n");
+      }
       report.appendTable();
       text.append(
-          "The times are simulated downtimes. A failed operation includes one that hangs.\n");
+          "The times are simulated downtimes. An operation that hangs until its timeout has its own row if that matters.\n");
     }
     exploration.assumptions().forEach(assumption -> text.append(assumption).append('\n'));
     exploration.findings().forEach(report::append);
@@ -51,14 +54,14 @@ public final class ExplorationReport {
 
   private void appendTable() {
     List<List<String>> lines = new ArrayList<>();
-    lines.add(Stream.concat(Stream.of("Fault"), table.services().stream()).toList());
-    table
-        .rows()
-        .forEach(
-            row ->
-                lines.add(
-                    Stream.concat(Stream.of(row.title()), row.effects().stream().map(this::cell))
-                        .toList()));
+    lines.add(line("Fault", table.services().stream(), "Fenced"));
+    for (Row row : table.rows()) {
+      lines.add(
+          line(
+              row.title(),
+              row.effects().stream().map(this::cell),
+              String.join(", ", row.fenced())));
+    }
     int[] widths =
         IntStream.range(0, lines.get(0).size())
             .map(
@@ -87,6 +90,15 @@ public final class ExplorationReport {
     text.append(reasons.isEmpty() ? "" : "\n");
   }
 
+  private List<String> line(String title, Stream<String> cells, String fenced) {
+    List<String> line = new ArrayList<>(List.of(title));
+    cells.forEach(line::add);
+    if (table.hasFencing()) {
+      line.add(fenced);
+    }
+    return line;
+  }
+
   private void appendAsList(Row row) {
     Map<String, List<String>> servicesByEffect =
         row.effects().stream()
@@ -101,10 +113,13 @@ public final class ExplorationReport {
     servicesByEffect.forEach(
         (effect, services) ->
             text.append("  %s: %s\n".formatted(String.join(", ", limit(services)), effect)));
+    if (!row.fenced().isEmpty()) {
+      text.append("  fenced: %s\n".formatted(String.join(", ", row.fenced())));
+    }
   }
 
   private String cell(Effect effect) {
-    int reason = effect.reason() == null ? -1 : reasons.indexOf(effect.reason());
+    int reason = effect.note() == null ? -1 : reasons.indexOf(effect.note());
     return effect.description() + (reason < 0 ? "" : " [" + (reason + 1) + "]");
   }
 
@@ -112,6 +127,7 @@ public final class ExplorationReport {
     text.append("\nVIOLATION: ").append(finding.title()).append('\n');
     limit(finding.violations().stream().map(Violation::text).toList())
         .forEach(line -> text.append("  ").append(line).append('\n'));
+    finding.risks().forEach(risk -> text.append("  Risk: ").append(risk).append('\n'));
     if (finding.saved() != null) {
       text.append("  To reproduce it: ").append(finding.saved().command()).append('\n');
     }

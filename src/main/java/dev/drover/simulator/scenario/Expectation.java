@@ -235,6 +235,14 @@ public sealed interface Expectation {
     }
   }
 
+  /** The safety checks pass, and nothing is stopped underneath a service that must stop first. */
+  record StrictSafety() implements Expectation {
+    @Override
+    public String description() {
+      return "the cluster does nothing unsafe";
+    }
+  }
+
   /** The cluster carried out no action in this step. */
   record NoAction() implements Expectation {
     @Override

@@ -346,6 +346,9 @@
   sentence: verify does not report {names} for {string}
   example: verify does not report "no-monitor" for "web"
 
+- expectation: {safety: strict}
+  sentence: the cluster did nothing unsafe
+  example: the cluster did nothing unsafe
 - expectation: {never-active-twice: $1}
   sentence: "{names} was/were never active twice"
   example: '"web" was never active twice'

@@ -59,7 +59,8 @@ class ExploreCommandTest {
     assertThat(explore(cluster))
         .startsWith("1\n")
         .containsPattern("the network splits +UNSAFE")
-        .contains("signer runs on a and b", "drover test " + scenario, "2 violations")
+        .contains(
+            "signer runs on a and b", "drover test " + scenario, "2 violations", "Risk: two copies")
         .containsPattern("stop of signer fails on a +blocked");
     assertThat(own).hasContent("the user's text");
     assertThat(explore(cluster, "--max-sequences=5"))
@@ -67,7 +68,7 @@ class ExploreCommandTest {
     assertThat(run("test", scenario)).startsWith("1\n").contains("signer runs on a and b");
 
     write("pair.yaml", FENCED);
-    assertThat(run("test", scenario)).startsWith("0\n");
+    assertThat(run("test", scenario)).startsWith("0\n").doesNotContain("warning");
   }
 
   @Test
@@ -105,7 +106,8 @@ class ExploreCommandTest {
         .contains(
             "\"effect\":\"moves\",\"nodes\":[\"b\"],\"downtimeMs\":1000",
             "\"kind\":\"active-twice\"",
-            "\"complete\":false",
+            "\"complete\":false,\"limitReached\":true",
+            "\"result\":\"violated\"",
             "b-a-stops-answering.yaml");
     assertThat(explore(cluster, "--output-as=html", "--max-sequences=3"))
         .contains("<h1>Faults of &lt;b&gt;</h1>", "<td class=\"unsafe\">")
@@ -123,7 +125,8 @@ class ExploreCommandTest {
             explore(
                 write("many.yaml", FENCED.replace("constraints:", services + "constraints:")),
                 "--max-sequences=1"))
-        .startsWith("0\na loses power:\n  signer, ")
+        .startsWith("0\nINCOMPLETE: ")
+        .contains("\na loses power:\n  signer, ", "  fenced: a\n", "\nINCOMPLETE: no violation")
         .contains(": moves to b, ");
     assertThat(folder.resolve("out")).doesNotExist();
   }

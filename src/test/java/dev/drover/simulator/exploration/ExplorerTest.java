@@ -11,6 +11,7 @@ import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.fact.Voters;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.status.ClusterState;
 import dev.drover.scheduler.Scheduler;
@@ -89,8 +90,14 @@ class ExplorerTest {
         .containsEntry("the network splits, the nodes fence each other", "stays down")
         .containsEntry("a loses power, fencing of a fails", "stays down")
         .containsEntry("a enters standby, start of web fails on b", "stays down");
-    assertThat(result.findings()).isEmpty();
-    assertThat(result.coverage().isComplete()).isTrue();
+    assertThat(result.result()).isEqualTo(Exploration.Result.PASSED);
+    assertThat(effects(result))
+        .containsEntry("a enters standby, stop of web fails on a", "moves to b, 4 s")
+        .containsEntry("a enters standby, stop of web fails on a (hangs)", "moves to b, 23 s");
+    assertThat(result.table().rows().stream().collect(Collectors.toMap(Row::title, Row::fenced)))
+        .containsEntry("the network splits", List.of("b"))
+        .containsEntry("the network splits, the nodes fence each other", List.of("a", "b"))
+        .containsEntry("a loses power, fencing of a fails", List.of());
   }
 
   @Test
@@ -107,6 +114,70 @@ class ExplorerTest {
   void serviceWithoutMonitorStaysDown() throws InputException {
     assertThat(explore(PAIR.replace(", operations: {monitor: 10s}", ""), 6).table().reasons())
         .contains("no monitor notices that web has died");
+  }
+
+  @Test
+  void unnoticedDeathImpairsOnlyDependents() throws InputException {
+    String cluster =
+        """
+        options: {fencing-enabled: false}
+        nodes: [a]
+        resources:
+          - {primitive: disk, agent: "systemd:disk"}
+          - {primitive: mount, agent: "systemd:mount"}
+          - {primitive: web, agent: "systemd:web"}
+          - {primitive: mail, agent: "systemd:mail"}
+        constraints:
+          - {order: [disk, mount]}
+          - {colocate: web, with: mount, score: INFINITY}
+          - {order: [disk, mail], kind: Optional}
+        """;
+    List<Row> rows = explore(cluster, 7).table().rows();
+
+    assertThat(rows)
+        .filteredOn(row -> row.title().equals("disk dies on a"))
+        .flatExtracting(Row::effects)
+        .extracting(Effect::description)
+        .containsExactly("stays down", "impaired", "impaired", "unaffected");
+    assertThat(rows).extracting(Row::title).noneMatch(title -> title.startsWith("monitor"));
+  }
+
+  @Test
+  void cloneThatStaysAvailableDoesNotMove() throws InputException {
+    String cluster =
+        """
+        options: {fencing-enabled: false}
+        nodes: [a, b, c]
+        resources:
+          - clone: proxies
+            options: {clone-max: 2}
+            of: {primitive: proxy, agent: "systemd:proxy", operations: {monitor: 10s}}
+        """;
+
+    assertThat(effects(explore(cluster, 13)))
+        .containsEntry("a loses power", "moves an instance")
+        .containsEntry("a stops answering", "gains an instance")
+        .containsEntry("proxies dies on a", "restarts an instance");
+  }
+
+  @Test
+  void otherVotesThanTheSimulatorsAreNotCovered() throws InputException {
+    StartingPoint start =
+        StartingPoint.of(
+            "test",
+            ClusterFileReader.read(PAIR, "test"),
+            ScenarioReader.DEFAULT_START_TIME,
+            PLANNER);
+    Exploration result =
+        Explorer.explore(
+            PLANNER,
+            start.withVoters(new Voters(List.of("a"), List.of("w"), false)),
+            limits(1, 1, 1),
+            (faults, done, total, findings) -> {});
+
+    assertThat(result.coverage().gaps().get(0))
+        .contains("witness w is left out", "worker nodes have a vote (b)");
+    assertThat(start.withVoters(new Voters(List.of("a", "b"), List.of(), false)).gaps()).isEmpty();
   }
 
   @Test
@@ -146,7 +217,8 @@ class ExplorerTest {
   void timeLimitEndsTheSearch() throws InputException {
     Exploration result = explore(PLANNER, PAIR, new Explorer.Limits(2, 1000, Duration.ZERO, 1));
 
-    assertThat(result.summary()).endsWith("the search is incomplete");
+    assertThat(result.summary()).startsWith("INCOMPLETE: no violation");
+    assertThat(result.coverage().hasReachedLimit()).isTrue();
     assertThat(result.coverage().gaps())
         .singleElement()
         .asString()

@@ -89,14 +89,15 @@ public final class ObservationCollector {
 
   /** Adds which machines vote. */
   public void addSite(SiteConfiguration site) {
-    facts.add(
-        new Voters(
-            site.members().stream()
-                .filter(member -> !member.isWitness())
-                .map(Member::name)
-                .toList(),
-            site.members().stream().filter(Member::isWitness).map(Member::name).toList(),
-            false));
+    facts.add(votersOf(site));
+  }
+
+  /** Returns the machines that vote according to a site file. */
+  public static Voters votersOf(SiteConfiguration site) {
+    return new Voters(
+        site.members().stream().filter(member -> !member.isWitness()).map(Member::name).toList(),
+        site.members().stream().filter(Member::isWitness).map(Member::name).toList(),
+        false);
   }
 
   public void addFact(Object fact) {
