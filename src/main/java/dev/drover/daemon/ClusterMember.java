@@ -192,6 +192,9 @@ public final class ClusterMember
   }
 
   private void logStatusReceived(String from, ClusterMessage.LogStatus status) {
+    if (status.asksToJoin() && parts.leadershipManager.isLeaderElected()) {
+      parts.blockedLog.joinRequested(from);
+    }
     if (parts.logStatusExchange.statusReceived(from, status)) {
       parts.memberAdmission.statusReceived(from, status);
     }
@@ -307,6 +310,7 @@ public final class ClusterMember
 
   private void checkLeadership() {
     runtime.fencingService.checkForPause();
+    parts.leadershipManager.checkBlockedLog(parts.blockedLog.isBlocked());
     parts.leadershipManager.checkLeaderWithoutVote(parts.membership.reachableNodes());
     parts.failover.check();
   }

@@ -17,6 +17,7 @@ import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.daemon.leader.LeadershipManager.ActiveLeaderFactory;
 import dev.drover.daemon.leader.LeadershipTransfer;
 import dev.drover.daemon.leader.MemberAdmission;
+import dev.drover.daemon.membership.BlockedLogDetector;
 import dev.drover.daemon.membership.FailureDetector;
 import dev.drover.daemon.membership.LogStatusExchange;
 import dev.drover.daemon.membership.Membership;
@@ -55,6 +56,7 @@ final class MemberParts {
   final LogStatusExchange logStatusExchange;
   final MemberAdmission memberAdmission;
   final FencingMessageHandler fencingMessages;
+  final BlockedLogDetector blockedLog;
   final ClusterObserver observer;
   final CommandRouter commandRouter;
 
@@ -104,6 +106,7 @@ final class MemberParts {
             runtime.leaseClock,
             member::isLeaderInLog,
             sender::send);
+    blockedLog = new BlockedLogDetector(context, membership);
     fencingMessages =
         new FencingMessageHandler(context, replicatedState, nodeWorker, fencing, sender);
 

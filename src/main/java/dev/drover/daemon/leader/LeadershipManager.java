@@ -49,6 +49,12 @@ public final class LeadershipManager implements PausableLeadership {
   /** The term in which this member leads, as the replication sees it; null if it does not lead. */
   private @Nullable EpochAndTerm epochAndTerm;
 
+  /** Whether the leader cannot commit, and is therefore treated as absent. */
+  private boolean isLogBlocked;
+
+  /** The term in which this member leads a blocked log. */
+  private @Nullable EpochAndTerm blockedTerm;
+
   /** The token of the latest decision that was made here. */
   private LeaderToken latestToken = LeaderToken.NONE;
 
@@ -102,6 +108,7 @@ public final class LeadershipManager implements PausableLeadership {
   }
 
   private void startActiveLeader(RaftReplica replica, EpochAndTerm term) {
+    isLogBlocked = false;
     failover.leaderElected();
     TwoMemberFailover.LostMember lostMember = failover.finish(term.epoch());
     leader = context.node();
@@ -153,6 +160,7 @@ public final class LeadershipManager implements PausableLeadership {
   /** Handles that the replication follows another leader, or none if the name is null. */
   public void leaderChanged(@Nullable String name) {
     leaderInLog = name;
+    isLogBlocked = false;
     follow(name);
   }
 
@@ -162,7 +170,7 @@ public final class LeadershipManager implements PausableLeadership {
    */
   public void checkLeaderWithoutVote(ReachableNodes reachableNodes) {
     RaftReplica replica = log.replica();
-    if (leaderInLog == null || replica == null) {
+    if (leaderInLog == null || replica == null || isLogBlocked) {
       return;
     }
     boolean mayFollow =
@@ -170,6 +178,25 @@ public final class LeadershipManager implements PausableLeadership {
             || replica.members().stream().anyMatch(voter -> voter.name().equals(context.node()));
     if (mayFollow != (leader != null)) {
       follow(mayFollow ? leaderInLog : null);
+    }
+  }
+
+  /** Returns whether the log has a leader, even one that cannot commit. */
+  public boolean isLeaderElected() {
+    return leader != null || isLogBlocked;
+  }
+
+  /** Treats a leader that cannot commit as absent, so that the no-quorum policy applies. */
+  public void checkBlockedLog(boolean isBlocked) {
+    if (isBlocked && leader != null) {
+      context.logger().warn("the leader has no majority of members with a log");
+      isLogBlocked = true;
+      blockedTerm = epochAndTerm;
+      follow(null);
+    } else if (!isBlocked && isLogBlocked) {
+      // The periodic checks then follow the leader again, or resume this member's own term.
+      isLogBlocked = false;
+      epochAndTerm = blockedTerm;
     }
   }
 
