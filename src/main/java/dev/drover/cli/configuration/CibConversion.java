@@ -2,58 +2,39 @@ package dev.drover.cli.configuration;
 
 import dev.drover.cli.configuration.ConfigurationStore.ConfigurationText;
 import dev.drover.format.InputException;
-import dev.drover.format.cib.CibWriter;
-import dev.drover.format.yaml.ClusterFileReader;
-import dev.drover.format.yaml.ClusterFileWriter;
+import dev.drover.format.cib.CibEditor;
+import dev.drover.format.cib.CibReader;
+import dev.drover.format.yaml.ClusterFileView;
 import dev.drover.format.yaml.YamlEditor;
-import dev.drover.model.status.ClusterState;
+import dev.drover.format.yaml.YamlNode;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.util.List;
+import java.util.function.Consumer;
 
-/** Writes a CIB as a cluster file, so that commands can change it, and back. */
+/** Shows a CIB as a cluster file, so that commands can change it, and writes their changes back. */
 final class CibConversion {
-  private static final String OMISSION = "#   ";
-
   private CibConversion() {}
 
   /**
    * Returns the configuration in a CIB as a cluster file.
    *
-   * @throws InputException if the CIB is invalid, or has names that no cluster file can have
+   * @throws InputException if the CIB is invalid
    */
-  static String toClusterFile(ConfigurationText cib) throws IOException, InputException {
-    String text = ClusterFileWriter.write(cib.readState().configuration());
-    ClusterFileReader.readStored(text, nameOfClusterFile(cib), mistake -> {});
-    return text;
+  static ClusterFileView toView(ConfigurationText cib) throws IOException, InputException {
+    return new ClusterFileView(CibReader.readWithTemplates(cib.text(), cib.name()), cib.name());
   }
 
-  /** Returns what a cluster file says about settings of the CIB that it cannot contain. */
-  static List<String> omissions(String clusterFile) {
-    return clusterFile
-        .lines()
-        .takeWhile(line -> line.startsWith("#"))
-        .filter(line -> line.startsWith(OMISSION))
-        .map(line -> line.substring(OMISSION.length()))
-        .toList();
-  }
-
-  /** Changes a CIB by way of a cluster file, and keeps its status. */
-  static String edit(ConfigurationText cib, YamlEditor.Change change)
+  /**
+   * Changes a CIB by way of a cluster file, and keeps everything else in its text.
+   *
+   * @param onNote receives what has changed in addition
+   */
+  static String edit(ConfigurationText cib, YamlEditor.Change change, Consumer<String> onNote)
       throws IOException, InputException {
-    String old = toClusterFile(cib);
-    String edited = YamlEditor.edit(old, nameOfClusterFile(cib), change);
-    if (edited.equals(old)) {
-      return cib.text();
-    }
-    ClusterState state =
-        ClusterFileReader.readStored(edited, nameOfClusterFile(cib), mistake -> {});
-    StringWriter text = new StringWriter();
-    CibWriter.write(new ClusterState(state.configuration(), cib.readState().status()), text);
-    return text.toString();
-  }
-
-  private static String nameOfClusterFile(ConfigurationText cib) {
-    return cib.name() + " as a cluster file";
+    ClusterFileView view = toView(cib);
+    YamlNode changed = change.apply(view.root());
+    CibEditor.Result result =
+        CibEditor.edit(cib.text(), cib.name(), view.content(), view.readChanged(changed));
+    result.notes().forEach(onNote);
+    return result.text();
   }
 }

@@ -140,12 +140,8 @@ final class ConfigurationChange {
         };
     String text =
         before.isCib()
-            ? CibConversion.edit(before, change)
+            ? CibConversion.edit(before, change, note -> document[0].addNote(note))
             : YamlEditor.edit(before.text(), before.name(), change);
-    if (before.isCib() && !text.equals(before.text())) {
-      CibConversion.omissions(CibConversion.toClusterFile(before))
-          .forEach(omission -> document[0].addNote("no longer in the CIB: " + omission));
-    }
     ConfigurationText after = new ConfigurationText(before.name(), text);
     return new EditedText(
         after,

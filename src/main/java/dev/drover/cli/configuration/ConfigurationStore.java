@@ -40,9 +40,11 @@ interface ConfigurationStore extends AutoCloseable {
 
     /** Returns the content as a cluster file, also that of a CIB. */
     ClusterDocument toDocument() throws IOException, InputException {
+      if (isCib()) {
+        return new ClusterDocument(name, CibConversion.toView(this).root());
+      }
       ProblemCollector problems = ProblemCollector.forStoredText(name);
-      YamlNode root =
-          YamlTreeReader.parse(isCib() ? CibConversion.toClusterFile(this) : text, problems);
+      YamlNode root = YamlTreeReader.parse(text, problems);
       problems.throwIfAny();
       return new ClusterDocument(name, root);
     }

@@ -51,7 +51,10 @@ final class LocalParameterCheck {
         warnings.add("`%s` has no usable metadata: %s".formatted(name, invalid.getMessage()));
       }
     }
-    List<ParameterProblem> problems = changed.findProblems(metadata);
+    List<ParameterProblem> problems = new ArrayList<>(changed.findProblems(metadata));
+    // A problem that a resource had before is no reason to reject a change of something else.
+    problems.removeAll(
+        ChangedResources.find(/* before= */ after, /* after= */ before).findProblems(metadata));
     return new Outcome(
         problems.isEmpty()
             ? ""

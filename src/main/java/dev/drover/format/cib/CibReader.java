@@ -3,14 +3,17 @@ package dev.drover.format.cib;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.InputFile;
+import dev.drover.format.configuration.ConfigurationWithTemplates;
 import dev.drover.format.configuration.OptionMistake;
 import dev.drover.format.xml.XmlElement;
 import dev.drover.format.xml.XmlReader;
 import dev.drover.format.xml.XmlReader.XmlLimits;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +99,23 @@ public final class CibReader {
     return read(document, onWarning);
   }
 
+  /**
+   * Reads the configuration in a text, with its templates.
+   *
+   * @param name the name of the text in problems
+   */
+  public static ConfigurationWithTemplates readWithTemplates(String text, String name)
+      throws IOException, InputException {
+    CibDocument document =
+        parse(
+            new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
+            name,
+            XmlLimits.DEFAULT);
+    return new ConfigurationWithTemplates(
+        read(document, warning -> {}).configuration(),
+        ConfigurationReader.readTemplates(document, configurationOf(document.root())));
+  }
+
   static ClusterState read(InputStream input, String name, XmlLimits limits)
       throws IOException, InputException {
     return read(parse(input, name, limits), warning -> {});
@@ -116,9 +136,7 @@ public final class CibReader {
     ConditionReader rules = new ConditionReader(document);
     SettingReader settings = new SettingReader(document, rules);
     ConfigurationReader configurationReader = new ConfigurationReader(document, rules, settings);
-    Configuration configuration =
-        configurationReader.read(
-            cib.child("configuration").orElseGet(() -> emptyElement("configuration")));
+    Configuration configuration = configurationReader.read(configurationOf(cib));
     ClusterState state =
         new ClusterState(configuration, new StatusReader(document, settings).read(cib));
     document.throwIfInvalid();
@@ -126,7 +144,7 @@ public final class CibReader {
     return state;
   }
 
-  private static XmlElement emptyElement(String name) {
-    return new XmlElement(name, Map.of(), 0, 0);
+  private static XmlElement configurationOf(XmlElement cib) {
+    return cib.child("configuration").orElseGet(() -> XmlElement.of("configuration"));
   }
 }

@@ -1,5 +1,6 @@
 package dev.drover.format.cib;
 
+import dev.drover.format.configuration.ConfigurationWithTemplates;
 import dev.drover.format.xml.XmlElement;
 import dev.drover.format.xml.XmlWriter;
 import dev.drover.model.NodeKind;
@@ -7,6 +8,7 @@ import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.Configuration.FencingLevel;
 import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ReportedClusterStatus;
@@ -20,11 +22,9 @@ import java.util.Set;
 
 /** Writes a cluster state as a Cluster Information Base. */
 public final class CibWriter {
-  /**
-   * The schema that allows every element and attribute written here: current role names and
-   * attributes of bundles. Pacemaker 2.1.5 and later releases know it.
-   */
-  private static final String SCHEMA = "pacemaker-3.9";
+
+  /** The feature set of Pacemaker 2.1.5, the first release with the schema. pcs requires one. */
+  private static final String FEATURE_SET = "3.16.2";
 
   private CibWriter() {}
 
@@ -40,11 +40,17 @@ public final class CibWriter {
    * @throws IOException if writing fails
    */
   public static void write(ClusterState state, Writer out) throws IOException {
+    write(state, List.of(), out);
+  }
+
+  /** Writes a state whose primitives leave to these templates what they have from them. */
+  public static void write(ClusterState state, List<ResourceConfig> templates, Writer out)
+      throws IOException {
     try {
       XmlWriter xml = new XmlWriter(out);
       xml.writeDeclaration();
       xml.startElement("cib", rootElement(state.status()).attributes());
-      xml.writeTree(configurationElement(state.configuration()));
+      xml.writeTree(withUniqueIds(state.configuration(), templates));
       xml.startElement("status", Map.of());
       StatusWriter.writeParts(state.status(), xml::writeTree);
       xml.endElement();
@@ -58,7 +64,7 @@ public final class CibWriter {
   /** Returns the whole state as one tree, which may need much more memory than the state. */
   static XmlElement toTree(ClusterState state) {
     XmlElement cib = rootElement(state.status());
-    cib.add(configurationElement(state.configuration()));
+    cib.add(withUniqueIds(state.configuration(), List.of()));
     XmlElement status = cib.add("status");
     StatusWriter.writeParts(state.status(), part -> status.add(part));
     return cib;
@@ -68,7 +74,9 @@ public final class CibWriter {
     return XmlElement.of(
         "cib",
         "validate-with",
-        SCHEMA,
+        CibSchema.DEFAULT,
+        "crm_feature_set",
+        FEATURE_SET,
         "admin_epoch",
         0,
         "epoch",
@@ -85,7 +93,17 @@ public final class CibWriter {
         status.executionDate());
   }
 
-  private static XmlElement configurationElement(Configuration configuration) {
+  private static XmlElement withUniqueIds(
+      Configuration configuration, List<ResourceConfig> templates) {
+    XmlElement element =
+        configurationElement(new ConfigurationWithTemplates(configuration, templates));
+    DuplicateIdRenamer.assign(element);
+    return element;
+  }
+
+  /** Returns the element {@code <configuration>}, in which ids may occur twice. */
+  static XmlElement configurationElement(ConfigurationWithTemplates content) {
+    Configuration configuration = content.configuration();
     XmlElement element = XmlElement.of("configuration");
     XmlElement options = element.add("crm_config");
     SettingWriter.addSets(
@@ -94,14 +112,13 @@ public final class CibWriter {
         configuration.options().stream().map(CibWriter::withFormerNames).toList());
     XmlElement nodes = element.add("nodes");
     configuration.nodes().forEach(node -> nodes.add(nodeElement(node)));
-    element.add(ResourceWriter.resourcesElement(configuration.resources()));
+    element.add(ResourceWriter.resourcesElement(configuration.resources(), content.templates()));
     element.add(ConstraintWriter.constraintsElement(configuration));
     addLevels(element, configuration.fencingLevels());
     addDefaults(element, "rsc_defaults", configuration.resourceDefaults());
     addDefaults(element, "op_defaults", configuration.operationDefaults());
     addTags(element, configuration.tags());
     AlertWriter.add(element, configuration.alerts());
-    DuplicateIdRenamer.assign(element);
     return element;
   }
 

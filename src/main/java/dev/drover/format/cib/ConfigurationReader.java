@@ -125,6 +125,16 @@ final class ConfigurationReader {
     return result;
   }
 
+  /** Reads the templates of a configuration, also those that no primitive uses. */
+  static List<ResourceConfig> readTemplates(CibDocument document, XmlElement configuration) {
+    CibDocument strict = document.strict();
+    return new ResourceReader(
+            strict,
+            new SettingReader(strict, new ConditionReader(strict)),
+            new ConfigurationBuilder<>(new MistakeReporter(strict)))
+        .readTemplates(configuration);
+  }
+
   /** Reports mistakes as warnings, because Pacemaker accepts them. */
   private record MistakeReporter(CibDocument document)
       implements ConfigurationBuilder.MistakeListener<XmlElement> {

@@ -53,6 +53,23 @@ final class ResourceReader {
     return readChildren(resources);
   }
 
+  /** Reads all templates, except invalid ones. The document must throw at the first problem. */
+  List<ResourceConfig> readTemplates(XmlElement configuration) {
+    return configuration
+        .grandchildren("resources")
+        .filter(element -> element.is("template"))
+        .flatMap(element -> readTemplateIfValid(element).stream())
+        .toList();
+  }
+
+  private Optional<ResourceConfig> readTemplateIfValid(XmlElement element) {
+    try {
+      return Optional.of(readPrimitive(element, readAgent(element), null));
+    } catch (InputException invalid) {
+      return Optional.empty();
+    }
+  }
+
   private List<ResourceConfig> readChildren(XmlElement parent) throws InputException {
     List<ResourceConfig> found = new ArrayList<>();
     for (XmlElement child : parent.children()) {

@@ -1,5 +1,6 @@
 package dev.drover.format.cib;
 
+import dev.drover.format.configuration.ResourceTemplates;
 import dev.drover.format.xml.XmlElement;
 import dev.drover.model.AgentId;
 import dev.drover.model.ResourceKind;
@@ -12,17 +13,25 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Writes resources as XML elements. Templates contain only their agent, because their settings were
- * merged into the primitives.
+ * Writes resources as XML elements. A template that is not known contains only its agent, because
+ * its settings were merged into the primitives.
  */
 final class ResourceWriter {
   private final Map<String, AgentId> templates = new LinkedHashMap<>();
 
+  private final Map<String, ResourceConfig> knownTemplates = new LinkedHashMap<>();
+
   private ResourceWriter() {}
 
-  static XmlElement resourcesElement(List<ResourceConfig> resources) {
+  static XmlElement resourcesElement(
+      List<ResourceConfig> resources, List<ResourceConfig> knownTemplates) {
     ResourceWriter writer = new ResourceWriter();
     XmlElement list = XmlElement.of("resources");
+    for (ResourceConfig template : knownTemplates) {
+      writer.knownTemplates.put(template.id(), template);
+      XmlElement content = writer.writeResource(template);
+      list.add(new XmlElement("template", content.attributes(), content.children(), "", 0, 0));
+    }
     resources.forEach(resource -> list.add(writer.writeResource(resource)));
     writer.templates.forEach((id, agent) -> list.add(elementWithAgent("template", id, agent)));
     return list;
@@ -42,7 +51,10 @@ final class ResourceWriter {
         agent.type());
   }
 
-  private XmlElement writeResource(ResourceConfig resource) {
+  private XmlElement writeResource(ResourceConfig merged) {
+    ResourceConfig template = knownTemplates.get(merged.template());
+    ResourceConfig resource =
+        template == null ? merged : ResourceTemplates.withoutInherited(merged, template);
     XmlElement element = resourceElement(resource);
     if (resource.container() != null) {
       addContainer(element, resource.id(), resource.container());
@@ -67,7 +79,9 @@ final class ResourceWriter {
     if (resource.template() == null) {
       return elementWithAgent("primitive", resource.id(), agent);
     }
-    templates.putIfAbsent(resource.template(), agent);
+    if (!knownTemplates.containsKey(resource.template())) {
+      templates.putIfAbsent(resource.template(), agent);
+    }
     return XmlElement.of("primitive", "id", resource.id(), "template", resource.template());
   }
 

@@ -120,7 +120,7 @@ public final class XmlWriter {
     writer.writeCharacters("  ".repeat(depth));
   }
 
-  private static String withoutInvalidCharacters(String text) {
+  static String withoutInvalidCharacters(String text) {
     if (text.codePoints().allMatch(XmlWriter::isAllowed)) {
       return text;
     }

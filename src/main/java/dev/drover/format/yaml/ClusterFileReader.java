@@ -4,6 +4,7 @@ import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.configuration.ConfigurationBuilder;
+import dev.drover.format.configuration.ConfigurationWithTemplates;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.Configuration.ConstraintsByType;
@@ -47,6 +48,7 @@ public final class ClusterFileReader {
   private final ProblemCollector problems;
   private final KnownNames names;
   private final SettingReader settingReader;
+  private List<ResourceConfig> templates = List.of();
 
   private ClusterFileReader(ProblemCollector problems) {
     this.problems = problems;
@@ -138,6 +140,14 @@ public final class ClusterFileReader {
     return new ClusterFileReader(problems).readCluster(node, start);
   }
 
+  /** Reads the configuration below a YAML node, with its templates. */
+  public static ConfigurationWithTemplates readWithTemplates(
+      YamlNode node, ProblemCollector problems) {
+    ClusterFileReader reader = new ClusterFileReader(problems);
+    Configuration configuration = reader.readCluster(node, null).configuration();
+    return new ConfigurationWithTemplates(configuration, reader.templates);
+  }
+
   private ClusterState readCluster(YamlNode node, @Nullable String startOverride) {
     MapReader mapReader = MapReader.open(node, "a cluster", KEYS, problems);
     String start =
@@ -147,7 +157,7 @@ public final class ClusterFileReader {
     ConfigurationBuilder<TextPosition> builder =
         new ConfigurationBuilder<>(new MistakeReporter(problems));
     ResourceReader reader = new ResourceReader(problems, names, builder);
-    mapReader.items("templates").forEach(reader::readTemplate);
+    templates = mapReader.items("templates").stream().map(reader::readTemplate).toList();
     List<ResourceConfig> resources = new ArrayList<>();
     for (YamlNode each : mapReader.items("resources")) {
       ResourceConfig resource = reader.read(each);

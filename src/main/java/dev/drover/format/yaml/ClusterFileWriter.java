@@ -1,11 +1,14 @@
 package dev.drover.format.yaml;
 
 import dev.drover.format.OptionDefinition.OptionScope;
+import dev.drover.format.configuration.ConfigurationWithTemplates;
+import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.NodeKind;
 import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.Configuration.FencingLevel;
 import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,12 +25,17 @@ public final class ClusterFileWriter {
 
   private final Configuration configuration;
   private final KnownNames names;
-  private final List<String> omissions = new ArrayList<>();
-  private final SettingWriter settingWriter = new SettingWriter(omissions);
+  private final List<ResourceConfig> templates;
+  private final Omissions omissions;
+  private final SettingWriter settingWriter;
 
-  private ClusterFileWriter(Configuration configuration) {
-    this.configuration = configuration;
+  private ClusterFileWriter(ConfigurationWithTemplates content, Omissions omissions) {
+    this.configuration = content.configuration();
+    this.templates = content.templates();
+    this.omissions = omissions;
+    this.settingWriter = new SettingWriter(omissions);
     this.names = KnownNames.of(configuration, new ProblemCollector(""));
+    templates.forEach(template -> names.addTemplateOrTag(template.id(), TextPosition.START));
   }
 
   /**
@@ -38,13 +46,30 @@ public final class ClusterFileWriter {
    * at the top name those that were omitted.
    */
   public static String write(Configuration configuration) {
-    return new ClusterFileWriter(configuration).write();
+    return write(new ConfigurationWithTemplates(configuration, List.of()), List.of());
+  }
+
+  /**
+   * Returns a cluster file with all templates.
+   *
+   * @param omitted further parts that the comments at the top name
+   */
+  public static String write(ConfigurationWithTemplates content, List<String> omitted) {
+    Omissions omissions = new Omissions(false);
+    omitted.forEach(omissions::add);
+    return new ClusterFileWriter(content, omissions).write();
+  }
+
+  /** Returns the text of a {@link ClusterFileView}. */
+  static String writeWithInvalidParts(ConfigurationWithTemplates content) {
+    return new ClusterFileWriter(content, new Omissions(true)).write();
   }
 
   private String write() {
     List<SettingSet> options = new ArrayList<>(SettingWriter.simplify(configuration.options()));
     String clusterName = removeClusterName(options);
-    ResourceWriter resourceWriter = new ResourceWriter(configuration.resources(), omissions);
+    ResourceWriter resourceWriter =
+        new ResourceWriter(configuration.resources(), templates, omissions);
     Map<String, @Nullable YamlNode> sections = new LinkedHashMap<>();
     sections.put("cluster", clusterName == null ? null : YamlNodes.text(clusterName));
     sections.put("options", settingWriter.options(options, "the cluster", OptionScope.CLUSTER));
@@ -70,11 +95,10 @@ public final class ClusterFileWriter {
   }
 
   private String comments() {
-    if (omissions.isEmpty()) {
+    if (omissions.descriptions().isEmpty()) {
       return "";
     }
-    return omissions.stream()
-        .distinct()
+    return omissions.descriptions().stream()
         .map(omission -> "#   " + omission.replaceAll("\\R", " ") + "\n")
         .collect(Collectors.joining("", "# Not in this file:\n", "\n"));
   }
@@ -100,11 +124,11 @@ public final class ClusterFileWriter {
         new MapBuilder()
             .put(
                 "resource",
-                settingWriter.options(
+                settingWriter.defaults(
                     configuration.resourceDefaults(), "all resources", OptionScope.RESOURCE))
             .put(
                 "operation",
-                settingWriter.options(
+                settingWriter.defaults(
                     configuration.operationDefaults(), "all operations", OptionScope.OPERATION));
     return map.buildUnlessEmpty();
   }
@@ -135,9 +159,10 @@ public final class ClusterFileWriter {
     for (FencingLevel level : configuration.fencingLevels()) {
       List<String> unknown =
           level.devices().stream().filter(device -> !names.hasFenceDevice(device)).toList();
-      if (level.target() != null && !names.hasNode(level.target())) {
+      boolean isChecked = !omissions.keepsInvalidParts();
+      if (isChecked && level.target() != null && !names.hasNode(level.target())) {
         omissions.add("a fencing level: there is no node " + level.target());
-      } else if (!unknown.isEmpty()) {
+      } else if (isChecked && !unknown.isEmpty()) {
         omissions.add("a fencing level: there is no fencing device " + unknown.get(0));
       } else {
         levels.add(
@@ -162,7 +187,15 @@ public final class ClusterFileWriter {
             (tag, tagged) ->
                 map.put(
                     tag,
-                    YamlNodes.texts(tagged.stream().filter(names::hasResourceOrNode).toList())));
+                    YamlNodes.texts(tagged.stream().filter(id -> isWritten(tag, id)).toList())));
     return map.buildUnlessEmpty();
+  }
+
+  private boolean isWritten(String tag, String id) {
+    if (omissions.keepsInvalidParts() || names.hasResourceOrNode(id)) {
+      return true;
+    }
+    omissions.add("%s in the tag %s: it is no resource or node".formatted(id, tag));
+    return false;
   }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConstraintWriter {
   private final KnownNames names;
-  private final List<String> omissions;
+  private final Omissions omissions;
   private final List<YamlNode> constraints = new ArrayList<>();
 
   /**
@@ -28,7 +28,7 @@ final class ConstraintWriter {
    *
    * @param omissions receives a text for each constraint that is omitted
    */
-  ConstraintWriter(KnownNames names, List<String> omissions) {
+  ConstraintWriter(KnownNames names, Omissions omissions) {
     this.names = names;
     this.omissions = omissions;
   }
@@ -47,6 +47,9 @@ final class ConstraintWriter {
 
   /** Returns whether all names in a constraint are known; if not, omits the constraint. */
   private boolean hasKnownNames(String id, Stream<@Nullable String> resources) {
+    if (omissions.keepsInvalidParts()) {
+      return true;
+    }
     List<String> unknown =
         resources.filter(each -> each != null && !names.hasConstraintTarget(each)).toList();
     if (!unknown.isEmpty()) {
@@ -75,7 +78,7 @@ final class ConstraintWriter {
         location.id(), Stream.concat(Stream.of(location.resource()), resources(location.sets())))) {
       return;
     }
-    if (node != null && !names.hasNode(node)) {
+    if (node != null && !names.hasNode(node) && !omissions.keepsInvalidParts()) {
       omit(location.id(), "there is no node " + node);
       return;
     }

@@ -11,10 +11,12 @@ import dev.drover.model.config.ResourceConfig.OperationConfig;
 import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -71,20 +73,21 @@ public final class OperationReader {
                         readOperation(field.value(), name, resource), field.keyPosition()));
               });
     }
-    return node == null ? operations : withoutRepeatedIntervals(operations, node);
+    if (node != null) {
+      checkRepeatedIntervals(operations, node);
+    }
+    return operations;
   }
 
-  private List<OperationConfig> withoutRepeatedIntervals(
-      List<OperationConfig> operations, YamlNode node) {
-    Map<String, OperationConfig> distinct = new LinkedHashMap<>();
+  private void checkRepeatedIntervals(List<OperationConfig> operations, YamlNode node) {
+    Set<String> distinct = new HashSet<>();
     for (OperationConfig operation : operations) {
       String key = operation.name() + " with interval " + operation.interval();
-      if (distinct.putIfAbsent(key, operation) != null) {
+      if (!distinct.add(key)) {
         problems.add(
             node.position(), key + " twice", "each operation once with the same interval", null);
       }
     }
-    return List.copyOf(distinct.values());
   }
 
   private void checkName(String name, TextPosition position) {

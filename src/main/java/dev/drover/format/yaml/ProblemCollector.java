@@ -7,6 +7,7 @@ import dev.drover.format.yaml.YamlNode.TextPosition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the problems of a file, so that the user sees all of them at once. */
@@ -16,15 +17,17 @@ public final class ProblemCollector {
 
   private final String source;
   private final boolean isStored;
+  private final Predicate<InputProblem> isIgnored;
   private final List<InputProblem> problems = new ArrayList<>();
   private final List<InputProblem> warnings = new ArrayList<>();
   private final List<InputProblem> recentWords = new ArrayList<>();
 
   public ProblemCollector(String source) {
-    this(source, false);
+    this(source, false, problem -> false);
   }
 
-  private ProblemCollector(String source, boolean isStored) {
+  private ProblemCollector(String source, boolean isStored, Predicate<InputProblem> isIgnored) {
+    this.isIgnored = isIgnored;
     this.source = source;
     this.isStored = isStored;
   }
@@ -34,15 +37,20 @@ public final class ProblemCollector {
    * only a warning, because the cluster must be able to open its configuration.
    */
   public static ProblemCollector forStoredText(String source) {
-    return new ProblemCollector(source, true);
+    return new ProblemCollector(source, true, problem -> false);
+  }
+
+  /** Creates a collector for a stored text, which drops some problems. */
+  static ProblemCollector ignoring(String source, Predicate<InputProblem> isIgnored) {
+    return new ProblemCollector(source, true, isIgnored);
   }
 
   public void add(
       TextPosition position, String found, String expected, @Nullable String suggestion) {
-    if (problems.size() < LIMIT) {
-      problems.add(
-          new InputProblem(
-              source, position.line(), position.column(), found, expected, suggestion));
+    InputProblem problem =
+        new InputProblem(source, position.line(), position.column(), found, expected, suggestion);
+    if (!isIgnored.test(problem) && problems.size() < LIMIT) {
+      problems.add(problem);
     }
   }
 

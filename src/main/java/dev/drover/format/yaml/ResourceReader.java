@@ -51,13 +51,15 @@ final class ResourceReader {
   }
 
   /** Reads a template. Call this before reading the resources that use it. */
-  void readTemplate(YamlNode node) {
+  ResourceConfig readTemplate(YamlNode node) {
     List<String> keys = PRIMITIVE_KEYS.stream().filter(key -> !key.equals("template")).toList();
     MapReader mapReader =
         MapReader.open(node, "a template", replaceFirst(keys, "template"), problems);
     String id = mapReader.newName("template");
     names.addTemplateOrTag(id, mapReader.valuePosition("template"));
-    templates.put(id, readPrimitive(mapReader, id, null));
+    ResourceConfig template = readPrimitive(mapReader, id, null);
+    templates.put(id, template);
+    return template;
   }
 
   private static List<String> replaceFirst(List<String> keys, String first) {

@@ -4,6 +4,7 @@ import dev.drover.format.DurationFormat;
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.OptionDefinition.OptionType;
+import dev.drover.format.configuration.ResourceTemplates;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.ContainerConfig;
 import dev.drover.model.config.ResourceConfig;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes resources and templates as {@link ResourceReader} reads them. */
 final class ResourceWriter {
-  private final List<String> omissions;
+  private final Omissions omissions;
   private final SettingWriter settingWriter;
 
   /** What all resources of a template have in common, by the name of the template. */
@@ -34,9 +35,11 @@ final class ResourceWriter {
   /**
    * Creates a writer.
    *
+   * @param knownTemplates the templates of the file; others are reconstructed
    * @param omissions receives a text for each part that a cluster file cannot contain
    */
-  ResourceWriter(List<ResourceConfig> resources, List<String> omissions) {
+  ResourceWriter(
+      List<ResourceConfig> resources, List<ResourceConfig> knownTemplates, Omissions omissions) {
     this.resources = resources;
     this.omissions = omissions;
     this.settingWriter = new SettingWriter(omissions);
@@ -49,7 +52,31 @@ final class ResourceWriter {
                     resource -> String.valueOf(resource.template()),
                     LinkedHashMap::new,
                     Collectors.toList()));
-    users.forEach((template, primitives) -> templates.put(template, common(template, primitives)));
+    for (ResourceConfig template : knownTemplates) {
+      templates.put(
+          template.id(), inheritedPart(template, users.getOrDefault(template.id(), List.of())));
+    }
+    users.forEach(
+        (template, primitives) ->
+            templates.computeIfAbsent(template, id -> common(id, primitives)));
+  }
+
+  /** Returns a template without the sets that each primitive must keep because of their scores. */
+  private static ResourceConfig inheritedPart(
+      ResourceConfig template, List<ResourceConfig> primitives) {
+    Function<Function<ResourceConfig, List<SettingSet>>, List<SettingSet>> inherited =
+        sets -> hasOneScore(primitives, sets) ? sets.apply(template) : List.of();
+    return new ResourceConfig(
+        template.id(),
+        template.kind(),
+        template.agent(),
+        null,
+        inherited.apply(ResourceConfig::meta),
+        inherited.apply(ResourceConfig::parameters),
+        inherited.apply(ResourceConfig::utilization),
+        template.operations(),
+        List.of(),
+        null);
   }
 
   /** Reconstructs a template, because readers merge it into its primitives. */
@@ -63,7 +90,7 @@ final class ResourceWriter {
         commonSettings(primitives, ResourceConfig::meta),
         commonSettings(primitives, ResourceConfig::parameters),
         commonSettings(primitives, ResourceConfig::utilization),
-        commonEnd(primitives, ResourceWriter::distinctOperations, OperationConfig::id),
+        commonEnd(primitives, ResourceConfig::operations, OperationConfig::id),
         List.of(),
         null);
   }
@@ -74,13 +101,17 @@ final class ResourceWriter {
    */
   private static List<SettingSet> commonSettings(
       List<ResourceConfig> primitives, Function<ResourceConfig, List<SettingSet>> sets) {
-    long scores =
-        primitives.stream()
+    return hasOneScore(primitives, sets) ? commonEnd(primitives, sets, SettingSet::id) : List.of();
+  }
+
+  private static boolean hasOneScore(
+      List<ResourceConfig> primitives, Function<ResourceConfig, List<SettingSet>> sets) {
+    return primitives.stream()
             .flatMap(primitive -> sets.apply(primitive).stream())
             .map(SettingSet::score)
             .distinct()
-            .count();
-    return scores > 1 ? List.of() : commonEnd(primitives, sets, SettingSet::id);
+            .count()
+        <= 1;
   }
 
   /**
@@ -107,10 +138,6 @@ final class ResourceWriter {
       count = same;
     }
     return first.subList(first.size() - count, first.size());
-  }
-
-  private static <T> List<T> withoutEnd(List<T> parts, List<T> end) {
-    return parts.subList(0, parts.size() - end.size());
   }
 
   List<YamlNode> writeTemplates() {
@@ -166,19 +193,7 @@ final class ResourceWriter {
     }
     boolean hasOtherAgent = !String.valueOf(agent(primitive)).equals(agent(template));
     map.put("template", template.id()).put("agent", hasOtherAgent ? agent(primitive) : null);
-    ResourceConfig own =
-        new ResourceConfig(
-            primitive.id(),
-            primitive.kind(),
-            primitive.agent(),
-            null,
-            withoutEnd(primitive.meta(), template.meta()),
-            withoutEnd(primitive.parameters(), template.parameters()),
-            withoutEnd(primitive.utilization(), template.utilization()),
-            withoutEnd(distinctOperations(primitive), template.operations()),
-            List.of(),
-            null);
-    return putPrimitive(map, own).build();
+    return putPrimitive(map, ResourceTemplates.withoutInherited(primitive, template)).build();
   }
 
   private static @Nullable String agent(ResourceConfig resource) {
@@ -200,7 +215,10 @@ final class ResourceWriter {
    * Returns the operations that count: of several with the same name and interval, only the first
    * one does. If it has an interval, it does not recur.
    */
-  private static List<OperationConfig> distinctOperations(ResourceConfig primitive) {
+  private List<OperationConfig> distinctOperations(ResourceConfig primitive) {
+    if (omissions.keepsInvalidParts()) {
+      return primitive.operations();
+    }
     Map<String, OperationConfig> distinct = new LinkedHashMap<>();
     for (OperationConfig operation : primitive.operations()) {
       distinct.merge(
@@ -233,7 +251,7 @@ final class ResourceWriter {
   private @Nullable YamlNode operations(ResourceConfig primitive) {
     List<OperationConfig> operations = new ArrayList<>();
     for (OperationConfig operation : distinctOperations(primitive)) {
-      if (OperationReader.NAMES.contains(operation.name())) {
+      if (OperationReader.NAMES.contains(operation.name()) || omissions.keepsInvalidParts()) {
         operations.add(operation);
       } else {
         omissions.add(

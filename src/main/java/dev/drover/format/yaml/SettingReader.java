@@ -98,6 +98,7 @@ public final class SettingReader {
                 values.put(name, value);
               } else {
                 addUnknownOption(mapReader, name, scopes);
+                values.put(name, value);
               }
             });
     return values;

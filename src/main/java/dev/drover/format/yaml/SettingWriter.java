@@ -28,14 +28,14 @@ final class SettingWriter {
       Comparator.<SettingSet, Boolean>comparing(set -> !set.id().equals(FIRST_OPTION_SET))
           .thenComparing(Comparator.comparing(SettingSet::score).reversed());
 
-  private final List<String> omissions;
+  private final Omissions omissions;
 
   /**
    * Creates a writer.
    *
    * @param omissions receives a text for each setting that a cluster file cannot contain
    */
-  SettingWriter(List<String> omissions) {
+  SettingWriter(Omissions omissions) {
     this.omissions = omissions;
   }
 
@@ -44,8 +44,7 @@ final class SettingWriter {
    * the values that count.
    */
   static List<SettingSet> simplify(List<SettingSet> sets) {
-    List<SettingSet> sorted =
-        sets.stream().filter(set -> !set.values().isEmpty()).sorted(BY_PRECEDENCE).toList();
+    List<SettingSet> sorted = sort(sets);
     if (sorted.isEmpty() || sorted.stream().anyMatch(set -> set.condition() != null)) {
       return sorted;
     }
@@ -102,18 +101,33 @@ final class SettingWriter {
         });
   }
 
+  /** Writes defaults. Commands name their sets by id, so a view keeps the sets apart. */
+  @Nullable YamlNode defaults(List<SettingSet> sets, String owner, OptionScope scope) {
+    return omissions.keepsInvalidParts()
+        ? writeList(sort(sets), values -> checkedOptions(values, owner, scope))
+        : options(sets, owner, scope);
+  }
+
+  private static List<SettingSet> sort(List<SettingSet> sets) {
+    return sets.stream().filter(set -> !set.values().isEmpty()).sorted(BY_PRECEDENCE).toList();
+  }
+
   private interface ValueCheck {
     /** Returns the values that a cluster file can contain. */
     Map<String, String> apply(Map<String, String> values);
   }
 
-  private static @Nullable YamlNode write(List<SettingSet> sets, ValueCheck check) {
+  private @Nullable YamlNode write(List<SettingSet> sets, ValueCheck check) {
     List<SettingSet> simplified = simplify(sets);
     if (simplified.size() == 1 && simplified.get(0).condition() == null) {
       return map(check.apply(simplified.get(0).values())).buildUnlessEmpty();
     }
+    return writeList(simplified, check);
+  }
+
+  private @Nullable YamlNode writeList(List<SettingSet> sets, ValueCheck check) {
     List<YamlNode> items = new ArrayList<>();
-    for (SettingSet set : simplified) {
+    for (SettingSet set : sets) {
       YamlNode values = map(check.apply(set.values())).buildUnlessEmpty();
       if (values != null) {
         YamlNode condition =
@@ -121,6 +135,7 @@ final class SettingWriter {
         String score = set.score().equals(Score.ZERO) ? null : set.score().toString();
         items.add(
             new MapBuilder()
+                .put("id", omissions.keepsInvalidParts() && !set.id().isEmpty() ? set.id() : null)
                 .put("when", condition)
                 .put("score", score)
                 .put("values", values)
@@ -151,6 +166,8 @@ final class SettingWriter {
             checked.put(name, value);
           } else if (accepted.isPresent()) {
             checked.put(name, accepted.get());
+          } else if (omissions.keepsInvalidParts()) {
+            checked.put(name, value);
           } else {
             omissions.add(
                 option.isPresent()

@@ -82,4 +82,19 @@ class LocalParameterCheckTest {
   void validParametersAreAccepted() throws IOException, InputException {
     assertEquals("changed " + file, create("ocf:test:ip", "ip=192.0.2.1").message());
   }
+
+  @Test
+  void formerProblemOfAResourceDoesNotBlockItsChange() throws IOException, InputException {
+    Files.writeString(
+        file,
+        "nodes: [n1]\nresources: [{primitive: vip, agent: 'ocf:test:ip', parameters: {ip: a, old: b}}]\n");
+    LocalAgents agents = new LocalAgents(folder.resolve("ocf"), List.of());
+    FileStore store = new FileStore(file, new LocalParameterCheck(agents));
+    String changed = store.read().text().replace("ip: a", "ip: c");
+    assertEquals(
+        0,
+        store
+            .replace(new ConfigurationStore.ConfigurationText(file.toString(), changed))
+            .exitCode());
+  }
 }
