@@ -471,6 +471,9 @@
           <name>!fast</name>
         </property>
       </activation>
+      <properties>
+        <unpacked>${project.build.directory}/package/unpacked/drover-${project.version}</unpacked>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -549,6 +552,14 @@
                     <copy file="packaging/completion/_drover" todir="${documents}/completion"/>
                     <copy todir="${documents}/man/man1">
                       <fileset dir="${project.build.directory}/man"/>
+                    </copy>
+                    <!-- the scripts of both packages get the functions that they share -->
+                    <loadfile property="functions" srcFile="packaging/maintainer-functions.sh"/>
+                    <copy todir="${documents}">
+                      <fileset dir="packaging" includes="debian/*,rpm/*"/>
+                      <filterset>
+                        <filter token="FUNCTIONS" value="${functions}"/>
+                      </filterset>
                     </copy>
                     <!-- Debian wants a changelog in its own format; its date is fixed, too -->
                     <concat destfile="${documents}/changelog" fixlastline="true">drover (${project.version}) stable; urgency=medium
@@ -662,6 +673,26 @@
                   </descriptors>
                 </configuration>
               </execution>
+              <execution>
+                <!-- the same files as a directory, because the RPM's plugin reads no archive -->
+                <id>unpacked-archive</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>single</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/package</outputDirectory>
+                  <finalName>unpacked</finalName>
+                  <appendAssemblyId>false</appendAssemblyId>
+                  <attach>false</attach>
+                  <formats>
+                    <format>dir</format>
+                  </formats>
+                  <descriptors>
+                    <descriptor>packaging/archive.xml</descriptor>
+                  </descriptors>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
           <plugin>
@@ -677,7 +708,7 @@
                 </goals>
                 <configuration>
                   <deb>${project.build.directory}/drover_[[version]]_all.deb</deb>
-                  <controlDir>${project.basedir}/packaging/debian</controlDir>
+                  <controlDir>${project.build.directory}/package/debian</controlDir>
                   <attach>false</attach>
                   <compression>gzip</compression>
                   <dataSet>
@@ -747,6 +778,18 @@
                       <mapper>
                         <type>perm</type>
                         <prefix>/usr/lib/systemd/system/libpod-.scope.d</prefix>
+                        <filemode>644</filemode>
+                        <user>root</user>
+                        <group>root</group>
+                      </mapper>
+                    </data>
+                    <data>
+                      <src>packaging/firewalld-service.xml</src>
+                      <type>file</type>
+                      <dst>drover.xml</dst>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/lib/firewalld/services</prefix>
                         <filemode>644</filemode>
                         <user>root</user>
                         <group>root</group>
@@ -851,6 +894,190 @@
                       <symlink>true</symlink>
                     </data>
                   </dataSet>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- writes the RPM in Java, without rpmbuild; PackageIT compares it with the Debian package -->
+            <groupId>de.dentrassi.maven</groupId>
+            <artifactId>rpm</artifactId>
+            <version>1.13.0</version>
+            <executions>
+              <execution>
+                <id>rpm-package</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>rpm</goal>
+                </goals>
+                <configuration>
+                  <attach>false</attach>
+                  <!-- a snapshot is VERSION-0.snapshot, which is older than the release VERSION-1 -->
+                  <snapshotBuildId>snapshot</snapshotBuildId>
+                  <!-- the build machine's name would make the package differ between machines -->
+                  <evalHostname>false</evalHostname>
+                  <skipSigning>true</skipSigning>
+                  <fileDigestAlgorithm>SHA-256</fileDigestAlgorithm>
+                  <naming>
+                    <defaultFormat>DEFAULT</defaultFormat>
+                  </naming>
+                  <summary>Cluster manager whose decisions are rules</summary>
+                  <description>Drover keeps services running on a small group of machines. It decides what
+runs where, in which order, and which machine must be fenced first. It reads
+its own YAML files and the CIB of Pacemaker, and runs the same resource agents
+and fence agents.</description>
+                  <packager>The Drover developers &lt;developers@drover.dev&gt;</packager>
+                  <requires>
+                    <!-- only the default Java provides `java-headless`, and that is older than 17 on RHEL 8 and 9 -->
+                    <require>
+                      <name>(java-17-headless or java-21-headless or java-25-headless)</name>
+                    </require>
+                    <require>
+                      <name>rpmlib(RichDependencies)</name>
+                      <version>4.12.0-1</version>
+                      <flags>
+                        <flag>RPMLIB</flag>
+                        <flag>LESS</flag>
+                        <flag>EQUAL</flag>
+                      </flags>
+                    </require>
+                    <require>coreutils</require>
+                    <require>firewalld-filesystem</require>
+                    <require>sed</require>
+                    <require>shadow-utils</require>
+                    <require>systemd</require>
+                    <require>util-linux</require>
+                  </requires>
+                  <recommends>
+                    <recommend>fence-agents-all</recommend>
+                    <recommend>ipmitool</recommend>
+                    <recommend>resource-agents</recommend>
+                  </recommends>
+                  <beforeInstallation>
+                    <file>${project.build.directory}/package/rpm/pre</file>
+                  </beforeInstallation>
+                  <afterInstallation>
+                    <file>${project.build.directory}/package/rpm/post</file>
+                  </afterInstallation>
+                  <beforeRemoval>
+                    <file>${project.build.directory}/package/rpm/preun</file>
+                  </beforeRemoval>
+                  <afterRemoval>
+                    <file>${project.build.directory}/package/rpm/postun</file>
+                  </afterRemoval>
+                  <afterTransaction>
+                    <file>${project.build.directory}/package/rpm/posttrans</file>
+                  </afterTransaction>
+                  <!-- the directories that the package owns, with those below them -->
+                  <generateIntermediateDirectories>
+                    <directory>/usr/lib/systemd/system/libpod-.scope.d</directory>
+                    <directory>/usr/share/doc/drover</directory>
+                    <directory>/usr/share/drover</directory>
+                    <directory>/usr/share/licenses/drover</directory>
+                    <directory>/usr/share/zsh</directory>
+                  </generateIntermediateDirectories>
+                  <entries>
+                    <entry>
+                      <name>/usr/share/drover</name>
+                      <collect>
+                        <from>${unpacked}</from>
+                        <includes>
+                          <include>drover.jar</include>
+                          <include>lib/**</include>
+                          <include>rules/**</include>
+                          <include>scenarios/**</include>
+                          <include>features/**</include>
+                        </includes>
+                      </collect>
+                    </entry>
+                    <entry>
+                      <name>/usr/share/drover/drover</name>
+                      <file>${unpacked}/drover</file>
+                      <mode>755</mode>
+                    </entry>
+                    <entry>
+                      <name>/usr/bin/drover</name>
+                      <linkTo>../share/drover/drover</linkTo>
+                      <mode>777</mode>
+                    </entry>
+                    <entry>
+                      <name>/usr/share/drover/cache</name>
+                      <linkTo>/var/cache/drover</linkTo>
+                      <mode>777</mode>
+                    </entry>
+                    <entry>
+                      <name>/var/cache/drover</name>
+                      <directory>true</directory>
+                    </entry>
+                    <entry>
+                      <name>/etc/sysconfig/drover</name>
+                      <file>packaging/default</file>
+                      <configuration>true</configuration>
+                      <noreplace>true</noreplace>
+                    </entry>
+                    <entry>
+                      <name>/usr/lib/systemd/system/drover.service</name>
+                      <file>packaging/drover.service</file>
+                    </entry>
+                    <entry>
+                      <name>/usr/lib/systemd/system/libpod-.scope.d/drover.conf</name>
+                      <file>packaging/podman-scope.conf</file>
+                    </entry>
+                    <entry>
+                      <name>/usr/lib/firewalld/services/drover.xml</name>
+                      <file>packaging/firewalld-service.xml</file>
+                    </entry>
+                    <entry>
+                      <name>/usr/share/man/man1</name>
+                      <collect>
+                        <from>${unpacked}/man/man1</from>
+                      </collect>
+                      <documentation>true</documentation>
+                    </entry>
+                    <entry>
+                      <name>/usr/share/bash-completion/completions/drover</name>
+                      <file>${unpacked}/completion/drover</file>
+                    </entry>
+                    <entry>
+                      <name>/usr/share/zsh/site-functions/_drover</name>
+                      <file>${unpacked}/completion/_drover</file>
+                    </entry>
+                    <entry>
+                      <name>/usr/share/doc/drover</name>
+                      <collect>
+                        <from>${unpacked}</from>
+                        <includes>
+                          <include>README.md</include>
+                          <include>CHANGELOG.md</include>
+                          <include>docs/**</include>
+                          <include>packaging</include>
+                          <include>packaging/*.json</include>
+                          <include>packaging/*.yaml</include>
+                        </includes>
+                      </collect>
+                      <documentation>true</documentation>
+                    </entry>
+                    <entry>
+                      <name>/usr/share/licenses/drover/LICENSE</name>
+                      <file>LICENSE</file>
+                      <license>true</license>
+                    </entry>
+                    <entry>
+                      <name>/usr/share/doc/drover/rules</name>
+                      <linkTo>../../drover/rules</linkTo>
+                      <mode>777</mode>
+                    </entry>
+                    <entry>
+                      <name>/usr/share/doc/drover/features</name>
+                      <linkTo>../../drover/features</linkTo>
+                      <mode>777</mode>
+                    </entry>
+                    <entry>
+                      <name>/usr/share/doc/drover/scenarios</name>
+                      <linkTo>../../drover/scenarios</linkTo>
+                      <mode>777</mode>
+                    </entry>
+                  </entries>
                 </configuration>
               </execution>
             </executions>

@@ -1,7 +1,7 @@
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0"
           xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
           xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 https://maven.apache.org/xsd/assembly-2.2.0.xsd">
-  <!-- drover-VERSION.tar.gz: a directory that runs wherever it is. The Debian package is made from it. -->
+  <!-- drover-VERSION.tar.gz: a directory that runs wherever it is. The Debian package and the RPM are made from it. -->
   <id>archive</id>
   <formats>
     <format>tar.gz</format>
@@ -44,6 +44,7 @@
         <include>packaging/drover.service</include>
         <include>packaging/podman-scope.conf</include>
         <include>packaging/default</include>
+        <include>packaging/firewalld-service.xml</include>
         <include>packaging/grafana-dashboard.json</include>
         <include>packaging/prometheus-alerts.yaml</include>
       </includes>

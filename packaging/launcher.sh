@@ -25,24 +25,26 @@ major() {
   "$1" -version 2>&1 | sed -n '/^[^ ]* version "/ { s/^[^"]*"\(1\.\)\{0,1\}\([0-9]*\).*/\2/p; q; }'
 }
 
-# searches JAVA_HOME, PATH and Debian's directory; the result is stored next to the archive
+# searches JAVA_HOME, PATH and the directory of Debian and RHEL. The result is stored next to the archive, with the file that
+# it leads to: `alternatives` may later point the same path to an older Java
 find_java() {
   if [ -z "${JAVA_HOME:-}" ] && [ -r "$remembered" ]; then
-    read -r java <"$remembered" || java=
-    [ -n "$java" ] && [ -x "$java" ] && return
+    # shellcheck disable=SC3013 # dash, bash and BusyBox have -ef
+    { read -r java && read -r resolved; } <"$remembered" && [ -x "$java" ] && [ "$java" -ef "$resolved" ] && return
   fi
   for java in "${JAVA_HOME:-/nonexistent}/bin/java" "$(command -v java || true)" /usr/lib/jvm/*/bin/java; do
     if [ -x "$java" ]; then
       version=$(major "$java")
       if [ "${version:-0}" -ge 17 ]; then
         if [ -z "${JAVA_HOME:-}" ] && [ -w "$cache" ]; then
-          echo "$java" >"$remembered"
+          printf '%s\n' "$java" "$(readlink -f "$java")" >"$remembered"
         fi
         return
       fi
     fi
   done
-  die "Java 17 or later was not found" "run \`apt-get install $java_package\` (Debian), or set JAVA_HOME"
+  die "Java 17 or later was not found" \
+    "run \`apt-get install $java_package\` (Debian) or \`dnf install java-17-openjdk-headless\` (RHEL), or set JAVA_HOME"
 }
 
 # of two simultaneous first starts only one does the work

@@ -2,13 +2,16 @@ package dev.drover.launcher;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.executor.process.TimeLimitedProgram;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -161,6 +164,32 @@ class LauncherTest {
     createFakeJava("11.0.2");
     start("rules");
     assertEquals(List.of("-version"), javaCalls());
+  }
+
+  /** On RHEL 8 and 9, installing the default Java points {@code /usr/bin/java} to an older one. */
+  @Test
+  void searchesAgainOnlyIfTheRememberedJavaLeadsElsewhere() throws Exception {
+    Path alternative = Files.createDirectory(temp.resolve("path")).resolve("java");
+    Files.createSymbolicLink(alternative, javaHome.resolve("bin/java"));
+    assertEquals(alternative.toString(), findJava(alternative.getParent()));
+    assertEquals(alternative.toString(), findJava(temp.resolve("nowhere")));
+
+    javaHome = temp.resolve("old-java");
+    createFakeJava("1.8.0_402");
+    Files.delete(alternative);
+    Files.createSymbolicLink(alternative, javaHome.resolve("bin/java"));
+    assertNotEquals(alternative.toString(), findJava(alternative.getParent()));
+  }
+
+  /** Returns the Java that the launcher chooses with a directory at the front of the path. */
+  private String findJava(Path folder) throws Exception {
+    String script =
+        "unset JAVA_HOME; PATH=$1:$PATH cache=$2; . packaging/launcher.sh; find_java; echo \"$java\"";
+    return TimeLimitedProgram.run(
+            List.of("sh", "-c", script, "sh", folder.toString(), temp.toString()),
+            new byte[0],
+            Duration.ofMinutes(1))
+        .output();
   }
 
   @Test

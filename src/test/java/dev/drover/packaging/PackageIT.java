@@ -1,18 +1,24 @@
 package dev.drover.packaging;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.packaging.RpmHeader.Tag;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,23 +33,36 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks the files, permissions and scripts of the Debian package and the archive. {@code
- * src/test/packaging/run} installs both.
+ * Checks the files, permissions and scripts of the Debian package, the RPM and the archive. {@code
+ * src/test/packaging/run} installs them.
  */
 class PackageIT {
   private static final Path BUILD_FOLDER = Path.of(System.getProperty("drover.built", "target"));
 
-  /** An entry of an archive, with the text of small files. */
-  private record PackedFile(String mode, String owner, String target, String text) {}
+  private static final int RPM_CONFIG = 1;
+  private static final int RPM_NOREPLACE = 16;
+
+  /** An entry of an archive, with the text of small files, and the SHA-256 digest of all files. */
+  private record PackedFile(String mode, String owner, String target, String text, String digest) {
+    boolean isFolder() {
+      return target.isEmpty() && digest.isEmpty();
+    }
+
+    String describe() {
+      return target.isEmpty() ? mode + " " + owner + " " + digest : "link to " + target;
+    }
+  }
 
   private static Map<String, PackedFile> control = Map.of();
   private static Map<String, PackedFile> data = Map.of();
   private static Map<String, PackedFile> archive = Map.of();
+  private static Map<String, PackedFile> rpm = Map.of();
+  private static RpmHeader rpmHeader;
 
   @TempDir Path folder;
 
   @BeforeAll
-  static void read() throws IOException {
+  static void read() throws Exception {
     try (ArArchiveInputStream members =
         new ArArchiveInputStream(new BufferedInputStream(open("drover_*_all.deb")))) {
       for (ArArchiveEntry member = members.getNextEntry();
@@ -59,6 +78,26 @@ class PackageIT {
     try (InputStream file = open("drover-*.tar.gz")) {
       archive = readTar(file);
     }
+    try (InputStream file = open("drover-*.noarch.rpm")) {
+      rpmHeader = RpmHeader.read(file);
+      rpm = readFiles(rpmHeader);
+    }
+  }
+
+  private static Map<String, PackedFile> readFiles(RpmHeader header) {
+    List<Integer> modes = header.numbers(Tag.FILE_MODES);
+    List<String> users = header.texts(Tag.FILE_USERS);
+    List<String> groups = header.texts(Tag.FILE_GROUPS);
+    List<String> targets = header.texts(Tag.FILE_LINK_TARGETS);
+    List<String> digests = header.texts(Tag.FILE_DIGESTS);
+    List<String> paths = header.paths();
+    Map<String, PackedFile> files = new LinkedHashMap<>();
+    for (int i = 0; i < paths.size(); i++) {
+      String mode = Integer.toOctalString(modes.get(i) & 0777);
+      String owner = users.get(i) + ":" + groups.get(i);
+      files.put(paths.get(i), new PackedFile(mode, owner, targets.get(i), "", digests.get(i)));
+    }
+    return files;
   }
 
   private static InputStream open(String name) throws IOException {
@@ -70,7 +109,7 @@ class PackageIT {
     }
   }
 
-  private static Map<String, PackedFile> readTar(InputStream compressed) throws IOException {
+  private static Map<String, PackedFile> readTar(InputStream compressed) throws Exception {
     Map<String, PackedFile> files = new LinkedHashMap<>();
     TarArchiveInputStream entries =
         new TarArchiveInputStream(
@@ -78,14 +117,16 @@ class PackageIT {
     for (TarArchiveEntry entry = entries.getNextEntry();
         entry != null;
         entry = entries.getNextEntry()) {
-      boolean isShort = entry.isFile() && entry.getSize() < 1 << 20;
+      byte[] content = entries.readAllBytes();
+      byte[] digest = MessageDigest.getInstance("SHA-256").digest(content);
       files.put(
           entry.getName().replaceFirst("^\\./", "").replaceFirst("/$", ""),
           new PackedFile(
               Integer.toOctalString(entry.getMode() & 0777),
               entry.getUserName() + ":" + entry.getGroupName(),
               String.valueOf(entry.getLinkName()),
-              isShort ? new String(entries.readAllBytes(), StandardCharsets.UTF_8) : ""));
+              content.length < 1 << 20 ? new String(content, StandardCharsets.UTF_8) : "",
+              entry.isDirectory() ? "" : HexFormat.of().formatHex(digest)));
     }
     return files;
   }
@@ -101,6 +142,7 @@ class PackageIT {
             "usr/share/drover/scenarios/validator-pair/cluster.yaml",
             "usr/lib/systemd/system/drover.service",
             "usr/lib/systemd/system/libpod-.scope.d/drover.conf",
+            "usr/lib/firewalld/services/drover.xml",
             "usr/share/man/man1/drover-daemon.1.gz",
             "usr/share/bash-completion/completions/drover",
             "usr/share/zsh/vendor-completions/_drover",
@@ -162,6 +204,85 @@ class PackageIT {
         fields.contains("\nDepends: default-jre-headless (>= 2:1.17) | java17-runtime-headless\n"),
         fields);
     assertFalse(fields.contains("[["), fields);
+  }
+
+  @Test
+  void rpmContainsTheFilesOfTheDebianPackage() {
+    Map<String, PackedFile> expected = new HashMap<>(data);
+    expected.put("etc/sysconfig/drover", expected.remove("etc/default/drover"));
+    expected.put(
+        "usr/share/zsh/site-functions/_drover",
+        expected.remove("usr/share/zsh/vendor-completions/_drover"));
+    expected.remove("usr/share/doc/drover/changelog.gz");
+    expected.remove("usr/share/doc/drover/copyright");
+    expected.remove("usr/share/lintian/overrides/drover");
+    archive.keySet().stream()
+        .filter(name -> name.matches("[^/]*/LICENSE"))
+        .forEach(name -> expected.put("usr/share/licenses/drover/LICENSE", archive.get(name)));
+
+    assertThat(describeFiles(rpm)).hasSameElementsAs(describeFiles(expected));
+  }
+
+  private static List<String> describeFiles(Map<String, PackedFile> files) {
+    return files.entrySet().stream()
+        .filter(file -> !file.getValue().isFolder())
+        .map(file -> file.getKey() + ": " + file.getValue().describe())
+        .toList();
+  }
+
+  /** {@code cluster init --install} rejects a machine on which {@code /etc/drover} exists. */
+  @Test
+  void rpmOwnsItsOwnFoldersAndNoneOfTheSystemOrOfTheOperator() {
+    List<String> folders = rpm.keySet().stream().filter(name -> rpm.get(name).isFolder()).toList();
+    Set<String> expected = new TreeSet<>();
+    data.keySet().stream()
+        .filter(name -> data.get(name).isFolder() && name.contains("/drover"))
+        .forEach(expected::add);
+    expected.addAll(
+        List.of(
+            "usr/lib/systemd/system/libpod-.scope.d",
+            "usr/share/licenses/drover",
+            "usr/share/zsh",
+            "usr/share/zsh/site-functions",
+            "var/cache/drover"));
+
+    assertThat(folders).hasSameElementsAs(expected);
+    assertThat(folders).map(name -> rpm.get(name).describe()).containsOnly("755 root:root ");
+  }
+
+  @Test
+  void rpmNeverReplacesChangedSettings() {
+    List<Integer> flags = rpmHeader.numbers(Tag.FILE_FLAGS);
+    assertThat(flags).filteredOn(flag -> (flag & RPM_CONFIG) != 0).hasSize(1);
+    assertThat(flags.get(rpmHeader.paths().indexOf("etc/sysconfig/drover")))
+        .isEqualTo(RPM_CONFIG | RPM_NOREPLACE);
+  }
+
+  @Test
+  void rpmRequiresJavaAndOnlyRecommendsAgents() {
+    assertThat(rpmHeader.texts(Tag.REQUIRES))
+        .anyMatch(name -> name.startsWith("(java-17-headless or "))
+        .noneMatch(name -> name.contains("agents"));
+    assertThat(rpmHeader.texts(Tag.RECOMMENDS)).contains("resource-agents", "fence-agents-all");
+  }
+
+  @Test
+  void rpmOfASnapshotIsOlderThanTheRelease() {
+    boolean isSnapshot = control.get("control").text().contains("~snapshot");
+    assertThat(rpmHeader.texts(Tag.RELEASE)).containsExactly(isSnapshot ? "0.snapshot" : "1");
+  }
+
+  @Test
+  void packagesContainTheTestedScripts() throws IOException {
+    for (String name : List.of("preinst", "postinst", "prerm", "postrm")) {
+      assertThat(control.get(name).text())
+          .isEqualToIgnoringNewLines(MaintainerScriptsTest.readScript("debian/" + name));
+    }
+    for (Tag tag : List.of(Tag.PRE, Tag.POST, Tag.PREUN, Tag.POSTUN, Tag.POSTTRANS)) {
+      assertThat(rpmHeader.texts(tag))
+          .containsExactly(
+              MaintainerScriptsTest.readScript("rpm/" + tag.name().toLowerCase(Locale.ROOT)));
+    }
   }
 
   @Test

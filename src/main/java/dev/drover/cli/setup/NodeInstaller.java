@@ -165,7 +165,7 @@ final class NodeInstaller {
       while (!hasLeader(session)) {
         if (System.nanoTime() - end > 0) {
           throw new IOException(
-              "Drover is running on all machines, but no leader was elected within %d s%nhint: see `journalctl -u drover` on each machine for the reason"
+              "Drover is running on all machines, but no leader was elected within %d s%nhint: see `journalctl -u drover` on each machine for the reason%nhint: if the machines run firewalld, run `firewall-cmd --permanent --add-service=drover && firewall-cmd --reload` on each"
                   .formatted(LEADER_TIMEOUT.toSeconds()));
         }
         Thread.sleep(LEADER_POLL_INTERVAL.toMillis());
