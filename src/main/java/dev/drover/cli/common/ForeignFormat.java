@@ -4,7 +4,7 @@ import dev.drover.format.InputException;
 import java.util.regex.Pattern;
 
 /** Recognizes texts about a cluster that other programs write, and that people take for its CIB. */
-enum ForeignFormat {
+public enum ForeignFormat {
   PCS("the output of `pcs config`", "^(Corosync Nodes|Pacemaker Nodes|Fencing Levels):"),
   CRM_SHELL(
       "the output of `crm configure show`",
@@ -34,7 +34,7 @@ enum ForeignFormat {
    *
    * @throws InputException if the text has one of these formats
    */
-  static void reject(String text, String name) throws InputException {
+  public static void reject(String text, String name) throws InputException {
     for (ForeignFormat format : values()) {
       if (format.mark.matcher(text).find()) {
         throw new InputException(

@@ -2,14 +2,23 @@ package dev.drover.cli.configuration;
 
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.SimulationInput;
+import dev.drover.cli.common.ForeignFormat;
 import dev.drover.format.InputException;
+import dev.drover.format.InputException.InputProblem;
+import dev.drover.format.InputFile;
+import dev.drover.format.cib.CibReader;
 import dev.drover.format.cib.CibWriter;
+import dev.drover.format.configuration.ConfigurationWithTemplates;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.ClusterFileWriter;
+import dev.drover.format.yaml.ProblemCollector;
+import dev.drover.format.yaml.YamlTreeReader;
+import dev.drover.model.status.ClusterState;
+import dev.drover.simulator.reader.ScenarioReader;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -21,7 +30,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "convert",
     description =
-        "Print a CIB as a cluster file, without its status, or a cluster file as a CIB. Comments in the result name settings that have no equivalent.",
+        "Print a CIB as a cluster file, without its status, or a cluster file as a CIB. Comments in the result name all that it leaves out.",
     footerHeading = "%nExample:%n",
     footer = "  drover config convert cluster.xml >cluster.yaml")
 final class ConfigConvertCommand implements Callable<Integer> {
@@ -32,23 +41,58 @@ final class ConfigConvertCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InputException {
-    SimulationInput input = SimulationInput.read(file);
-    if (!(input instanceof SimulationInput.ClusterInput cluster)) {
+    try (InputFile input = InputFile.open(file)) {
+      if (input.isXml()) {
+        printClusterFile(input);
+      } else {
+        printCib(input);
+      }
+    }
+    return ExitCode.OK.number();
+  }
+
+  private void printClusterFile(InputFile cib) throws IOException, InputException {
+    List<String> omissions = new ArrayList<>();
+    ConfigurationWithTemplates content =
+        CibReader.readForConversion(
+            cib.content(), cib.name(), warning -> warn(warning.toString()), omissions::add);
+    String text = ClusterFileWriter.write(content, omissions);
+    try {
+      ClusterFileReader.readStored(text, cib.name(), mistake -> {});
+    } catch (InputException invalid) {
+      // Names, for example, may contain other characters in a CIB. Nobody has seen these lines.
+      throw new InputException(
+          invalid.problems().stream()
+              .map(
+                  each ->
+                      new InputProblem(
+                          cib.name(), 0, 0, each.found(), each.expected(), each.suggestion()))
+              .toList());
+    }
+    spec.commandLine().getOut().print(text);
+  }
+
+  private void printCib(InputFile clusterFile) throws IOException, InputException {
+    String name = clusterFile.name();
+    ProblemCollector problems = new ProblemCollector(name);
+    String text = YamlTreeReader.load(clusterFile.content(), problems);
+    ForeignFormat.reject(text, name);
+    if (ScenarioReader.isScenario(text, name)) {
       throw new ParameterException(
           spec.commandLine(),
           "found a scenario in `" + file + "`, expected a cluster file or a CIB");
     }
-    PrintWriter err = spec.commandLine().getErr();
-    input.warnings().forEach(warning -> Diagnostics.warning(err, warning.toString()));
-    PrintWriter out = spec.commandLine().getOut();
-    if (!cluster.isCib()) {
-      CibWriter.write(input.cluster(), out);
-    } else {
-      String text = ClusterFileWriter.write(input.cluster().configuration());
-      // Names, for example, may contain other characters in a CIB.
-      ClusterFileReader.readStored(text, file + " as a cluster file", mistake -> {});
-      out.print(text);
-    }
-    return ExitCode.OK.number();
+    ClusterState state = ClusterFileReader.read(text, name);
+    ConfigurationWithTemplates content =
+        ClusterFileReader.readWithTemplates(YamlTreeReader.parse(text, problems), problems);
+    CibWriter.writeForPacemaker(
+        state,
+        content.templates(),
+        spec.commandLine().getOut(),
+        part -> warn("Pacemaker will reject " + part));
+  }
+
+  private void warn(String text) {
+    Diagnostics.warning(spec.commandLine().getErr(), text);
   }
 }

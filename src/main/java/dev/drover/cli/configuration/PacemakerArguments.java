@@ -75,6 +75,9 @@ public final class PacemakerArguments {
       words.remove(0);
       verb--;
     }
+    if (words.size() > 1 && words.get(0).equals("status") && words.get(1).equals("xml")) {
+      words.set(1, "--output-as=xml");
+    }
     boolean isFileFirst = verb < 2 && verb + 1 < words.size();
     if (isFileFirst && FILE_OPTIONS.contains(words.get(verb))) {
       words.add(words.remove(verb));

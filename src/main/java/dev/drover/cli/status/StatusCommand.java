@@ -2,7 +2,6 @@ package dev.drover.cli.status;
 
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.Highlighter;
-import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
@@ -10,6 +9,7 @@ import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.format.InputException;
 import dev.drover.format.PrintableText;
 import dev.drover.format.report.ClusterStatusReport.Part;
+import dev.drover.format.report.MonitoringStatusXml;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -30,8 +30,14 @@ import picocli.CommandLine.Spec;
       "Problems come first, with the commands that fix them."
     },
     footerHeading = "%nExamples:%n",
-    footer = {"  drover status", "  drover status --full"})
+    footer = {"  drover status", "  drover status --full", "  drover status --output-as=xml"})
 public final class StatusCommand implements Callable<Integer> {
+  private enum Format {
+    TEXT,
+    JSON,
+    XML
+  }
+
   private static final int MAX_SECONDS = 86_400;
 
   /** Moves to the upper left corner of a terminal, and deletes everything below. */
@@ -56,17 +62,36 @@ public final class StatusCommand implements Callable<Integer> {
           "Repeat the output until interrupted, every ${FALLBACK-VALUE} seconds unless another number is given.")
   private @Nullable Integer watchSeconds;
 
-  @Mixin private OutputOption output = new OutputOption();
+  @Option(
+      names = "--output-as",
+      paramLabel = "FORM",
+      defaultValue = "text",
+      description =
+          "The output format: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}). The XML is that of crm_mon.")
+  private Format format = Format.TEXT;
 
   @Spec private CommandSpec spec;
 
   @Override
   public Integer call() throws IOException, InputException, InterruptedException {
-    ShowStatus request = new ShowStatus(output.isJson(), full, check, null);
+    if (format == Format.XML && check) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "found `--check` with XML, which has no problems in it\nhint: use `--check` with text or JSON");
+    }
+    ShowStatus request =
+        format == Format.XML
+            ? ShowStatus.XML
+            : new ShowStatus(format == Format.JSON, full, check, null);
     Integer seconds = watchSeconds;
     CommandSender sender = site.createSender();
     if (seconds == null) {
-      return print(sender, sender.send(request));
+      try {
+        return print(sender, sender.send(request));
+      } catch (IOException unreachable) {
+        printErrorAsXml(sender, String.valueOf(unreachable.getMessage()));
+        throw unreachable;
+      }
     }
     if (seconds < 1 || seconds > MAX_SECONDS) {
       throw new ParameterException(
@@ -93,12 +118,20 @@ public final class StatusCommand implements Callable<Integer> {
 
   private int print(CommandSender sender, CommandResponse response) {
     if (response.exitCode() > (check ? CommandResponse.REJECTED : CommandResponse.OK)) {
+      printErrorAsXml(sender, response.text());
       return sender.print(response);
     }
     String text = PrintableText.of(response.text());
     sender.print(
-        output.isJson() ? text : Highlighter.STATUS.apply(text, spec.commandLine().getOut()));
+        format != Format.TEXT ? text : Highlighter.STATUS.apply(text, spec.commandLine().getOut()));
     return response.exitCode();
+  }
+
+  /** Prints a document even if there is no status, as {@code crm_mon} does. */
+  private void printErrorAsXml(CommandSender sender, String cause) {
+    if (format == Format.XML) {
+      sender.print(MonitoringStatusXml.ofError(cause));
+    }
   }
 
   /** Prints the status again and again, on a terminal always in the same place. */

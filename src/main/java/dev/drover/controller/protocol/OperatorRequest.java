@@ -34,16 +34,26 @@ public sealed interface OperatorRequest {
    * @param showsOnlyProblems whether to show only what is wrong, and to reject the command if that
    *     is anything
    * @param part the only part of the text to show; null for all
+   * @param isXml whether to answer with the XML of {@code crm_mon}, which is always complete
    */
-  record ShowStatus(boolean isJson, boolean isFull, boolean showsOnlyProblems, @Nullable Part part)
+  record ShowStatus(
+      boolean isJson, boolean isFull, boolean showsOnlyProblems, @Nullable Part part, boolean isXml)
       implements OperatorRequest {
     public static final String VERB = "status";
+
+    public static final ShowStatus XML = new ShowStatus(false, false, false, null, true);
+
+    /** Creates a request for text or JSON. */
+    public ShowStatus(
+        boolean isJson, boolean isFull, boolean showsOnlyProblems, @Nullable Part part) {
+      this(isJson, isFull, showsOnlyProblems, part, false);
+    }
 
     @Override
     public Encoded encode() {
       return new Encoded(
           VERB,
-          NONE.with("as", isJson ? "json" : null)
+          NONE.with("as", isXml ? "xml" : isJson ? "json" : null)
               .withFlag("full", isFull)
               .withFlag("check", showsOnlyProblems)
               .with("part", part));
@@ -60,7 +70,8 @@ public sealed interface OperatorRequest {
           "json".equals(arguments.get("as")),
           arguments.has("full"),
           arguments.has("check"),
-          part == null ? null : Part.valueOf(part));
+          part == null ? null : Part.valueOf(part),
+          "xml".equals(arguments.get("as")));
     }
   }
 

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AgentQueryHandler {
   /** The maximum length of a response, in characters. */
-  private static final int MAX_LENGTH = 8 << 20;
+  static final int MAX_LENGTH = 8 << 20;
 
   private final NodeContext context;
   private final ClusterRules rules;
@@ -115,7 +115,10 @@ final class AgentQueryHandler {
   void showStatus(ShowClusterStatus command, AgentQuery request) {
     if (command.isXml()) {
       respondWithAssessment(
-          request, assessment -> PacemakerStatusXml.of(assessment, context.node()).stripTrailing());
+          request,
+          assessment ->
+              PacemakerStatusXml.of(assessment, request.state().status(), context.node())
+                  .stripTrailing());
     } else {
       respondWithDecision(
           request,

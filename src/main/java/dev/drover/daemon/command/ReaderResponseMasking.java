@@ -4,6 +4,7 @@ import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ExplainSubject;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.format.report.JsonMasking;
+import dev.drover.format.report.MonitoringStatusXml;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.status.ClusterState;
 import dev.drover.transport.peer.OperatorRole;
@@ -29,7 +30,10 @@ final class ReaderResponseMasking {
       PeerIdentity sender, String command, CommandResponse response, ClusterState state) {
     boolean isReader =
         OperatorRole.of(sender.role()).filter(role -> role == OperatorRole.READ).isPresent();
-    if (!isReader) {
+    // The XML is masked value by value when it is written, for every role.
+    boolean isMasked =
+        command.equals(ShowStatus.VERB) && MonitoringStatusXml.isFormatOf(response.text());
+    if (!isReader || isMasked) {
       return response;
     }
     return switch (command) {
@@ -43,7 +47,7 @@ final class ReaderResponseMasking {
     };
   }
 
-  private static Secrets secrets(ClusterState state) {
+  static Secrets secrets(ClusterState state) {
     return Secrets.of(
         state.configuration(),
         state.status().nodes().stream()

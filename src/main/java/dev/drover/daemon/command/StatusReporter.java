@@ -19,6 +19,7 @@ import dev.drover.format.report.ClusterStatusData.LinkState;
 import dev.drover.format.report.ClusterStatusJson;
 import dev.drover.format.report.ClusterStatusReport;
 import dev.drover.format.report.FailedOperation;
+import dev.drover.format.report.MonitoringStatusXml;
 import dev.drover.format.report.ProblemReport;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.DecisionExplanation;
@@ -64,11 +65,25 @@ final class StatusReporter {
    */
   void respond(
       ShowStatus command, @Nullable ActiveLeader activeLeader, Consumer<CommandResponse> respond) {
-    Supplier<ClusterStatusData> data = statusData(command, activeLeader);
-    queryThread.answer(() -> format(command, data.get()).withData(ResponseData.EMPTY), respond);
+    ClusterState state =
+        activeLeader == null
+            ? observer.stateWithoutLeader()
+            : activeLeader.clusterController().state();
+    Supplier<ClusterStatusData> data = statusData(command, state, activeLeader);
+    queryThread.answer(
+        () -> format(command, data.get(), state).withData(ResponseData.EMPTY), respond);
   }
 
-  private static CommandResponse format(ShowStatus command, ClusterStatusData data) {
+  private static CommandResponse format(
+      ShowStatus command, ClusterStatusData data, ClusterState state) {
+    if (command.isXml()) {
+      String xml = MonitoringStatusXml.of(data, state, ReaderResponseMasking.secrets(state));
+      return xml.length() <= AgentQueryHandler.MAX_LENGTH
+          ? CommandResponse.ok(xml)
+          : CommandResponse.invalid(
+              "the XML has more than %d characters%nhint: use `--output-as=json`"
+                  .formatted(AgentQueryHandler.MAX_LENGTH));
+    }
     if (command.showsOnlyProblems()) {
       return CommandResponse.of(
           data.problems().isEmpty() ? CommandResponse.OK : CommandResponse.REJECTED,
@@ -94,11 +109,7 @@ final class StatusReporter {
    * Returns the status, which any thread may complete: to find the reasons takes another decision.
    */
   private Supplier<ClusterStatusData> statusData(
-      ShowStatus command, @Nullable ActiveLeader activeLeader) {
-    ClusterState state =
-        activeLeader == null
-            ? observer.stateWithoutLeader()
-            : activeLeader.clusterController().state();
+      ShowStatus command, ClusterState state, @Nullable ActiveLeader activeLeader) {
     String leader = activeLeader == null ? null : context.node();
     Decision decision =
         dependencies.rules().planner().plan(state, context.clock().instant()).decision();

@@ -122,13 +122,13 @@ public final class CibEditor {
     if (element.is("op") && !name.equals("interval")) {
       // A cluster file does not tell the attributes of an operation from its meta attributes.
       SettingEditor meta = new SettingEditor(cib, element, "meta_attributes");
-      if (meta.changeIfPresent(name, value) && element.get(name) == null) {
-        return;
-      }
-      if (value != null
-          && element.get(name) == null
-          && !CibSchema.OPERATION_ATTRIBUTES.contains(name)) {
+      boolean isInMeta = meta.changeIfPresent(name, value);
+      boolean needsMeta = value != null && !CibSchema.isKnown("op", name, value);
+      if (value != null && needsMeta && !isInMeta) {
         meta.add(name, value);
+      }
+      if (needsMeta || (isInMeta && element.get(name) == null)) {
+        element.set(name, null);
         return;
       }
     }

@@ -77,7 +77,26 @@ public final class CibReader {
   public static ClusterState readNew(
       InputStream input, String name, Consumer<InputProblem> onWarning)
       throws IOException, InputException {
+    return readNew(parse(input, name, XmlLimits.DEFAULT), onWarning);
+  }
+
+  /**
+   * Reads the configuration of a CIB that no cluster has stored, with its templates.
+   *
+   * @param onOmission receives a line for each part of the CIB that the result lacks
+   * @see #readNew(InputStream, String, Consumer)
+   */
+  public static ConfigurationWithTemplates readForConversion(
+      InputStream input, String name, Consumer<InputProblem> onWarning, Consumer<String> onOmission)
+      throws IOException, InputException {
     CibDocument document = parse(input, name, XmlLimits.DEFAULT);
+    ConfigurationWithTemplates content = withTemplates(readNew(document, onWarning), document);
+    CibOmissions.find(document.root(), content).forEach(onOmission);
+    return content;
+  }
+
+  private static ClusterState readNew(CibDocument document, Consumer<InputProblem> onWarning)
+      throws InputException {
     for (XmlElement element :
         document
             .root()
@@ -111,8 +130,13 @@ public final class CibReader {
             new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
             name,
             XmlLimits.DEFAULT);
+    return withTemplates(read(document, warning -> {}), document);
+  }
+
+  private static ConfigurationWithTemplates withTemplates(
+      ClusterState state, CibDocument document) {
     return new ConfigurationWithTemplates(
-        read(document, warning -> {}).configuration(),
+        state.configuration(),
         ConfigurationReader.readTemplates(document, configurationOf(document.root())));
   }
 

@@ -1,6 +1,9 @@
 package dev.drover.format.cib;
 
 import dev.drover.model.Role;
+import dev.drover.model.config.ConditionExpression.DateTest;
+import dev.drover.model.fact.ValueParser;
+import dev.drover.model.task.Task;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -13,21 +16,6 @@ import org.jspecify.annotations.Nullable;
 record CibSchema(int major, int minor) {
   /** The schema that is assumed if a CIB names none. Pacemaker 2.1.5 and later releases know it. */
   static final CibSchema DEFAULT = new CibSchema(3, 9);
-
-  /** The attributes of an operation. Its other options belong in a set of meta attributes. */
-  static final Set<String> OPERATION_ATTRIBUTES =
-      Set.of(
-          "id",
-          "name",
-          "interval",
-          "description",
-          "start-delay",
-          "interval-origin",
-          "timeout",
-          "enabled",
-          "record-pending",
-          "role",
-          "on-fail");
 
   private static final Pattern NAME = Pattern.compile("pacemaker-(\\d{1,4})\\.(\\d{1,4})");
   private static final CibSchema CURRENT_ROLES = new CibSchema(3, 7);
@@ -53,7 +41,7 @@ record CibSchema(int major, int minor) {
           new Addition("rsc_location", "rsc-pattern", null, new CibSchema(2, 6)),
           new Addition("bundle", "id", null, new CibSchema(2, 8)),
           new Addition("expression", "value-source", null, new CibSchema(2, 9)),
-          new Addition("op", "on-fail", "demote", new CibSchema(3, 4)),
+          new Addition("op", "on-fail", Task.DEMOTE.text(), new CibSchema(3, 4)),
           new Addition("rsc_expression", "id", null, new CibSchema(3, 4)),
           new Addition("op_expression", "id", null, new CibSchema(3, 4)),
           new Addition("expression", "type", "integer", new CibSchema(3, 5)),
@@ -65,6 +53,17 @@ record CibSchema(int major, int minor) {
     return matcher.matches()
         ? new CibSchema(Integer.parseInt(matcher.group(1)), Integer.parseInt(matcher.group(2)))
         : DEFAULT;
+  }
+
+  /** Returns whether any schema allows an attribute. Drover has some words of its own. */
+  static boolean isKnown(String element, String attribute, String value) {
+    return switch (attribute) {
+      case "id" -> element.equals("node") || value.matches("[\\p{L}_][\\p{L}\\p{N}_.-]*");
+      case "on-fail" -> !value.equals("migrate");
+      case "class" -> element.equals("rsc_expression") || !value.equals("compose");
+      case DateTest.ZONE -> false;
+      default -> true;
+    };
   }
 
   /** Returns the later schema that an attribute needs; empty if this one allows it. */
@@ -84,8 +83,11 @@ record CibSchema(int major, int minor) {
         < 0;
   }
 
-  /** Returns the value of an attribute or meta option, with a role as this schema spells it. */
+  /** Returns the value of an attribute or meta option, as this schema spells it. */
   String spell(String name, String value) {
+    if (name.equals("enabled") || name.equals("record-pending")) {
+      return ValueParser.parseBoolean(value).map(String::valueOf).orElse(value);
+    }
     Role role = ROLE_NAMES.contains(name) ? Role.parse(value).orElse(null) : null;
     if (role == null) {
       return value;

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Warns about elements and attributes of a configuration that a CIB cannot have there, so that they
@@ -74,7 +75,15 @@ final class CibVocabulary {
   /** Attributes that every element may have, because people and tools add them. */
   private static final Set<String> REMARKS = Set.of("description", "crm-debug-origin");
 
-  private record ElementWords(List<String> attributes, List<String> children) {}
+  private record ElementWords(List<String> attributes, List<String> children) {
+    boolean hasAttribute(String name) {
+      return attributes.contains("*") || attributes.contains(name) || REMARKS.contains(name);
+    }
+
+    boolean hasChild(XmlElement child) {
+      return children.contains("*") || children.contains(child.name());
+    }
+  }
 
   private static final Map<String, ElementWords> WORDS = parse();
 
@@ -93,6 +102,21 @@ final class CibVocabulary {
     return words.isBlank() ? List.of() : List.of(words.strip().split("\\s+"));
   }
 
+  /** Returns the attributes and children that an element cannot have. */
+  static List<String> findUnknown(XmlElement element) {
+    ElementWords words = WORDS.get(element.name());
+    return words == null
+        ? List.of()
+        : Stream.concat(
+                element.attributes().keySet().stream()
+                    .filter(name -> !words.hasAttribute(name))
+                    .map(name -> "`" + name + "`"),
+                element.children().stream()
+                    .filter(child -> !words.hasChild(child))
+                    .map(XmlElement::toString))
+            .toList();
+  }
+
   /** Checks an element with its descendants, but not below unknown ones. */
   static void check(XmlElement element, CibDocument document) {
     ElementWords words = WORDS.get(element.name());
@@ -100,9 +124,7 @@ final class CibVocabulary {
       return;
     }
     for (String attribute : element.attributes().keySet()) {
-      if (!words.attributes().contains("*")
-          && !words.attributes().contains(attribute)
-          && !REMARKS.contains(attribute)) {
+      if (!words.hasAttribute(attribute)) {
         document.addWarning(
             element,
             attribute,
@@ -112,7 +134,7 @@ final class CibVocabulary {
       }
     }
     for (XmlElement child : element.children()) {
-      if (words.children().contains("*") || words.children().contains(child.name())) {
+      if (words.hasChild(child)) {
         check(child, document);
       } else {
         document.addWarning(

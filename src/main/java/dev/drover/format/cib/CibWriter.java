@@ -16,15 +16,17 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Writes a cluster state as a Cluster Information Base. */
 public final class CibWriter {
 
-  /** The feature set of Pacemaker 2.1.5, the first release with the schema. pcs requires one. */
-  private static final String FEATURE_SET = "3.16.2";
+  /** The feature set of Pacemaker 2.1.5, which rejects later ones. pcs requires one. */
+  private static final String FEATURE_SET = "3.16.1";
 
   private CibWriter() {}
 
@@ -40,17 +42,60 @@ public final class CibWriter {
    * @throws IOException if writing fails
    */
   public static void write(ClusterState state, Writer out) throws IOException {
-    write(state, List.of(), out);
+    write(withUniqueIds(state.configuration()), state, out);
   }
 
-  /** Writes a state whose primitives leave to these templates what they have from them. */
-  public static void write(ClusterState state, List<ResourceConfig> templates, Writer out)
+  /**
+   * Writes a state for Pacemaker's tools: with its templates, and in the words of the schema.
+   *
+   * @param onViolation receives each attribute that the schema does not allow
+   */
+  public static void writeForPacemaker(
+      ClusterState state, List<ResourceConfig> templates, Writer out, Consumer<String> onViolation)
+      throws IOException {
+    XmlElement configuration =
+        configurationElement(new ConfigurationWithTemplates(state.configuration(), templates));
+    configuration
+        .selfAndDescendants()
+        .filter(element -> element.is("op"))
+        .toList()
+        .forEach(CibWriter::adaptOperation);
+    DuplicateIdRenamer.assign(configuration);
+    for (XmlElement element : configuration.selfAndDescendants().toList()) {
+      element
+          .attributes()
+          .forEach(
+              (name, value) -> {
+                if (!CibSchema.isKnown(element.name(), name, value)) {
+                  onViolation.accept("`%s=%s` in %s".formatted(name, value, element));
+                }
+              });
+    }
+    write(configuration, state, out);
+  }
+
+  /** Turns the options that the schema does not allow as attributes into meta attributes. */
+  private static void adaptOperation(XmlElement operation) {
+    operation.attributes().put("id", SettingWriter.validId(operation.id()));
+    operation.attributes().replaceAll(CibSchema.DEFAULT::spell);
+    Map<String, String> options = new LinkedHashMap<>(operation.attributes());
+    options.entrySet().removeIf(each -> CibSchema.isKnown("op", each.getKey(), each.getValue()));
+    if (!options.isEmpty()) {
+      operation.attributes().keySet().removeAll(options.keySet());
+      SettingWriter.addSets(
+          operation,
+          "meta_attributes",
+          List.of(SettingSet.unconditional(operation.id() + "-meta_attributes", options)));
+    }
+  }
+
+  private static void write(XmlElement configuration, ClusterState state, Writer out)
       throws IOException {
     try {
       XmlWriter xml = new XmlWriter(out);
       xml.writeDeclaration();
       xml.startElement("cib", rootElement(state.status()).attributes());
-      xml.writeTree(withUniqueIds(state.configuration(), templates));
+      xml.writeTree(configuration);
       xml.startElement("status", Map.of());
       StatusWriter.writeParts(state.status(), xml::writeTree);
       xml.endElement();
@@ -64,7 +109,7 @@ public final class CibWriter {
   /** Returns the whole state as one tree, which may need much more memory than the state. */
   static XmlElement toTree(ClusterState state) {
     XmlElement cib = rootElement(state.status());
-    cib.add(withUniqueIds(state.configuration(), List.of()));
+    cib.add(withUniqueIds(state.configuration()));
     XmlElement status = cib.add("status");
     StatusWriter.writeParts(state.status(), part -> status.add(part));
     return cib;
@@ -93,10 +138,9 @@ public final class CibWriter {
         status.executionDate());
   }
 
-  private static XmlElement withUniqueIds(
-      Configuration configuration, List<ResourceConfig> templates) {
+  private static XmlElement withUniqueIds(Configuration configuration) {
     XmlElement element =
-        configurationElement(new ConfigurationWithTemplates(configuration, templates));
+        configurationElement(new ConfigurationWithTemplates(configuration, List.of()));
     DuplicateIdRenamer.assign(element);
     return element;
   }

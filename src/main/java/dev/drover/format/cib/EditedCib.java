@@ -113,6 +113,14 @@ final class EditedCib {
   /** Sets an attribute in the words of the schema, or removes it if the value is null. */
   void set(EditableElement element, String attribute, @Nullable String value)
       throws InputException {
+    if (value != null && !CibSchema.isKnown(element.name(), attribute, value)) {
+      throw problem(
+          attribute + "=" + value,
+          "what Pacemaker's schema allows in <%s>".formatted(element.name()),
+          attribute.equals("id")
+              ? "begin with a letter, and use only letters, digits, `_`, `.` and `-`"
+              : "convert the CIB to a cluster file with `drover config convert`");
+    }
     CibSchema needed =
         value == null ? null : schema.findUpgradeFor(element.name(), attribute, value).orElse(null);
     if (needed != null) {
@@ -152,7 +160,7 @@ final class EditedCib {
       set(element, "id", unusedId(proposal));
     } else if (model.get("id") != null && !model.is("operations")) {
       if (!element.is(WITHOUT_OWN_ID)) {
-        requireUsableId(model.id());
+        requireUnusedId(model.id());
       }
       set(element, "id", model.id());
     }
@@ -181,16 +189,10 @@ final class EditedCib {
     return id;
   }
 
-  private void requireUsableId(String id) throws InputException {
+  private void requireUnusedId(String id) throws InputException {
     EditableElement other = findPresent(id);
     if (other != null) {
       throw problem(id, "an id that no <%s> has yet".formatted(other.name()), null);
-    }
-    if (!id.matches("[\\p{L}_][\\p{L}\\p{N}_.-]*")) {
-      throw problem(
-          id,
-          "an id for a CIB: a letter or `_`, followed by letters, digits, `_`, `.` or `-`",
-          null);
     }
   }
 

@@ -53,9 +53,17 @@ final class ResourceWriter {
 
   private XmlElement writeResource(ResourceConfig merged) {
     ResourceConfig template = knownTemplates.get(merged.template());
+    AgentId agent = merged.agent();
+    // In a CIB, a primitive has either a template or an agent.
+    boolean hasOwnAgent = template != null && agent != null && !agent.equals(template.agent());
     ResourceConfig resource =
-        template == null ? merged : ResourceTemplates.withoutInherited(merged, template);
-    XmlElement element = resourceElement(resource);
+        template == null || hasOwnAgent
+            ? merged
+            : ResourceTemplates.withoutInherited(merged, template);
+    XmlElement element =
+        hasOwnAgent && agent != null
+            ? elementWithAgent("primitive", merged.id(), agent)
+            : resourceElement(resource);
     if (resource.container() != null) {
       addContainer(element, resource.id(), resource.container());
     }

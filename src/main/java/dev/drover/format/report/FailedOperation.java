@@ -35,14 +35,18 @@ public record FailedOperation(
     for (NodeState node : status.nodes()) {
       for (ResourceHistory history : node.history()) {
         history.operations().stream()
-            .filter(
-                operation -> operation.recordsLastFailure() || operation.recordsFailedMigration())
-            .filter(operation -> !hasFoundRunning(operation))
+            .filter(FailedOperation::isFailure)
             .map(operation -> of(node.name(), history.resource(), operation))
             .forEach(failed::add);
       }
     }
     return failed;
+  }
+
+  /** Returns whether a record is that of a failure that was not cleaned up. */
+  static boolean isFailure(OperationRecord operation) {
+    return (operation.recordsLastFailure() || operation.recordsFailedMigration())
+        && !hasFoundRunning(operation);
   }
 
   /**
@@ -98,7 +102,7 @@ public record FailedOperation(
    * Describes a status of {@link OperationRecord#status()} that means that the agent returned no
    * result.
    */
-  private static String statusText(int status) {
+  static String statusText(int status) {
     return switch (status) {
       case OperationResult.PENDING -> "Pending";
       case OperationResult.CANCELLED -> "Cancelled";

@@ -73,21 +73,25 @@ public final class OperationReader {
                         readOperation(field.value(), name, resource), field.keyPosition()));
               });
     }
-    if (node != null) {
-      checkRepeatedIntervals(operations, node);
-    }
-    return operations;
+    return node == null ? operations : withoutRepetitions(operations, node);
   }
 
-  private void checkRepeatedIntervals(List<OperationConfig> operations, YamlNode node) {
-    Set<String> distinct = new HashSet<>();
+  /**
+   * Reports repeated intervals. Operations for different roles stay, because a CIB may have them.
+   */
+  private List<OperationConfig> withoutRepetitions(
+      List<OperationConfig> operations, YamlNode node) {
+    Set<String> keys = new HashSet<>();
+    Map<String, OperationConfig> distinct = new LinkedHashMap<>();
     for (OperationConfig operation : operations) {
       String key = operation.name() + " with interval " + operation.interval();
-      if (!distinct.add(key)) {
+      distinct.putIfAbsent(key + " " + operation.attributes().get("role"), operation);
+      if (!keys.add(key)) {
         problems.add(
             node.position(), key + " twice", "each operation once with the same interval", null);
       }
     }
+    return List.copyOf(distinct.values());
   }
 
   private void checkName(String name, TextPosition position) {

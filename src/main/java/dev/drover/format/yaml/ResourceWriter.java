@@ -62,10 +62,17 @@ final class ResourceWriter {
   }
 
   /** Returns a template without the sets that each primitive must keep because of their scores. */
-  private static ResourceConfig inheritedPart(
-      ResourceConfig template, List<ResourceConfig> primitives) {
+  private ResourceConfig inheritedPart(ResourceConfig template, List<ResourceConfig> primitives) {
     Function<Function<ResourceConfig, List<SettingSet>>, List<SettingSet>> inherited =
-        sets -> hasOneScore(primitives, sets) ? sets.apply(template) : List.of();
+        sets -> {
+          if (sets.apply(template).isEmpty() || hasOneScore(primitives, sets)) {
+            return sets.apply(template);
+          }
+          omissions.add(
+              "settings of the template %s: its resources have copies, because scores differ"
+                  .formatted(template.id()));
+          return List.of();
+        };
     return new ResourceConfig(
         template.id(),
         template.kind(),

@@ -32,6 +32,11 @@ public record FailCount(Score count, @Nullable Long lastFailure) {
         && ResourceHistory.withoutInstanceNumber(matcher.group(2)).equals(resource);
   }
 
+  /** Returns whether a node attribute contains failures of any resource. */
+  public static boolean isAttribute(String attribute) {
+    return ATTRIBUTE.matcher(attribute).matches();
+  }
+
   /**
    * Reads the fail counts in node attributes such as {@code fail-count-web#monitor_10000}.
    *

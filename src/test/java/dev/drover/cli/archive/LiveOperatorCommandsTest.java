@@ -139,10 +139,13 @@ class LiveOperatorCommandsTest {
     cluster.waitUntil(
         "the start has failed",
         () -> run("rita", "status").contains("no access to postgres://u:***@db/shop with ***"));
+    assertRun(0, "<failure op_key=\"db_start_0\"", "rita", "status xml");
+    assertRun(64, "`--check` with XML", "rita", "status xml --check");
     for (String command :
         List.of(
             "status --full",
             "status --output-as json",
+            "status --output-as=xml",
             "events",
             "attribute show a",
             "why db",

@@ -206,4 +206,13 @@ class CibEditTest extends FileCommandTestBase {
         .contains("\r\n      <meta_attributes id=\"rsc_defaults-meta_attributes\">\r\n")
         .doesNotContainPattern("[^\r]\n");
   }
+
+  @Test
+  void wordsOfDroverStayWithinTheSchema() throws IOException {
+    assertRejected("resource create shop compose:shop --force", "class=compose");
+    assertThat(run("resource update db op start on-fail=migrate")).as("%s", out).isZero();
+    assertThat(Files.readString(file))
+        .contains("name=\"on-fail\" value=\"migrate\"")
+        .doesNotContain("on-fail=");
+  }
 }

@@ -57,4 +57,11 @@ class ReaderResponseMaskingTest {
         {"nodes":[{"api_token":"***","votes":1}],"reason":"password=\\"***\\" is wrong"}""",
         shown.replaceAll("\\n *| (?=:)|(?<=[\\[:]) |(?<=\\{) | (?=[}\\]])", ""));
   }
+
+  @Test
+  void xmlIsNotMaskedTwice() {
+    String xml =
+        "<pacemaker-result api-version=\"2.25\"><failure op_key=\"db_start_0\"/></pacemaker-result>";
+    assertEquals(xml, shown(OperatorRole.READ, "status", xml));
+  }
 }

@@ -1,5 +1,6 @@
 package dev.drover.daemon.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Map;
@@ -64,6 +65,22 @@ class LeaderlessClusterTest {
       assertEquals("", cluster.succeed("fence-confirm", Map.of("node", "n1")));
 
       cluster.awaitRunning("web", "n2");
+    }
+  }
+
+  @Test
+  void statusAsXmlShowsWhetherThereIsALeader() {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(3, 0))) {
+      cluster.boot("n1", "n2");
+      awaitProblem(cluster, "n3 has not answered", "ssh n3 systemctl start drover");
+      assertThat(cluster.send("status", Map.of("as", "xml")).text())
+          .contains("<current_dc present=\"false\"/>");
+
+      cluster.boot("n3");
+      cluster.awaitLeader();
+
+      assertThat(cluster.send("status", Map.of("as", "xml")).text())
+          .contains("<current_dc present=\"true\"", "with_quorum=\"true\"");
     }
   }
 }

@@ -27,6 +27,7 @@ class PacemakerStatusXmlTest {
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
   private static ClusterAssessment assessment;
+  private static ClusterState state;
 
   @BeforeAll
   static void assess() throws Exception {
@@ -49,7 +50,8 @@ class PacemakerStatusXmlTest {
     record(draft.node("n1"), "start");
     record(draft.node("n1"), "promote");
     record(draft.node("n2"), "start");
-    assessment = SchedulerLoader.create(Path.of("rules")).decide(draft.toState(), NOW).assessment();
+    state = draft.toState();
+    assessment = SchedulerLoader.create(Path.of("rules")).decide(state, NOW).assessment();
   }
 
   private static void record(NodeDraft node, String task) {
@@ -66,7 +68,7 @@ class PacemakerStatusXmlTest {
 
   @Test
   void agentsFindNodesAndPromotedInstances() {
-    String xml = PacemakerStatusXml.of(assessment, "n2");
+    String xml = PacemakerStatusXml.of(assessment, state.status(), "n2");
     // The agent pgsql.
     assertTrue(matches("<resource id=\"db\" .* role=\"(Promoted|Master)\"", xml), xml);
     assertTrue(matches("<node name=\"n1\" .* online=\"true\"", xml), xml);

@@ -14,6 +14,7 @@ import dev.drover.controller.protocol.ResponseData.ConfigurationState;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.format.report.ClusterStatusReport.Part;
+import dev.drover.format.report.MonitoringStatusXml;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,6 +152,10 @@ public final class LegacyResponseAdapter {
       return CommandResponse.unavailable(
           "the leader runs an older release, which does not know `--check`%nhint: upgrade it first, or omit `--check`"
               .formatted());
+    }
+    if (request.isXml() && !MonitoringStatusXml.isFormatOf(text)) {
+      return CommandResponse.unavailable(
+          "the leader runs an older release, which cannot write the status as XML\nhint: upgrade it first, or use `--output-as=json`");
     }
     Part part = request.part();
     if (part == null) {

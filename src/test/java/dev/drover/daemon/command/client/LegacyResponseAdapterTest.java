@@ -105,4 +105,11 @@ class LegacyResponseAdapterTest {
             .result()
             .isUnknownCommand());
   }
+
+  @Test
+  void textInPlaceOfXmlIsNoSuccess() throws IOException {
+    assertEquals(
+        CommandResponse.UNAVAILABLE, adapt(ShowStatus.XML, "Cluster name: ring\n").exitCode());
+    assertTrue(adapt(ShowStatus.XML, "<pacemaker-result api-version=\"2.25\"/>").succeeded());
+  }
 }

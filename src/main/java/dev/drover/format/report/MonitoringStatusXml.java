@@ -1,0 +1,291 @@
+package dev.drover.format.report;
+
+import dev.drover.format.OptionCatalogue;
+import dev.drover.format.OptionDefinition.OptionScope;
+import dev.drover.format.report.AssessmentReport.ResourceInstanceTotals;
+import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
+import dev.drover.format.xml.XmlElement;
+import dev.drover.model.DurationParser;
+import dev.drover.model.Role;
+import dev.drover.model.Score;
+import dev.drover.model.config.LocationConstraint;
+import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.Secrets;
+import dev.drover.model.config.SettingSet;
+import dev.drover.model.fact.ValueParser;
+import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.plan.ClusterAssessment.ManagementMode;
+import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.FailCount;
+import dev.drover.model.status.ReportedClusterStatus.TicketState;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Writes the complete status like {@code crm_mon --output-as=xml --inactive}, for monitoring that
+ * was written for Pacemaker. Secrets are masked.
+ */
+public final class MonitoringStatusXml {
+  /** The format of {@code ctime}, which exporters parse. */
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss uuuu", Locale.US).withZone(ZoneOffset.UTC);
+
+  /** The status of {@code crm_mon} if it cannot reach the cluster. */
+  private static final int NOT_CONNECTED = 102;
+
+  private static final String REQUEST = "drover status --output-as=xml";
+
+  /** Attributes that other parts of the status show. */
+  private static final Set<String> HIDDEN_ATTRIBUTES = Set.of("shutdown", "terminate", "standby");
+
+  private final ClusterStatusData data;
+  private final ClusterAssessment assessment;
+  private final ClusterState state;
+  private final Secrets secrets;
+
+  private MonitoringStatusXml(ClusterStatusData data, ClusterState state, Secrets secrets) {
+    this.data = data;
+    this.assessment = data.assessment();
+    this.state = state;
+    this.secrets = secrets;
+  }
+
+  /**
+   * Writes a status.
+   *
+   * @param state the state that the data describe
+   */
+  public static String of(ClusterStatusData data, ClusterState state, Secrets secrets) {
+    return new MonitoringStatusXml(data, state, secrets).write();
+  }
+
+  /** Writes that there is no status, and why. */
+  public static String ofError(String cause) {
+    return PacemakerStatusXml.writeError(REQUEST, NOT_CONNECTED, "Not connected", cause);
+  }
+
+  /** Returns whether a status has this format. Leaders of older releases send text instead. */
+  public static boolean isFormatOf(String status) {
+    return status.startsWith("<" + PacemakerStatusXml.ROOT + " ");
+  }
+
+  static String time(Instant time) {
+    return TIME.format(time);
+  }
+
+  private String write() {
+    PacemakerStatusXml basics = new PacemakerStatusXml(assessment, state.status(), data.leader());
+    OperationHistoryXml history = new OperationHistoryXml(state, assessment, secrets);
+    Stream<XmlElement> sectionsUnlessEmpty =
+        Stream.of(
+                nodeAttributes(),
+                history.nodeHistory(),
+                history.failures(),
+                fencingHistory(),
+                tickets(),
+                bans())
+            .filter(section -> !section.children().isEmpty());
+    return PacemakerStatusXml.write(
+        REQUEST,
+        Stream.concat(
+                Stream.of(summary(basics), basics.nodes(), basics.resources()), sectionsUnlessEmpty)
+            .toList());
+  }
+
+  private XmlElement summary(PacemakerStatusXml basics) {
+    XmlElement summary = XmlElement.of("summary");
+    summary.add("stack", "type", "drover");
+    summary.add(basics.leader());
+    summary.add("last_update", "time", time(data.updated()));
+    summary.add(
+        "last_change",
+        "time",
+        time(Objects.requireNonNullElse(data.changed(), Instant.EPOCH)),
+        "user",
+        Objects.requireNonNullElse(data.changedBy(), ""),
+        "client",
+        "drover",
+        "origin",
+        "");
+    summary.add("nodes_configured", "number", assessment.nodes().size());
+    ResourceInstanceTotals totals = ResourceInstanceTotals.of(assessment);
+    summary.add(
+        "resources_configured",
+        "number",
+        totals.all(),
+        "disabled",
+        totals.disabled(),
+        "blocked",
+        totals.blocked());
+    summary.add(
+        "cluster_options",
+        "stonith-enabled",
+        ValueParser.isTrue(option("fencing-enabled")),
+        "symmetric-cluster",
+        ValueParser.isTrue(option("symmetric-cluster")),
+        "no-quorum-policy",
+        option("no-quorum-policy").replace("fence", "suicide"),
+        "maintenance-mode",
+        assessment.management() == ManagementMode.MAINTENANCE,
+        "stop-all-resources",
+        ValueParser.isTrue(option("stop-all-resources")),
+        "stonith-timeout-ms",
+        DurationParser.parseMillisOrZero(option("fencing-timeout")),
+        "priority-fencing-delay-ms",
+        DurationParser.parseMillisOrZero(option("priority-fencing-delay")));
+    return summary;
+  }
+
+  private String option(String name) {
+    String value = unconditionalValues(state.configuration().options()).get(name);
+    return value != null
+        ? value
+        : OptionCatalogue.load()
+            .find(name, OptionScope.CLUSTER)
+            .map(option -> option.defaultValue())
+            .orElse("");
+  }
+
+  /** Returns the values that always apply. */
+  static Map<String, String> unconditionalValues(List<SettingSet> sets) {
+    return SettingSet.combine(sets.stream().filter(set -> set.condition() == null).toList());
+  }
+
+  private XmlElement nodeAttributes() {
+    Map<String, Map<String, String>> byNode = new TreeMap<>();
+    for (NodeConfig node : state.configuration().nodes()) {
+      byNode.put(node.name(), new TreeMap<>(unconditionalValues(node.attributes())));
+    }
+    state
+        .status()
+        .nodes()
+        .forEach(
+            node ->
+                byNode
+                    .computeIfAbsent(node.name(), name -> new TreeMap<>())
+                    .putAll(node.attributes()));
+    XmlElement list = XmlElement.of("node_attributes");
+    for (NodeAssessment node : assessment.nodes()) {
+      XmlElement element = XmlElement.of("node", "name", node.name());
+      byNode
+          .getOrDefault(node.name(), Map.of())
+          .forEach(
+              (name, value) -> {
+                if (isShown(name)) {
+                  String masked = secrets.maskText(Secrets.maskValue(name, value));
+                  element.add("attribute", "name", name, "value", masked);
+                }
+              });
+      if (node.online() && !element.children().isEmpty()) {
+        list.add(element);
+      }
+    }
+    return list;
+  }
+
+  private static boolean isShown(String attribute) {
+    return !attribute.startsWith("#")
+        && !HIDDEN_ATTRIBUTES.contains(attribute)
+        && !FailCount.isAttribute(attribute);
+  }
+
+  private XmlElement fencingHistory() {
+    XmlElement list = XmlElement.of("fence_history");
+    for (FencingReportEntry entry : data.fencingHistory()) {
+      boolean isPending = entry.state() == FencingReportEntry.State.PENDING;
+      String status =
+          switch (entry.state()) {
+            case PENDING -> "pending";
+            case SUCCESSFUL -> "success";
+            case FAILED -> "failed";
+          };
+      // The latest comes first.
+      list.children()
+          .add(
+              0,
+              XmlElement.of(
+                  "fence_event",
+                  "action",
+                  entry.action(),
+                  "target",
+                  entry.target(),
+                  "client",
+                  "drover",
+                  "origin",
+                  entry.requestedBy(),
+                  "status",
+                  status,
+                  "exit-reason",
+                  entry.detail().isEmpty() ? null : secrets.maskText(entry.detail()),
+                  "completed",
+                  isPending ? null : AssessmentReport.date(entry.at())));
+    }
+    return list;
+  }
+
+  private XmlElement tickets() {
+    Map<String, TicketState> tickets = new TreeMap<>();
+    state
+        .configuration()
+        .tickets()
+        .forEach(
+            need ->
+                tickets.put(
+                    need.ticket(), new TicketState(need.ticket(), false, false, -1, Map.of())));
+    state.status().tickets().forEach(ticket -> tickets.put(ticket.id(), ticket));
+    XmlElement list = XmlElement.of("tickets");
+    for (TicketState ticket : tickets.values()) {
+      list.add(
+          "ticket",
+          "id",
+          ticket.id(),
+          "status",
+          ticket.granted() ? "granted" : "revoked",
+          "standby",
+          ticket.standby(),
+          "last-granted",
+          ticket.lastGranted() < 0 ? null : time(Instant.ofEpochSecond(ticket.lastGranted())));
+    }
+    return list;
+  }
+
+  /** Lists the locations with a negative score that name one resource and one node. */
+  private XmlElement bans() {
+    XmlElement list = XmlElement.of("bans");
+    for (LocationConstraint location : state.configuration().locations()) {
+      Score score = location.score();
+      String node = location.node();
+      if (location.resource() != null
+          && node != null
+          && assessment.findNode(node).isPresent()
+          && score != null
+          && score.compareTo(Score.ZERO) < 0) {
+        boolean isForPromoted = location.role() == Role.PROMOTED;
+        list.add(
+            "ban",
+            "id",
+            location.id(),
+            "resource",
+            location.resource(),
+            "node",
+            node,
+            "weight",
+            score.value(),
+            "promoted-only",
+            isForPromoted,
+            "master_only",
+            isForPromoted);
+      }
+    }
+    return list;
+  }
+}
