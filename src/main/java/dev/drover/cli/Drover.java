@@ -138,6 +138,17 @@ public final class Drover implements Runnable {
                 named != null || (showsHelp && args.length == 1)
                     ? outline(named)
                     : new CommandLine(new Drover()));
+    return execute(command, out, err, args, runsAlone ? 1 : 0);
+  }
+
+  /**
+   * Runs a command with normalized arguments, and returns its exit code.
+   *
+   * @param skipped how many arguments have selected the command
+   */
+  static int execute(
+      CommandLine command, PrintWriter out, PrintWriter err, String[] args, int skipped) {
+    boolean isSimulation = args.length > 0 && args[0].equals("simulate");
     command
         .setOut(out)
         .setErr(err)
@@ -151,7 +162,7 @@ public final class Drover implements Runnable {
             !isSimulation && PacemakerArguments.containNegativeScore(args))
         .setUsageHelpAutoWidth(System.console() != null);
     try {
-      return command.execute(runsAlone ? Arrays.copyOfRange(args, 1, args.length) : args);
+      return command.execute(Arrays.copyOfRange(args, skipped, args.length));
     } catch (Error error) {
       return ErrorReporter.report(error, command.getErr());
     } finally {

@@ -4,7 +4,7 @@ import static dev.drover.format.SpellingSuggestion.hintLine;
 
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.configuration.PacemakerArguments;
+import dev.drover.cli.configuration.PcsAlternatives;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -49,7 +49,7 @@ final class ErrorReporter implements IExecutionExceptionHandler {
     CommandSpec command = error.getCommandLine().getCommandSpec();
     Diagnostics.error(
         error.getCommandLine().getErr(),
-        PacemakerArguments.explain(args)
+        PcsAlternatives.explain(args)
             .orElse(
                 describe(error, command) + "\nhint: see `" + command.qualifiedName() + " --help`"));
     return ExitCode.USAGE.number();

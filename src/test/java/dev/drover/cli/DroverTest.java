@@ -86,7 +86,7 @@ class DroverTest {
         "status --ful=1 | unknown option `--ful` | did you mean `--full`? | drover status",
         "help now | unknown subcommand 'now'. | | drover",
         "status now | unexpected argument `now` | | drover status",
-        "node standby | missing required parameter: 'NODE' | | drover node standby",
+        "attribute show | missing required parameter: 'NODE' | | drover attribute show",
         "status --watch=x | invalid value for option '--watch': 'x' is not an int | | drover status",
       })
   void usageErrorsHaveTheCommonForm(String words, String cause, String hint, String command) {

@@ -18,6 +18,8 @@ final class ExpectedOutputs {
       attribute show: rack=r1
       attribute unset: done
       cluster backup: Saved
+      cluster cib:
+      cluster cib-push: nothing to change
       cluster init: Created the files
       cluster operator add: Created
       cluster operator remove: done
@@ -30,16 +32,18 @@ final class ExpectedOutputs {
       config checkpoint: -
       config convert: cluster: examples
       config diff: difference
-      config restore: applied
+      config restore: nothing to change
       config show: cluster: examples
       constraint list: web prefers node1
+      constraint ref: web prefers node1
       events: web on node1
       explore: No violation
       fence confirm: done
       group list: site
       node maintenance: done
       node standby: done
-      node unstandby: done
+      node unmaintenance: nothing to change
+      node unstandby: nothing to change
       policy apply: all members use these rules
       policy export: Saved
       policy init: drover test --rules
@@ -50,11 +54,13 @@ final class ExpectedOutputs {
       resource agents: ocf:heartbeat:IPaddr2
       resource ban: done
       resource cleanup: clean
-      resource clear: done
+      resource clear: nothing to change
+      resource config: ip: 192.0.2.1
       resource describe: ip
       resource failcount reset: cleaned up web on node1
       resource failcount show: No failcounts
       resource list: site
+      resource manage: nothing to change
       resource move: done
       resource providers: heartbeat
       resource refresh: cleaned up
@@ -70,6 +76,7 @@ final class ExpectedOutputs {
       status: Cluster Summary
       stonith config: fence-node1
       stonith describe: pcmk_host_list
+      stonith enable: nothing to change
       stonith history: No node has been fenced.
       stonith level config: fence-node1
       stonith level verify: All nodes and devices
@@ -110,10 +117,9 @@ final class ExpectedOutputs {
   static String findProblem(CommandLine command, boolean isInCluster, String result) {
     boolean isChange = CommandExamples.changesConfiguration(command);
     String name = CommandExamples.name(command);
+    String listed = BY_COMMAND.getOrDefault(name, isChange ? "applied" : null);
     String expected =
-        isChange && !isInCluster
-            ? (name.equals("resource clear") ? "nothing to change" : "changed ")
-            : BY_COMMAND.getOrDefault(name, isChange ? "applied" : null);
+        isChange && !isInCluster && !"nothing to change".equals(listed) ? "changed " : listed;
     if (expected == null) {
       return "add to ExpectedOutputs what the examples of `" + name + "` print, such as\n" + result;
     }

@@ -47,7 +47,7 @@ class CompletionIT {
   @Test
   void completesCommandsWithoutTheCluster() throws Exception {
     assertEquals("standby", complete("node", "st"));
-    assertEquals("--site", complete("node", "standby", "--s"));
+    assertEquals("--site", complete("node", "standby", "--sit"));
     assertEquals(false, Files.exists(folder.resolve("calls")));
   }
 

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -29,7 +30,7 @@ import java.util.concurrent.CompletableFuture;
  * @param ocfRoot the directory that contains {@code resource.d}
  * @param fenceAgentFolders the directories of fence agents
  */
-public record LocalAgents(Path ocfRoot, List<Path> fenceAgentFolders) {
+public record LocalAgents(Path ocfRoot, List<Path> fenceAgentFolders) implements AgentCatalogue {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** Returns the agents in the usual directories. */
@@ -51,7 +52,18 @@ public record LocalAgents(Path ocfRoot, List<Path> fenceAgentFolders) {
         ComposeAgent.DEFAULT_FOLDERS);
   }
 
+  @Override
+  public Set<String> findAll() {
+    return installed().findAll();
+  }
+
+  @Override
+  public boolean isInstalled(AgentId agent) {
+    return installed().isInstalled(agent);
+  }
+
   /** Runs an agent for its metadata, and reads them. */
+  @Override
   public AgentMetadata readMetadata(AgentId agent) throws InvalidMetadataException {
     return AgentMetadataReader.read(agent.toString(), printMetadata(agent));
   }

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  *
  * @param index the index of the last change, by a file or a command; 0 if unknown
  * @param text the text of the file, without the comments that {@code config show} adds
- * @param overrides the settings that commands have overridden, without their values
+ * @param overrides the settings that commands have overridden, without values that may be secret
  */
 public record ShownConfiguration(long index, String text, List<ConfigurationOverride> overrides) {
 

@@ -1,17 +1,61 @@
 package dev.drover.cli.configuration;
 
-import dev.drover.cli.common.LocalAgents;
+import dev.drover.cli.common.AgentCatalogue;
 import dev.drover.cli.configuration.edit.AgentAdvice;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest.ListAgents;
 import dev.drover.controller.protocol.OperatorRequest.ShowAgentMetadata;
 import dev.drover.format.InputException;
+import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.xml.AgentMetadataReader;
 import dev.drover.format.xml.InvalidMetadataException;
 import dev.drover.model.AgentId;
 import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
 
 /** Asks an agent for its advice: on the nodes of a cluster, or for a file on this machine. */
-record AgentAdviceReader(SourceOptions source) {
+record AgentAdviceReader(SourceOptions source, AgentCatalogue agents) {
+  /**
+   * Returns the full name of a resource agent.
+   *
+   * @param name the full name, or the type of exactly one installed agent in any case
+   */
+  String findFullName(String name) throws IOException, InputException {
+    if (name.contains(":")) {
+      return name;
+    }
+    List<AgentId> installed =
+        findAll().stream().map(AgentId::parse).filter(agent -> !agent.isFenceDevice()).toList();
+    List<String> matches =
+        installed.stream()
+            .filter(agent -> agent.type().equalsIgnoreCase(name))
+            .map(AgentId::toString)
+            .sorted()
+            .toList();
+    if (matches.size() == 1) {
+      return matches.get(0);
+    }
+    String place = source.file() == null ? "the cluster" : "this machine";
+    throw matches.isEmpty()
+        ? new InputException(
+            place,
+            name,
+            "an installed agent, or a full name such as `ocf:PROVIDER:TYPE`",
+            SpellingSuggestion.hint(name, installed.stream().map(AgentId::type).toList()))
+        : new InputException(
+            place, name, "the name of only one agent", "use one of " + String.join(", ", matches));
+  }
+
+  private Collection<String> findAll() throws IOException, InputException {
+    if (source.file() != null) {
+      return agents.findAll();
+    }
+    try (ClusterStore store = source.openCluster(false)) {
+      return store.send(new ListAgents()).lines().map(line -> line.split(" ", 2)[0]).toList();
+    }
+  }
+
   /** Returns the advice; {@link AgentAdvice#NONE} if the agent's metadata are unavailable. */
   AgentAdvice read(AgentId agent) throws IOException, InputException {
     if (!AgentAdvice.hasMetadata(agent)) {
@@ -21,8 +65,7 @@ record AgentAdviceReader(SourceOptions source) {
       if (source.file() == null) {
         return askCluster(agent);
       }
-      LocalAgents agents = LocalAgents.inUsualFolders();
-      return agents.installed().isInstalled(agent)
+      return agents.isInstalled(agent)
           ? AgentAdvice.read(agent, agents.readMetadata(agent))
           : AgentAdvice.NONE;
     } catch (InvalidMetadataException invalid) {

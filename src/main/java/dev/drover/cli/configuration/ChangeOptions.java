@@ -1,16 +1,15 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.cli.common.AgentCatalogue;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.LocalAgents;
 import dev.drover.cli.configuration.ConfigurationChange.Mode;
 import dev.drover.cli.configuration.ConfigurationChange.Result;
-import dev.drover.cli.configuration.edit.AgentAdvice;
 import dev.drover.cli.configuration.edit.ConfigurationEdit;
 import dev.drover.cli.configuration.edit.InvalidWordsException;
 import dev.drover.controller.protocol.LocationRequest;
 import dev.drover.controller.protocol.OperatorRequest.SetTicket;
 import dev.drover.format.InputException;
-import dev.drover.model.AgentId;
 import dev.drover.model.Role;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,11 +39,29 @@ public final class ChangeOptions {
 
   @Option(
       names = "--force",
-      description = "Accept agents that are not installed, and unknown parameters.")
+      description =
+          "Accept agents that are not installed, unknown parameters and options, and duplicate constraints.")
   private boolean isForced;
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
+
+  private final AgentCatalogue agents;
+
+  public ChangeOptions() {
+    this(LocalAgents.inUsualFolders());
+  }
+
+  /** Creates options that check changes of files with the given agents. */
+  public ChangeOptions(AgentCatalogue agents) {
+    this.agents = agents;
+  }
+
+  /** Carries out a change in a store. */
+  @FunctionalInterface
+  interface Action {
+    Result run(ConfigurationChange change) throws IOException, InputException;
+  }
 
   /**
    * Applies an edit to the selected file or cluster, and prints the result.
@@ -52,6 +69,21 @@ public final class ChangeOptions {
    * @return the exit code
    */
   int apply(ConfigurationEdit edit) throws IOException, InputException {
+    return run(
+        change ->
+            change.run(
+                document -> {
+                  document.setForced(isForced);
+                  edit.apply(document);
+                }));
+  }
+
+  /**
+   * Changes the selected file or cluster, and prints the result.
+   *
+   * @return the exit code
+   */
+  int run(Action action) throws IOException, InputException {
     Duration timeout = wait.timeout(spec);
     Path file = source.file();
     try {
@@ -59,19 +91,52 @@ public final class ChangeOptions {
         if (timeout != null) {
           throw usageError("`--wait` needs a running cluster, and cannot be used with `--file`");
         }
-        FileStore store =
-            new FileStore(
-                file, isForced ? null : new LocalParameterCheck(LocalAgents.inUsualFolders()));
-        return printer().print(new ConfigurationChange(store, mode(false)).run(edit));
+        FileStore store = new FileStore(file, isForced ? null : new LocalParameterCheck(agents));
+        return printer().print(action.run(new ConfigurationChange(store, mode(false))));
       }
       try (ClusterStore store = source.openCluster(isForced)) {
-        Result result = new ConfigurationChange(store, mode(true)).run(edit);
+        Result result = action.run(new ConfigurationChange(store, mode(true)));
         return result.exitCode() != 0 || isSimulation || timeout == null
             ? printer().print(result)
             : printer().waitAndPrint(new ClusterWait(store), result, timeout);
       }
     } catch (InvalidWordsException invalid) {
       throw usageError(String.valueOf(invalid.getMessage()));
+    } catch (InputException invalid) {
+      printer().printRejection(String.valueOf(invalid.getMessage()));
+      throw invalid;
+    }
+  }
+
+  /**
+   * Turns a mode of nodes on or off in the selected file or cluster.
+   *
+   * @param nodes empty for all nodes, or else for this machine
+   * @return the exit code
+   */
+  int setMode(NodeMode nodeMode, boolean isOn, List<String> nodes, boolean isForAll)
+      throws IOException, InputException {
+    if (isForAll && !nodes.isEmpty()) {
+      throw usageError("`--all` cannot be used with node names");
+    }
+    List<String> selected = nodes;
+    if (nodes.isEmpty() && !isForAll) {
+      String own = source.ownNode();
+      if (own == null) {
+        throw usageError("expected the names of nodes, or `--all`");
+      }
+      selected = List.of(own);
+    }
+    NodeModeChange change = new NodeModeChange(nodeMode, isOn, selected);
+    if (!isForCluster()) {
+      return apply(change);
+    }
+    Duration timeout = wait.timeout(spec);
+    try (ClusterStore store = source.openCluster(true)) {
+      Result result = change.send(store, mode(false));
+      return result.exitCode() != 0 || isSimulation || timeout == null
+          ? printer().print(result)
+          : printer().waitAndPrint(new ClusterWait(store), result, timeout);
     }
   }
 
@@ -102,9 +167,9 @@ public final class ChangeOptions {
     }
   }
 
-  /** Returns what an agent advises for a new resource in the selected file or cluster. */
-  AgentAdvice readAdvice(AgentId agent) throws IOException, InputException {
-    return new AgentAdviceReader(source).read(agent);
+  /** Returns the agents of the selected cluster, or for a file those of this machine. */
+  AgentAdviceReader agents() {
+    return new AgentAdviceReader(source, agents);
   }
 
   private Mode mode(boolean showsEffect) {

@@ -8,7 +8,9 @@ import dev.drover.format.yaml.ClusterFileView;
 import dev.drover.format.yaml.YamlEditor;
 import dev.drover.format.yaml.YamlNode;
 import java.io.IOException;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Shows a CIB as a cluster file, so that commands can change it, and writes their changes back. */
 final class CibConversion {
@@ -27,13 +29,22 @@ final class CibConversion {
    * Changes a CIB by way of a cluster file, and keeps everything else in its text.
    *
    * @param onNote receives what has changed in addition
+   * @param unknownOptions returns the unknown options that the change has added on purpose
    */
-  static String edit(ConfigurationText cib, YamlEditor.Change change, Consumer<String> onNote)
+  static String edit(
+      ConfigurationText cib,
+      YamlEditor.Change change,
+      Consumer<String> onNote,
+      Supplier<Set<String>> unknownOptions)
       throws IOException, InputException {
     ClusterFileView view = toView(cib);
     YamlNode changed = change.apply(view.root());
     CibEditor.Result result =
-        CibEditor.edit(cib.text(), cib.name(), view.content(), view.readChanged(changed));
+        CibEditor.edit(
+            cib.text(),
+            cib.name(),
+            view.content(),
+            view.readChanged(changed, unknownOptions.get()));
     result.notes().forEach(onNote);
     return result.text();
   }

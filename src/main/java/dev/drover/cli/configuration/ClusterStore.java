@@ -110,6 +110,17 @@ final class ClusterStore implements ConfigurationStore {
         configuration.name(), configuration.text(), removals, isForAdministrators);
   }
 
+  /** Returns what some overrides would change. */
+  CommandResponse previewOverrides(
+      ConfigurationText configuration, List<ConfigurationOverride> changes) throws IOException {
+    return client.preview(configuration.name(), configuration.text(), changes, false);
+  }
+
+  /** Returns the overrides as they were read last. An older leader omits their values. */
+  List<ConfigurationOverride> overrides() {
+    return shown.overrides();
+  }
+
   @Override
   public CommandResponse replace(ConfigurationText configuration) throws IOException {
     warnings.clear();

@@ -5,6 +5,8 @@ import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.ConfigurationCheckpoints;
 import dev.drover.cli.common.ConfigurationCheckpoints.Checkpoint;
 import dev.drover.cli.common.Diagnostics;
+import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.ShownConfiguration;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.SiteOption;
@@ -100,11 +102,13 @@ public final class ConfigCommand extends CommandWithSubcommands {
               description =
                   "Accept agents that are not installed, unknown parameters, and an outdated file.")
           boolean force,
+      @Mixin OutputOption output,
       @Parameters(paramLabel = "FILE", description = "A cluster file or a CIB.") Path file)
       throws IOException, InputException {
     checkFile("apply", file);
     return apply(
         site,
+        output.isJson(),
         new ConfigurationApplier.Mode(dryRun, force, isMerged, expectedIndex),
         applier -> applier.apply(file));
   }
@@ -113,11 +117,19 @@ public final class ConfigCommand extends CommandWithSubcommands {
     int run(ConfigurationApplier applier) throws IOException, InputException;
   }
 
-  private static int apply(SiteOption site, ConfigurationApplier.Mode mode, Application application)
+  private int apply(
+      SiteOption site, boolean isJson, ConfigurationApplier.Mode mode, Application application)
       throws IOException, InputException {
-    CommandSender sender = site.createSender();
+    PrintWriter err = spec.commandLine().getErr();
+    CommandSender sender = isJson ? site.createSender(err, err) : site.createSender();
     try (CommandSession session = sender.openSession()) {
-      return application.run(new ConfigurationApplier(session, sender, checkpoints(site), mode));
+      ConfigurationApplier applier =
+          new ConfigurationApplier(session, sender, checkpoints(site), mode);
+      int exitCode = application.run(applier);
+      if (isJson && exitCode == ExitCode.OK.number()) {
+        spec.commandLine().getOut().print(applier.toJson());
+      }
+      return exitCode;
     }
   }
 
@@ -244,6 +256,7 @@ public final class ConfigCommand extends CommandWithSubcommands {
     ShownConfiguration checkpoint = findCheckpoint("restore", site, name).read();
     return apply(
         site,
+        false,
         new ConfigurationApplier.Mode(dryRun, force, false, null),
         applier -> applier.apply(checkpoint.fileName(), checkpoint.text()));
   }

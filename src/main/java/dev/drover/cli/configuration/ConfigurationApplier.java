@@ -10,6 +10,7 @@ import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
+import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.format.yaml.ClusterFileMerger;
 import dev.drover.format.yaml.ClusterFileMerger.MergeResult;
 import dev.drover.format.yaml.ProblemCollector;
@@ -46,6 +47,9 @@ final class ConfigurationApplier {
 
   /** Null until the cluster has accepted the configuration. */
   private @Nullable ShownConfiguration appliedConfiguration;
+
+  private List<String> differences = List.of();
+  private boolean isFirstConfiguration;
 
   ConfigurationApplier(
       CommandSession session,
@@ -132,13 +136,17 @@ final class ConfigurationApplier {
   }
 
   private int apply(NamedText file, ShownConfiguration present) throws IOException, InputException {
-    if (!present.text().isBlank()) {
+    isFirstConfiguration = present.text().isBlank();
+    if (!isFirstConfiguration) {
       sender.print(describeDifference(present, file));
     }
     int planExitCode =
         sender.print(client.preview(file.name(), file.text(), List.of(), !mode.isDryRun()));
     if (planExitCode != ExitCode.OK.number() || mode.isDryRun()) {
       return planExitCode;
+    }
+    if (mode.expectedIndex() == null && file.text().equals(present.text())) {
+      return sender.print(ConfigurationChange.UNCHANGED);
     }
     long expected = mode.expectedIndex() == null ? present.index() : mode.expectedIndex();
     CommandResponse response = client.apply(present, file.name(), file.text(), expected);
@@ -150,9 +158,20 @@ final class ConfigurationApplier {
     return sender.print(response);
   }
 
+  /** Returns the result of a successful call for programs. */
+  String toJson() {
+    return JsonObjectWriter.toJsonWithInlineLists(
+        json -> {
+          json.writeNumber("format", ResultPrinter.FORMAT);
+          json.writeBoolean("applied", appliedConfiguration != null);
+          json.writeBoolean("changed", isFirstConfiguration || !differences.isEmpty());
+          json.writeTextList("differences", differences);
+        });
+  }
+
   private String describeDifference(ShownConfiguration present, NamedText file)
       throws IOException, InputException {
-    List<String> differences =
+    differences =
         present.differences(new ShownConfiguration(0, file.text()), client.session()::send);
     return differences.isEmpty()
         ? "The configuration does not change."

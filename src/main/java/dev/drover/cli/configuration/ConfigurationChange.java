@@ -12,6 +12,7 @@ import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.YamlEditor;
 import dev.drover.model.config.Configuration;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -53,6 +54,8 @@ final class ConfigurationChange {
 
   static final String SIMULATED = "nothing was changed: this is a simulation";
 
+  static final String UNCHANGED = "nothing to change";
+
   private static final int MAX_ATTEMPTS = 5;
 
   private final ConfigurationStore store;
@@ -65,9 +68,36 @@ final class ConfigurationChange {
 
   /** Applies an edit. Starts again if the configuration changes concurrently. */
   Result run(ConfigurationEdit edit) throws IOException, InputException {
+    return repeat(before -> edit(before, edit));
+  }
+
+  /** Computes a whole text from the present one. */
+  @FunctionalInterface
+  interface Replacement {
+    ConfigurationText of(ConfigurationText present, List<String> notes)
+        throws IOException, InputException;
+  }
+
+  /** Replaces the whole text. Starts again if the configuration changes concurrently. */
+  Result replace(Replacement replacement) throws IOException, InputException {
+    return repeat(
+        before -> {
+          List<String> notes = new ArrayList<>();
+          ConfigurationText after = replacement.of(before, notes);
+          ClusterDocument document = after.toDocument();
+          notes.forEach(document::addNote);
+          return new EditedText(after, document, true);
+        });
+  }
+
+  private interface Attempt {
+    EditedText edit(ConfigurationText before) throws IOException, InputException;
+  }
+
+  private Result repeat(Attempt change) throws IOException, InputException {
     for (int attempt = 1; ; attempt++) {
       ConfigurationText before = store.read();
-      EditedText edited = edit(before, edit);
+      EditedText edited = change.edit(before);
       Result result = apply(before, edited);
       boolean mayBeApplied =
           result.exitCode() == 0 || result.exitCode() == CommandResponse.UNAVAILABLE;
@@ -84,7 +114,7 @@ final class ConfigurationChange {
         store.findOverrides(edited.document.replacedOverrides());
     boolean isTextChanged = !after.text().equals(before.text());
     if (!isTextChanged && overrides.isEmpty()) {
-      return result(CommandResponse.ok("nothing to change"), false, "", edited);
+      return result(CommandResponse.ok(UNCHANGED), false, "", edited);
     }
     String effect = "";
     if (mode.showsEffect || mode.isSimulation || mode.isSafe) {
@@ -135,12 +165,17 @@ final class ConfigurationChange {
     YamlEditor.Change change =
         root -> {
           document[0] = new ClusterDocument(before.name(), root);
+          document[0].setStored(former, before.isCib());
           edit.apply(document[0]);
           return document[0].root();
         };
     String text =
         before.isCib()
-            ? CibConversion.edit(before, change, note -> document[0].addNote(note))
+            ? CibConversion.edit(
+                before,
+                change,
+                note -> document[0].addNote(note),
+                () -> document[0].unknownOptions())
             : YamlEditor.edit(before.text(), before.name(), change);
     ConfigurationText after = new ConfigurationText(before.name(), text);
     return new EditedText(

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +73,9 @@ final class ConfigurationListing {
 
   /** Lists settings, which may be in several sets with conditions. */
   static String settings(String title, @Nullable YamlNode settings) {
+    if (settings instanceof YamlNode.Scalar text) {
+      return title + ": " + text.value() + "\n";
+    }
     List<String> lines = new ArrayList<>();
     if (settings instanceof YamlNode.Sequence sets) {
       sets.items().forEach(set -> lines.add("  " + YamlNodes.toLine(set)));
@@ -88,6 +92,42 @@ final class ConfigurationListing {
                                   : YamlNodes.toLine(entry.value()))));
     }
     return section(title, lines);
+  }
+
+  /**
+   * Returns settings with only one name. Sets with conditions stay as they are.
+   *
+   * @param name null for all settings
+   */
+  static @Nullable YamlNode only(@Nullable String name, @Nullable YamlNode settings) {
+    if (name == null || !(settings instanceof YamlNode.Mapping map)) {
+      return settings;
+    }
+    YamlNode value = YamlNodes.get(map, name);
+    return value == null ? null : YamlNodes.with(YamlNodes.map(), name, value);
+  }
+
+  /** Lists resources with all their settings. */
+  static String details(List<YamlNode> resources) {
+    List<String> lines = new ArrayList<>();
+    resources.forEach(resource -> addDetails(resource, "", lines));
+    return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+  }
+
+  private static void addDetails(YamlNode resource, String indentation, List<String> lines) {
+    String kind = ResourceTree.kind(resource);
+    lines.add(indentation + kind + ": " + ResourceTree.name(resource));
+    ((YamlNode.Mapping) resource)
+        .entries()
+        .forEach(
+            (key, entry) -> {
+              if (!List.of(kind, "members", "of").contains(key)) {
+                settings(key, entry.value())
+                    .lines()
+                    .forEach(line -> lines.add(indentation + "  " + line));
+              }
+            });
+    ResourceTree.members(resource).forEach(member -> addDetails(member, indentation + "  ", lines));
   }
 
   /** Lists fencing levels by their targets. */
@@ -119,15 +159,17 @@ final class ConfigurationListing {
     return settings("Defaults", YamlNodes.texts(defaults));
   }
 
-  /** Lists all constraints by their kind, with the names by which they can be deleted. */
-  static String constraints(ClusterDocument document) {
+  /** Lists some constraints by their kind, with the names by which they can be deleted. */
+  static String constraints(
+      ClusterDocument document, List<ConstraintKind> kinds, Predicate<String> isListed) {
     List<YamlNode> constraints = YamlNodes.items(document.section("constraints"));
     List<String> names = document.constraintNames();
     StringBuilder text = new StringBuilder();
-    for (ConstraintKind kind : ConstraintKind.values()) {
+    for (ConstraintKind kind : kinds) {
       List<String> lines = new ArrayList<>();
       for (int i = 0; i < constraints.size(); i++) {
         if (ConstraintKind.of(constraints.get(i)) == kind
+            && isListed.test(names.get(i))
             && constraints.get(i) instanceof YamlNode.Mapping constraint) {
           lines.add("  " + describe(kind, constraint) + " (id:" + names.get(i) + ")");
         }

@@ -1,15 +1,22 @@
 package dev.drover.cli.configuration;
 
 import dev.drover.cli.common.CommandWithSubcommands;
+import dev.drover.cli.common.ResourceNames;
+import dev.drover.cli.common.UnknownWordErrors;
 import dev.drover.cli.configuration.edit.ConstraintChanges;
+import dev.drover.cli.configuration.edit.ConstraintKind;
 import dev.drover.cli.configuration.edit.InvalidWordsException;
 import dev.drover.cli.configuration.edit.LocationChanges;
+import dev.drover.cli.configuration.edit.LocationRuleChanges;
 import dev.drover.cli.configuration.edit.WordSections;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNodes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -20,6 +27,7 @@ import picocli.CommandLine.Parameters;
     description = "Manage location, order and colocation constraints.",
     subcommands = ConstraintCommand.RuleCommand.class)
 public final class ConstraintCommand extends CommandWithSubcommands {
+  private static final List<String> REMOVAL_VERBS = List.of("remove", "delete");
 
   @Command(
       name = "list",
@@ -27,8 +35,49 @@ public final class ConstraintCommand extends CommandWithSubcommands {
       description = "List all constraints with their names. `drover constraint` does the same.",
       footerHeading = "%nExample:%n",
       footer = "  drover constraint list")
-  int list(@Mixin ListOptions options) throws IOException, InputException {
-    return options.print(List.of("constraints"), ConfigurationListing::constraints);
+  int list(
+      @Mixin ListOptions options,
+      @Mixin FullListOptions full,
+      @Parameters(
+              arity = "0..1",
+              paramLabel = "KIND",
+              description = "List only `location`, `order`, `colocation` or `ticket` constraints.")
+          @Nullable String kind)
+      throws IOException, InputException {
+    List<ConstraintKind> kinds =
+        Stream.of(ConstraintKind.values())
+            .filter(each -> kind == null || each.name().equalsIgnoreCase(kind))
+            .toList();
+    if (kinds.isEmpty()) {
+      throw UnknownWordErrors.create(
+          spec,
+          kind == null ? "" : kind,
+          "a kind of constraint",
+          List.of("location", "order", "colocation", "ticket"));
+    }
+    return options.print(
+        List.of("constraints"),
+        document -> ConfigurationListing.constraints(document, kinds, name -> true));
+  }
+
+  @Command(
+      name = "ref",
+      description = "List the constraints that name some resources.",
+      footerHeading = "%nExample:%n",
+      footer = "  drover constraint ref web")
+  int listReferences(@Mixin ListOptions options, @Mixin ResourceNames resources)
+      throws IOException, InputException {
+    return options.print(
+        List.of("constraints"),
+        document -> {
+          document.expandTags(resources.get()); // rejects an unknown name
+          List<String> names =
+              resources.get().stream()
+                  .flatMap(resource -> document.constraintsNaming(resource).stream())
+                  .toList();
+          return ConfigurationListing.constraints(
+              document, List.of(ConstraintKind.values()), names::contains);
+        });
   }
 
   @Command(
@@ -39,6 +88,7 @@ public final class ConstraintCommand extends CommandWithSubcommands {
       footer = {
         "  drover constraint location web prefers node1=50",
         "  drover constraint location web avoids node2",
+        "  drover constraint location add away cache node2 -INFINITY resource-discovery=never",
         "  drover constraint location web rule score=100 rack eq r1 and date-spec hours=9-16",
         "  drover constraint location db rule role=Promoted score=-INFINITY not_defined pingd or pingd lt integer 1",
         "  drover constraint location web rule date in_range 2027-01-01 to duration weeks=2"
@@ -48,7 +98,8 @@ public final class ConstraintCommand extends CommandWithSubcommands {
       @Parameters(
               index = "0",
               paramLabel = "RESOURCE",
-              description = "The name of the resource, or regexp%%PATTERN for several.")
+              description =
+                  "The name of the resource, or regexp%%PATTERN for several. Or `add` with NAME RESOURCE NODE SCORE [resource-discovery=WORD], or `remove` with names of constraints.")
           String resource,
       @Parameters(
               index = "1",
@@ -57,20 +108,28 @@ public final class ConstraintCommand extends CommandWithSubcommands {
           String verb,
       @Parameters(
               index = "2..*",
-              arity = "1..*",
               paramLabel = "NODE[=SCORE]",
               description =
                   "The nodes (default score: INFINITY). For a rule: [id=NAME] [role=ROLE] [resource-discovery=WORD] [score=SCORE|score-attribute=ATTRIBUTE], and an expression with defined, not_defined, lt, gt, lte, gte, eq, ne, date, date-spec, and, or and parentheses.")
-          List<String> words)
+          @Nullable List<String> rest)
       throws IOException, InputException {
+    List<String> words = Objects.requireNonNullElse(rest, List.of());
     return change.apply(
         document -> {
-          LocationChanges changes = new LocationChanges(document);
-          switch (verb) {
-            case "prefers", "avoids" ->
-                changes.setLocation(resource, verb.equals("prefers"), words);
-            case "rule" -> changes.addLocationRule(resource, words);
-            default -> throw new InvalidWordsException(verb, "`prefers`, `avoids` or `rule`");
+          List<String> afterFirst = Stream.concat(Stream.of(verb), words.stream()).toList();
+          if (verb.equals("rule")) {
+            new LocationRuleChanges(document).addConstraint(resource, words);
+          } else if (List.of("prefers", "avoids").contains(verb)) {
+            if (words.isEmpty()) {
+              throw new InvalidWordsException(verb, "nodes after it");
+            }
+            new LocationChanges(document).setLocation(resource, verb.equals("prefers"), words);
+          } else if (resource.equals("add")) {
+            new LocationChanges(document).addLocation(afterFirst);
+          } else if (REMOVAL_VERBS.contains(resource)) {
+            new ConstraintChanges(document).delete(afterFirst);
+          } else {
+            throw new InvalidWordsException(verb, "`prefers`, `avoids` or `rule`");
           }
         });
   }
@@ -80,7 +139,7 @@ public final class ConstraintCommand extends CommandWithSubcommands {
       description = "Add or remove order constraints, which make an action wait for another.",
       footerHeading = "%nExamples:%n",
       footer = {
-        "  drover constraint order db then web",
+        "  drover constraint order cache then web",
         "  drover constraint order stop web then stop db kind=Optional",
         "  drover constraint order set db cache sequential=false set web",
         "  drover constraint order remove web"
@@ -98,10 +157,7 @@ public final class ConstraintCommand extends CommandWithSubcommands {
         document -> {
           ConstraintChanges changes = new ConstraintChanges(document);
           if (isRemoval(words)) {
-            List<String> resources = words.subList(1, words.size());
-            changes.deleteMatching(
-                "an order of " + String.join(" or ", resources),
-                constraint -> ConstraintChanges.ordersAny(constraint, resources));
+            changes.removeFromOrders(words.subList(1, words.size()));
           } else if (words.get(0).equals("set")) {
             changes.addSets("order-sets", YamlNodes.map(), sets(words));
           } else {
@@ -111,7 +167,7 @@ public final class ConstraintCommand extends CommandWithSubcommands {
   }
 
   private static boolean isRemoval(List<String> words) {
-    return words.size() > 1 && List.of("remove", "delete").contains(words.get(0));
+    return words.size() > 1 && REMOVAL_VERBS.contains(words.get(0));
   }
 
   private static WordSections sets(List<String> words) {
@@ -123,7 +179,7 @@ public final class ConstraintCommand extends CommandWithSubcommands {
       description = "Add or remove colocation constraints, which keep resources together or apart.",
       footerHeading = "%nExamples:%n",
       footer = {
-        "  drover constraint colocation add web with db",
+        "  drover constraint colocation add cache with db",
         "  drover constraint colocation add backup with Promoted db -INFINITY",
         "  drover constraint colocation remove web db"
       })
@@ -140,11 +196,7 @@ public final class ConstraintCommand extends CommandWithSubcommands {
         document -> {
           ConstraintChanges changes = new ConstraintChanges(document);
           if (isRemoval(words)) {
-            String first = words.get(1);
-            String second = words.size() > 2 ? words.get(2) : null;
-            changes.deleteMatching(
-                "a colocation of `" + first + "` with `" + second + "`",
-                constraint -> ConstraintChanges.colocates(constraint, first, second));
+            changes.removeColocation(words.subList(1, words.size()));
           } else if (words.get(0).equals("set")) {
             changes.addSets(
                 "colocate-sets", YamlNodes.texts(Map.of("score", "INFINITY")), sets(words));
@@ -159,7 +211,7 @@ public final class ConstraintCommand extends CommandWithSubcommands {
       description = "Add or remove ticket constraints, which make a resource depend on a ticket.",
       footerHeading = "%nExamples:%n",
       footer = {
-        "  drover constraint ticket add siteA db loss-policy=stop",
+        "  drover constraint ticket add siteA web loss-policy=stop",
         "  drover constraint ticket remove siteA db"
       })
   int requireTicket(
@@ -175,12 +227,7 @@ public final class ConstraintCommand extends CommandWithSubcommands {
         document -> {
           ConstraintChanges changes = new ConstraintChanges(document);
           if (isRemoval(words)) {
-            changes.deleteMatching(
-                "a constraint on the ticket `" + words.get(1) + "`",
-                constraint ->
-                    words.get(1).equals(YamlNodes.getText(constraint, "ticket"))
-                        && (words.size() == 2
-                            || words.get(2).equals(YamlNodes.getText(constraint, "resource"))));
+            changes.removeTicket(words.subList(1, words.size()));
           } else if (words.get(0).equals("set")) {
             changes.addSets("sets", YamlNodes.map(), sets(words));
           } else {
@@ -192,7 +239,8 @@ public final class ConstraintCommand extends CommandWithSubcommands {
   @Command(
       name = "delete",
       aliases = "remove",
-      description = "Delete constraints by their names, which `drover constraint` lists.",
+      description =
+          "Delete constraints by their names, which `drover constraint` lists, or by the ids that `pcs` would have given them.",
       footerHeading = "%nExample:%n",
       footer = "  drover constraint delete web-on-node1")
   int delete(
@@ -207,8 +255,28 @@ public final class ConstraintCommand extends CommandWithSubcommands {
   }
 
   /** Implements {@code drover constraint rule}. */
-  @Command(name = "rule", description = "Delete rules of location constraints.")
+  @Command(name = "rule", description = "Add or delete rules of location constraints.")
   static final class RuleCommand extends CommandWithSubcommands {
+
+    @Command(
+        name = "add",
+        description = "Add a rule to a location constraint. Each rule gives its own score.",
+        footerHeading = "%nExample:%n",
+        footer = "  drover constraint rule add db-by-rule score=5 defined ssd")
+    int add(
+        @Mixin ChangeOptions change,
+        @Parameters(index = "0", paramLabel = "NAME", description = "The name of the constraint.")
+            String name,
+        @Parameters(
+                index = "1..*",
+                arity = "1..*",
+                paramLabel = "WORD",
+                description =
+                    "[role=ROLE] [score=SCORE|score-attribute=ATTRIBUTE], and an expression as in `drover constraint location`.")
+            List<String> words)
+        throws IOException, InputException {
+      return change.apply(document -> new LocationRuleChanges(document).add(name, words));
+    }
 
     @Command(
         name = "delete",
@@ -226,7 +294,7 @@ public final class ConstraintCommand extends CommandWithSubcommands {
                     "The names of the constraints; if one has several rules, with `-rule`, `-rule-2` and so on after it.")
             List<String> names)
         throws IOException, InputException {
-      return change.apply(document -> new LocationChanges(document).deleteRules(names));
+      return change.apply(document -> new LocationRuleChanges(document).delete(names));
     }
   }
 }

@@ -3,7 +3,6 @@ package dev.drover.cli.configuration;
 import dev.drover.cli.configuration.edit.ClusterDocument;
 import dev.drover.cli.configuration.edit.SettingChanges;
 import dev.drover.cli.configuration.edit.SettingSetChanges;
-import dev.drover.cli.configuration.edit.SettingWords;
 import dev.drover.format.InputException;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.yaml.YamlNode;
@@ -47,14 +46,14 @@ enum DefaultsChange {
     }
     boolean hasVerb = !all.isEmpty() && all.get(0).equals("update");
     List<String> settings = all.subList(hasVerb ? 1 : 0, all.size());
-    if (settings.isEmpty()) {
+    if (settings.isEmpty() || all.equals(List.of("config"))) {
       return change.print(
           List.of(SECTION),
           document -> ConfigurationListing.settingSets(title, settings(document), sets(document)));
     }
     return change.apply(
         document -> {
-          Map<String, String> options = SettingWords.parseOptions(settings, scope);
+          Map<String, String> options = document.parseOptions(settings, scope);
           replace(document, SettingChanges.apply(settings(document), options));
         });
   }

@@ -1,5 +1,7 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.cli.common.FailedCommandException;
+import dev.drover.cli.configuration.ConfigurationChange.Mode;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.NameCheck;
 import dev.drover.controller.protocol.ResponseData.ChangePreview;
@@ -192,5 +194,18 @@ record DisturbanceCheck(Set<String> subjects) {
 
   private static Optional<CommandResponse> cannotTell(String reason) {
     return Optional.of(CommandResponse.rejected("nothing was changed: " + reason));
+  }
+
+  /**
+   * Returns the text of a preview.
+   *
+   * @throws FailedCommandException if the preview has failed, or the mode rejects its effect
+   */
+  static String requireAcceptable(CommandResponse preview, Mode mode, Set<String> subjects)
+      throws FailedCommandException {
+    FailedCommandException.requireSuccess(preview);
+    CommandResponse checked =
+        mode.isSafe() ? new DisturbanceCheck(subjects).check(preview).orElse(preview) : preview;
+    return FailedCommandException.requireSuccess(checked).text().stripTrailing();
   }
 }

@@ -15,6 +15,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.Configuration.FencingLevel;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -70,7 +71,13 @@ public final class FencingLevelCommand extends CommandWithSubcommands {
               description = "The names of the fencing devices.")
           List<String> devices)
       throws IOException, InputException {
-    return change.apply(document -> new FencingLevelChanges(document).add(level, target, devices));
+    return change.apply(
+        document -> new FencingLevelChanges(document).add(level, target, split(devices)));
+  }
+
+  /** Returns the names in words that may contain several, separated by commas. */
+  private static List<String> split(List<String> devices) {
+    return devices.stream().flatMap(word -> Stream.of(word.split(","))).toList();
   }
 
   @Command(
@@ -129,13 +136,14 @@ public final class FencingLevelCommand extends CommandWithSubcommands {
           }
           // Without keywords, pcs takes a target and devices in this order.
           List<String> others = sections.first();
-          boolean beginsWithTarget = !others.isEmpty() && changes.hasTarget(others.get(0));
+          boolean beginsWithTarget =
+              !others.isEmpty() && !sections.has(TARGET) && changes.isTarget(others.get(0));
           List<String> devices = others.subList(beginsWithTarget ? 1 : 0, others.size());
           String target = beginsWithTarget ? others.get(0) : null;
           changes.remove(
               level,
               sections.has(TARGET) ? sections.after(TARGET).get(0) : target,
-              sections.has(DEVICES) ? sections.after(DEVICES) : devices);
+              split(Stream.concat(devices.stream(), sections.after(DEVICES).stream()).toList()));
         });
   }
 

@@ -1,6 +1,7 @@
 package dev.drover.cli.configuration;
 
 import dev.drover.cli.configuration.edit.InvalidWordsException;
+import dev.drover.cli.configuration.edit.NewResource;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -32,5 +33,17 @@ public final class GroupPlaceOptions {
 
   boolean isAfter() {
     return after != null;
+  }
+
+  /**
+   * Returns the place in a group; null if there is no group.
+   *
+   * @throws InvalidWordsException if there is a neighbour without a group
+   */
+  NewResource.@Nullable GroupPlace in(@Nullable String group) {
+    if (group == null && neighbour() != null) {
+      throw new InvalidWordsException(isAfter() ? "--after" : "--before", "`--group` with it");
+    }
+    return group == null ? null : new NewResource.GroupPlace(group, neighbour(), isAfter());
   }
 }

@@ -40,7 +40,13 @@ record HistorySelection(@Nullable String resource, @Nullable String node) {
         resource = word;
       } else {
         throw new ParameterException(
-            command, "found `" + word + "`, expected one resource and `node=NODE`");
+            command,
+            "found `"
+                + word
+                + "`, expected one resource and `node=NODE`"
+                + (word.matches("(operation|interval)=.*")
+                    ? "\nhint: omit it, because this command covers all operations"
+                    : ""));
       }
     }
     return new HistorySelection(resource, node);

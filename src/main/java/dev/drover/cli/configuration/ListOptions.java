@@ -4,16 +4,21 @@ import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.configuration.ConfigurationStore.ConfigurationText;
 import dev.drover.cli.configuration.edit.ClusterDocument;
 import dev.drover.cli.configuration.edit.InvalidWordsException;
+import dev.drover.cli.configuration.edit.ResourceTree;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.format.InputException;
 import dev.drover.format.report.ClusterStatusData.FailCountEntry;
 import dev.drover.format.report.ClusterStatusReport.Part;
 import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.format.yaml.YamlNode;
+import dev.drover.format.yaml.YamlNodes;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -60,16 +65,70 @@ public final class ListOptions {
     }
   }
 
-  /** Prints the resources: of a running cluster with their state, otherwise as configured. */
-  int printResources(Listing listing) throws IOException, InputException {
+  /**
+   * Prints resources: of a running cluster with their state, otherwise as configured.
+   *
+   * @param names resources or tags; empty for all resources
+   */
+  int printResources(List<String> names) throws IOException, InputException {
     if (source.file() != null || source.isJson()) {
-      return print(List.of("resources"), listing);
+      return printSelected(
+          document -> select(document, names),
+          resources -> ConfigurationListing.resources("Resources", YamlNodes.list(resources)));
     }
     try (ClusterStore store = source.openCluster(false)) {
       PrintWriter out = spec.commandLine().getOut();
-      store.send(new ShowStatus(false, false, false, Part.RESOURCES)).lines().forEach(out::println);
+      if (names.isEmpty()) {
+        store
+            .send(new ShowStatus(false, false, false, Part.RESOURCES))
+            .lines()
+            .forEach(out::println);
+      } else {
+        List<YamlNode> resources = select(store.read().toDocument(), names);
+        new ClusterWait(store)
+            .outcome(Set.copyOf(ResourceTree.names(resources)))
+            .lines()
+            .forEach(out::println);
+      }
       return ExitCode.OK.number();
     }
+  }
+
+  /** Selects resources of a configuration. */
+  @FunctionalInterface
+  interface Selection {
+    List<YamlNode> find(ClusterDocument document) throws InputException;
+  }
+
+  /** Prints some resources as they are configured. */
+  int printSelected(Selection selection, Function<List<YamlNode>, String> listing)
+      throws IOException, InputException {
+    ClusterDocument document = source.read().toDocument();
+    List<YamlNode> resources = selection.find(document);
+    document.setSection("resources", YamlNodes.list(resources));
+    spec.commandLine()
+        .getOut()
+        .print(source.isJson() ? json(document, List.of("resources")) : listing.apply(resources));
+    return ExitCode.OK.number();
+  }
+
+  /** Returns the resources with some names or tags; all if there is no name. */
+  static List<YamlNode> select(ClusterDocument document, List<String> names) throws InputException {
+    for (String name : names) {
+      if (name.contains("=") || name.contains(":")) {
+        throw document.problem(
+            name,
+            "the name of a resource",
+            name.contains("=")
+                ? "use `drover status` to see what runs on a node"
+                : "use `drover resource agents` to list agents");
+      }
+    }
+    List<YamlNode> resources = new ArrayList<>();
+    for (String name : document.expandTags(names)) {
+      resources.add(document.resource(name));
+    }
+    return names.isEmpty() ? YamlNodes.items(document.section("resources")) : resources;
   }
 
   /** Prints how often resources have failed. A CIB contains that, too. */

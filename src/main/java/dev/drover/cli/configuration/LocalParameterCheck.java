@@ -1,9 +1,8 @@
 package dev.drover.cli.configuration;
 
-import dev.drover.cli.common.LocalAgents;
+import dev.drover.cli.common.AgentCatalogue;
 import dev.drover.daemon.command.check.ChangedResources;
 import dev.drover.daemon.command.check.ParameterProblemFinder.ParameterProblem;
-import dev.drover.executor.InstalledAgents;
 import dev.drover.format.xml.AgentMetadata;
 import dev.drover.format.xml.InvalidMetadataException;
 import dev.drover.model.AgentId;
@@ -19,9 +18,9 @@ import java.util.Set;
  * that is not installed here may still be on the nodes of the cluster.
  */
 final class LocalParameterCheck {
-  private final LocalAgents agents;
+  private final AgentCatalogue agents;
 
-  LocalParameterCheck(LocalAgents agents) {
+  LocalParameterCheck(AgentCatalogue agents) {
     this.agents = agents;
   }
 
@@ -36,12 +35,11 @@ final class LocalParameterCheck {
   /** Checks the new and changed resources of a file. */
   Outcome check(String file, Configuration before, Configuration after) {
     ChangedResources changed = ChangedResources.find(before, after);
-    InstalledAgents installed = agents.installed();
     Map<String, Set<AgentMetadata>> metadata = new HashMap<>();
     List<String> warnings = new ArrayList<>();
     for (String name : changed.agents()) {
       AgentId agent = AgentId.parse(name);
-      if (!installed.isInstalled(agent)) {
+      if (!agents.isInstalled(agent)) {
         warnings.add("`%s` is not installed here: its parameters were not checked".formatted(name));
         continue;
       }

@@ -17,6 +17,7 @@ import dev.drover.format.InputException;
 import dev.drover.format.cib.PacemakerMoves;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
+import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.status.ClusterState;
 import java.io.IOException;
@@ -58,21 +59,50 @@ record LocationChange(LocationRequest request) {
 
   /** Sends the request to a running cluster. */
   Result send(ClusterStore store, Mode mode) throws IOException, InputException {
-    Set<String> subjects = subjects(store.read());
+    ConfigurationText present = store.read();
+    Set<String> subjects = subjects(present);
+    if (!subjects.isEmpty() && isInEffect(store.overrides(), present.readState().configuration())) {
+      return new Result(0, false, ConfigurationChange.UNCHANGED, "", List.of(), subjects, present);
+    }
     String effect = "";
     if (mode.isSimulation() || mode.isSafe()) {
-      CommandResponse preview =
-          FailedCommandException.requireSuccess(store.request(new ChangeLocation(request, true)));
-      if (mode.isSafe()) {
-        preview = new DisturbanceCheck(subjects).check(preview).orElse(preview);
-      }
-      effect = FailedCommandException.requireSuccess(preview).text().stripTrailing();
+      effect =
+          DisturbanceCheck.requireAcceptable(
+              store.request(new ChangeLocation(request, true)), mode, subjects);
     }
     String message =
         mode.isSimulation()
             ? ConfigurationChange.SIMULATED
             : CommandSender.describeChange(store.request(new ChangeLocation(request, false)));
     return new Result(0, !mode.isSimulation(), message, effect, List.of(), subjects, store.read());
+  }
+
+  /** Returns whether the same request was carried out already. If in doubt, the leader decides. */
+  private boolean isInEffect(List<ConfigurationOverride> overrides, Configuration configuration) {
+    List<ConfigurationOverride> locations =
+        overrides.stream()
+            .filter(
+                each ->
+                    each.kind() == ConfigurationOverride.Kind.LOCATION
+                        && each.target().equals(request.resource()))
+            .toList();
+    String node = request.node();
+    if (request.score() != null) {
+      return node != null
+          && request.duration() == null
+          && locations.contains(
+              new ConfigurationOverride(
+                      ConfigurationOverride.Kind.LOCATION,
+                      request.resource(),
+                      node,
+                      String.valueOf(request.score()))
+                  .withRole(request.role()));
+    }
+    return request.role() == null
+        && (node == null
+            || configuration.nodes().stream().anyMatch(each -> each.name().equals(node)))
+        && locations.stream().noneMatch(each -> request.clears(each.name(), each.role()))
+        && PacemakerMoves.findIds(configuration, request.resource(), request::clears).isEmpty();
   }
 
   /** Returns the resource with its members. */

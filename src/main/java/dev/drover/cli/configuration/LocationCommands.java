@@ -55,7 +55,8 @@ public final class LocationCommands {
     @Option(
         names = "--for",
         paramLabel = "TIME",
-        description = "Expire after a time such as `30m` or `2h`.")
+        description =
+            "Expire after a time such as `30m`, `2h` or `PT2H`. `lifetime=TIME` does the same.")
     private @Nullable String time;
 
     @Spec(Spec.Target.MIXEE)
@@ -71,7 +72,7 @@ public final class LocationCommands {
                   () ->
                       new ParameterException(
                           spec.commandLine(),
-                          "found `%s`, expected a duration from one second to one year, such as `2h`"
+                          "found `%s`, expected a duration from one second to one year, such as `2h` or `PT2H`"
                               .formatted(text)));
     }
   }
@@ -79,6 +80,7 @@ public final class LocationCommands {
   /** Implements {@code drover resource move}. */
   @Command(
       name = "move",
+      aliases = "move-with-constraint",
       description = {
         "Move a resource, or its promoted role, to a node.",
         "It stays there until you run `drover resource clear` or move it again, or until `--for` expires. Without NODE, it is banned from its current node. With `--promoted --wait`, this is the switchover of a database."

@@ -1,58 +1,72 @@
 package dev.drover.cli.configuration;
 
-import dev.drover.cli.common.NodeName;
-import dev.drover.cli.common.SiteOption;
-import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
-import dev.drover.controller.state.ConfigurationOverride;
-import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.format.InputException;
 import java.io.IOException;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Implements {@code drover node}, which sets standby and maintenance mode. */
 @Command(name = "node", description = "Manage standby, maintenance and attributes of nodes.")
 public final class NodeCommand extends NodeConfigurationCommands {
 
+  /** The nodes whose mode a command changes. */
+  static final class Selection {
+    @Mixin private ChangeOptions change = new ChangeOptions();
+
+    @Option(names = "--all", description = "Change all nodes.")
+    private boolean isForAll;
+
+    @Parameters(
+        paramLabel = "NODE",
+        description = "The names of the nodes (default: this machine).")
+    private List<String> nodes = List.of();
+
+    int set(NodeMode mode, boolean isOn) throws IOException, InputException {
+      return change.setMode(mode, isOn, nodes, isForAll);
+    }
+  }
+
   @Command(
       name = "standby",
-      description = "Put a node in standby, so that its resources move to other nodes.",
+      description = "Put nodes in standby, so that their resources move to other nodes.",
       footerHeading = "%nExample:%n",
       footer = "  drover node standby node1")
-  int standby(@Mixin SiteOption site, @Mixin NodeName node) throws IOException, InputException {
-    return setAttribute(site, node.get(), "standby", "on");
+  int standby(@Mixin Selection nodes) throws IOException, InputException {
+    return nodes.set(NodeMode.STANDBY, true);
   }
 
   @Command(
       name = "unstandby",
-      description = "Take a node out of standby, so that it can run resources again.",
+      description = "Take nodes out of standby, so that they can run resources again.",
       footerHeading = "%nExample:%n",
       footer = "  drover node unstandby node1")
-  int unstandby(@Mixin SiteOption site, @Mixin NodeName node) throws IOException, InputException {
-    return setAttribute(site, node.get(), "standby", null);
+  int unstandby(@Mixin Selection nodes) throws IOException, InputException {
+    return nodes.set(NodeMode.STANDBY, false);
   }
 
   @Command(
       name = "maintenance",
       description =
-          "Put a node in maintenance mode: the cluster neither starts, stops nor monitors resources there.",
-      footerHeading = "%nExamples:%n",
-      footer = {"  drover node maintenance node1", "  drover node maintenance --off node1"})
+          "Put nodes in maintenance mode: the cluster neither starts, stops nor monitors resources there.",
+      footerHeading = "%nExample:%n",
+      footer = "  drover node maintenance node1")
   int maintenance(
-      @Mixin SiteOption site,
-      @Option(names = "--off", description = "Take the node out of maintenance mode.") boolean off,
-      @Mixin NodeName node)
+      @Mixin Selection nodes,
+      @Option(names = "--off", description = "The same as `drover node unmaintenance`.")
+          boolean off)
       throws IOException, InputException {
-    return setAttribute(site, node.get(), "maintenance", off ? null : "true");
+    return nodes.set(NodeMode.MAINTENANCE, !off);
   }
 
-  private static int setAttribute(SiteOption site, String node, String name, @Nullable String value)
-      throws IOException, InputException {
-    return site.createSender()
-        .sendChange(
-            new OverrideConfiguration(
-                new ConfigurationOverride(Kind.NODE_ATTRIBUTE, node, name, value)));
+  @Command(
+      name = "unmaintenance",
+      description = "Take nodes out of maintenance mode.",
+      footerHeading = "%nExample:%n",
+      footer = "  drover node unmaintenance node1")
+  int unmaintenance(@Mixin Selection nodes) throws IOException, InputException {
+    return nodes.set(NodeMode.MAINTENANCE, false);
   }
 }

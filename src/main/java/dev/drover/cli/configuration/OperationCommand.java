@@ -25,6 +25,7 @@ public final class OperationCommand extends CommandWithSubcommands {
       })
   int changeDefaults(
       @Mixin ChangeOptions change,
+      @Mixin FullListOptions full,
       @Parameters(
               paramLabel = "NAME=VALUE",
               description =
@@ -56,7 +57,8 @@ public final class OperationCommand extends CommandWithSubcommands {
   @Command(
       name = "remove",
       aliases = "delete",
-      description = "Remove an operation from a resource.",
+      description =
+          "Remove the operations of a resource that have a name and all given settings, or remove one by its id.",
       footerHeading = "%nExample:%n",
       footer = "  drover op remove db monitor interval=11s")
   int remove(
@@ -64,13 +66,18 @@ public final class OperationCommand extends CommandWithSubcommands {
       @Mixin ResourceName resource,
       @Parameters(
               index = "1..*",
-              arity = "1..*",
               paramLabel = "WORD",
               description =
-                  "The name of the operation, and `interval=TIME` if there are several of that name.")
-          List<String> words)
+                  "The name of the operation, and settings such as `interval=TIME` or `role=ROLE`. Without it, RESOURCE is the id of an operation.")
+          @Nullable List<String> words)
       throws IOException, InputException {
     return change.apply(
-        document -> new ResourceChanges(document).removeOperation(resource.get(), words));
+        document -> {
+          if (words == null) {
+            new ResourceChanges(document).removeOperation(resource.get());
+          } else {
+            new ResourceChanges(document).removeOperation(resource.get(), words);
+          }
+        });
   }
 }

@@ -3,7 +3,6 @@ package dev.drover.cli.configuration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -32,27 +31,20 @@ public final class PacemakerArguments {
 
   private static final Set<String> HELP_OPTIONS = Set.of("-h", "--help", "-V", "--version");
 
-  /** What Drover has for each command of {@code pcs} with another name. */
-  private static final Map<String, String> EQUIVALENTS =
-      Map.ofEntries(
-          Map.entry("cluster auth", "`drover cluster init`, which creates all certificates"),
-          Map.entry("host auth", "`drover cluster init`, which creates all certificates"),
-          Map.entry("cluster setup", "`drover cluster init`"),
-          Map.entry("cluster enable", "`systemctl enable drover` on each node"),
-          Map.entry("cluster disable", "`systemctl disable drover` on each node"),
-          Map.entry("cluster cib", "`drover config show`"),
-          Map.entry("cluster cib-push", "`drover config apply`"),
-          Map.entry(
-              "cluster edit", "`drover config show`, edit the file, and run `drover config apply`"),
-          Map.entry("resource debug-start", "`drover resource debug start`"),
-          Map.entry("resource debug-stop", "`drover resource debug stop`"),
-          Map.entry("resource debug-monitor", "`drover resource debug monitor`"),
-          Map.entry("resource debug-promote", "`drover resource debug promote`"),
-          Map.entry("resource debug-demote", "`drover resource debug demote`"),
-          Map.entry("resource manage", "`drover resource meta` with `is-managed=true`"),
-          Map.entry("resource unmanage", "`drover resource meta` with `is-managed=false`"),
-          Map.entry("stonith fence", "`drover attribute set --transient` with `terminate` `true`"),
-          Map.entry("node unmaintenance", "`drover node maintenance --off`"));
+  /** Drover's words for commands that {@code pcs} has under a second or former name. */
+  private static final Map<String, String> SYNONYMS =
+      Map.of(
+          "cluster standby", "node standby",
+          "cluster unstandby", "node unstandby",
+          "stonith meta", "resource meta",
+          "stonith op", "resource op",
+          "stonith defaults", "resource defaults",
+          "stonith history show", "stonith history");
+
+  private static final Set<String> CONSTRAINT_KINDS =
+      Set.of("location", "order", "colocation", "ticket");
+  private static final Set<String> LIST_VERBS = Set.of("config", "show", "list");
+  private static final String LIFETIME = "lifetime=";
 
   private PacemakerArguments() {}
 
@@ -83,10 +75,65 @@ public final class PacemakerArguments {
       words.add(words.remove(verb));
       words.add(words.remove(verb));
     }
+    replaceSynonyms(words);
     if (words.stream().noneMatch(HELP_OPTIONS::contains)) {
+      moveKindOfListing(words);
       addDefaultVerb(words);
     }
     return words.toArray(String[]::new);
+  }
+
+  private static void replaceSynonyms(List<String> words) {
+    SYNONYMS.forEach(
+        (synonym, command) -> {
+          if (beginsWith(words, synonym)) {
+            words.subList(0, synonym.split(" ").length).clear();
+            words.addAll(0, List.of(command.split(" ")));
+          }
+        });
+    if (beginsWith(words, "resource create")) {
+      words.replaceAll(word -> word.matches("--(clone|master)") ? word.substring(2) : word);
+    } else if (Stream.of("move", "move-with-constraint", "ban")
+        .anyMatch(verb -> beginsWith(words, "resource " + verb))) {
+      words.replaceAll(
+          word -> word.startsWith(LIFETIME) ? "--for=" + word.substring(LIFETIME.length()) : word);
+    } else if (beginsWith(words, "resource show")) {
+      if (words.remove("--groups")) {
+        words.set(1, "group");
+      } else if (words.remove("--full") || (words.size() > 2 && !words.get(2).startsWith("-"))) {
+        words.set(1, "config");
+      }
+    }
+  }
+
+  private static boolean beginsWith(List<String> words, String command) {
+    List<String> first = List.of(command.split(" "));
+    return words.size() >= first.size() && words.subList(0, first.size()).equals(first);
+  }
+
+  /**
+   * Turns {@code constraint order} and {@code constraint order config} into {@code constraint list
+   * order}.
+   */
+  private static void moveKindOfListing(List<String> words) {
+    if (words.size() < 2
+        || !words.get(0).equals("constraint")
+        || !CONSTRAINT_KINDS.contains(words.get(1))) {
+      return;
+    }
+    // Options may also precede the words of a change, and a resource may have a verb as its name.
+    List<String> others = new ArrayList<>();
+    for (int i = 2; i < words.size(); i++) {
+      if (Set.of("-f", "--file", "--site", "--output-as").contains(words.get(i))) {
+        i++;
+      } else if (!words.get(i).startsWith("-")) {
+        others.add(words.get(i));
+      }
+    }
+    if (others.isEmpty() || (others.size() == 1 && LIST_VERBS.contains(others.get(0)))) {
+      others.forEach(words::remove);
+      words.add(1, "list");
+    }
   }
 
   private static void addDefaultVerb(List<String> words) {
@@ -105,23 +152,5 @@ public final class PacemakerArguments {
     return arguments.length > 0
         && arguments[0].equals("constraint")
         && Stream.of(arguments).anyMatch(word -> NEGATIVE_SCORE.matcher(word).matches());
-  }
-
-  /** Returns an explanation if the arguments are a command of {@code pcs} that Drover lacks. */
-  public static Optional<String> explain(String... arguments) {
-    for (int length = Math.min(2, arguments.length); length > 0; length--) {
-      String words = String.join(" ", List.of(arguments).subList(0, length));
-      String equivalent = EQUIVALENTS.get(words);
-      if (equivalent != null) {
-        return Optional.of(
-            "`%s` is a command of `pcs`, not of Drover%nhint: use %s".formatted(words, equivalent));
-      }
-    }
-    return Optional.empty();
-  }
-
-  /** Returns what {@link #explain} may suggest. */
-  static List<String> suggestions() {
-    return List.copyOf(EQUIVALENTS.values());
   }
 }

@@ -1,21 +1,25 @@
 package dev.drover.cli.configuration;
 
 import dev.drover.cli.common.CommandWithSubcommands;
+import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.configuration.edit.ClusterDocument;
-import dev.drover.cli.configuration.edit.SettingWords;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.InputException;
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition.OptionScope;
+import dev.drover.format.configuration.OptionMistake;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.SettingSet;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Implements {@code drover property}, which changes and lists cluster options. */
@@ -34,13 +38,42 @@ public final class PropertyCommand extends CommandWithSubcommands {
       @Option(
               names = {"--defaults", "--all"},
               description = "Also list the defaults of all options.")
-          boolean withDefaults)
+          boolean withDefaults,
+      @Parameters(
+              paramLabel = "NAME",
+              description = "List only these options, with their defaults if they are not set.")
+          @Nullable List<String> names)
       throws IOException, InputException {
+    if (names != null) {
+      return options.print(List.of("cluster", SECTION), document -> describe(document, names));
+    }
     return options.print(
         List.of("cluster", SECTION),
         document ->
             ConfigurationListing.settings("Cluster Properties", document.section(SECTION))
                 + (withDefaults ? ConfigurationListing.optionDefaults() : ""));
+  }
+
+  private static String describe(ClusterDocument document, List<String> names)
+      throws InputException {
+    Map<String, String> configured = SettingSet.combine(document.configuration().options());
+    Map<String, String> values = new LinkedHashMap<>();
+    for (String given : names) {
+      String name = OptionCatalogue.currentName(given, OptionScope.CLUSTER);
+      String value =
+          configured.getOrDefault(name, configured.get(OptionCatalogue.CUSTOM_PREFIX + name));
+      if (value == null) {
+        if (!OptionCatalogue.isCustom(name)
+            && OptionCatalogue.load().find(name, OptionScope.CLUSTER).isEmpty()) {
+          OptionMistake mistake = OptionMistake.ofName(name, OptionScope.CLUSTER);
+          throw document.problem(name, mistake.expected(), mistake.suggestion());
+        }
+        value =
+            DefaultScheduler.optionDefaults().values().getOrDefault(name, "not set") + " (default)";
+      }
+      values.put(given, value);
+    }
+    return ConfigurationListing.settings("Cluster Properties", YamlNodes.texts(values));
   }
 
   @Command(
@@ -54,7 +87,7 @@ public final class PropertyCommand extends CommandWithSubcommands {
           List<String> words)
       throws IOException, InputException {
     return change.apply(
-        document -> set(document, SettingWords.parseOptions(words, OptionScope.CLUSTER)));
+        document -> set(document, document.parseOptions(words, OptionScope.CLUSTER)));
   }
 
   @Command(
@@ -67,13 +100,18 @@ public final class PropertyCommand extends CommandWithSubcommands {
       @Parameters(arity = "1..*", paramLabel = "NAME", description = "The names of the options.")
           List<String> names)
       throws IOException, InputException {
+    for (String name : names) {
+      if (name.contains("=")) {
+        throw new ParameterException(
+            spec.commandLine(), "found `" + name + "`, expected only the name of an option");
+      }
+    }
     return change.apply(
-        document -> {
-          Map<String, String> changes = new LinkedHashMap<>();
-          names.forEach(
-              name -> changes.put(OptionCatalogue.currentName(name, OptionScope.CLUSTER), ""));
-          set(document, changes);
-        });
+        document ->
+            set(
+                document,
+                document.parseOptions(
+                    names.stream().map(name -> name + "=").toList(), OptionScope.CLUSTER)));
   }
 
   private static void set(ClusterDocument document, Map<String, String> changes) {

@@ -4,36 +4,64 @@ import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.ResourceName;
 import dev.drover.cli.common.ResourceNames;
 import dev.drover.cli.configuration.edit.AgentAdvice;
-import dev.drover.cli.configuration.edit.InvalidWordsException;
+import dev.drover.cli.configuration.edit.CloneChanges;
+import dev.drover.cli.configuration.edit.NewResource;
 import dev.drover.cli.configuration.edit.ResourceChanges;
+import dev.drover.cli.configuration.edit.ResourceModeChanges;
 import dev.drover.cli.configuration.edit.WordSections;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
+import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.AgentId;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** The commands below {@code drover resource} that change or list configured resources. */
 @Command
 public abstract class ResourceConfigurationCommands extends CommandWithSubcommands {
-  private static final String[] SECTIONS = {"op", "meta", "clone", "promotable", "group", "bundle"};
 
   /** Lists resources. */
   @Command(
       name = "list",
-      aliases = {"status", "config", "show"},
+      aliases = {"status", "show"},
       description =
           "List the resources, with their state if the cluster is running. `drover resource` does the same.",
       footerHeading = "%nExample:%n",
       footer = "  drover resource list")
-  public int list(@Mixin ListOptions options) throws IOException, InputException {
-    return options.printResources(
-        document -> ConfigurationListing.resources("Resources", document.section("resources")));
+  public int list(
+      @Mixin ListOptions options,
+      @Parameters(
+              paramLabel = "RESOURCE",
+              description = "Resources or tags (default: all resources).")
+          @Nullable List<String> names)
+      throws IOException, InputException {
+    return options.printResources(Objects.requireNonNullElse(names, List.of()));
+  }
+
+  /** Lists the settings of resources. */
+  @Command(
+      name = "config",
+      description = "Print the parameters, options and operations of resources.",
+      footerHeading = "%nExample:%n",
+      footer = "  drover resource config ip")
+  public int printSettings(
+      @Mixin ListOptions options,
+      @Parameters(
+              paramLabel = "RESOURCE",
+              description = "Resources or tags (default: all resources).")
+          @Nullable List<String> names)
+      throws IOException, InputException {
+    return options.printSelected(
+        document -> ListOptions.select(document, Objects.requireNonNullElse(names, List.of())),
+        ConfigurationListing::details);
   }
 
   /** Adds a primitive. */
@@ -63,7 +91,8 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
       @Parameters(
               index = "1",
               paramLabel = "AGENT",
-              description = "The agent, such as ocf:heartbeat:IPaddr2 or systemd:nginx.")
+              description =
+                  "The agent, such as ocf:heartbeat:IPaddr2 or systemd:nginx. The type alone is enough if only one installed agent has it.")
           String agent,
       @Parameters(
               index = "2..*",
@@ -72,43 +101,29 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
                   "Parameters as NAME=VALUE, then `op` NAME with settings, `meta` with options, and `clone`, `promotable` (both with an optional name and options), `group` NAME or `bundle` NAME.")
           @Nullable List<String> words)
       throws IOException, InputException {
-    WordSections sections = new WordSections(words, SECTIONS);
-    AgentAdvice advice = change.readAdvice(AgentId.parse(agent));
+    String fullName = change.agents().findFullName(agent);
+    AgentAdvice advice = change.agents().read(AgentId.parse(fullName));
     return change.apply(
         document -> {
-          ResourceChanges changes = new ResourceChanges(document);
-          YamlNode.Mapping primitive =
-              changes.createPrimitive(
-                  name.get(),
-                  agent,
-                  sections,
-                  hasNoDefaultOperations ? advice.onlyMonitors() : advice,
-                  isDisabled);
-          GroupPlace place = GroupPlace.of(group, placeOptions, sections);
-          if (place != null) {
-            changes.addToGroup(
-                place.group(), List.of(primitive), place.neighbour(), place.isAfter());
-          } else if (sections.has("bundle")) {
-            changes.putIntoBundle(sections.after("bundle"), primitive);
-          } else if (sections.has("clone") || sections.has("promotable")) {
-            boolean isPromotable = sections.has("promotable");
-            document.append(
-                "resources",
-                changes.cloneOf(
-                    primitive,
-                    sections.after(isPromotable ? "promotable" : "clone"),
-                    isPromotable));
-          } else {
-            document.append("resources", primitive);
+          if (!fullName.equals(agent)) {
+            document.addNote("`%s` is the agent `%s`".formatted(agent, fullName));
           }
-          document.addSubject(name.get());
+          new NewResource(
+                  name.get(),
+                  fullName,
+                  NewResource.divide(words),
+                  hasNoDefaultOperations ? advice.onlyMonitors() : advice,
+                  isDisabled,
+                  placeOptions.in(group))
+              .apply(document);
         });
   }
 
   /** Changes a primitive. */
   @Command(
       name = "update",
-      description = "Change parameters, operations and options. `NAME=` removes a value.",
+      description =
+          "Change parameters, operations and options, or the options of a clone. `NAME=` removes a value; all others stay.",
       footerHeading = "%nExample:%n",
       footer = "  drover resource update ip ip=192.0.2.3 op monitor interval=20s")
   public int update(
@@ -142,23 +157,94 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
   /** Enables resources. */
   @Command(
       name = "enable",
-      description = "Allow disabled resources to run again.",
+      description = "Allow disabled resources, or those of a tag, to run again.",
       footerHeading = "%nExample:%n",
       footer = "  drover resource enable backup --wait=1min")
   public int enable(@Mixin ChangeOptions change, @Mixin ResourceNames names)
       throws IOException, InputException {
-    return change.apply(document -> new ResourceChanges(document).enable(names.get()));
+    return change.apply(document -> new ResourceModeChanges(document).enable(names.get()));
   }
 
   /** Disables resources. */
   @Command(
       name = "disable",
-      description = "Stop resources until they are enabled.",
+      description = "Stop resources, or those of a tag, until they are enabled.",
       footerHeading = "%nExample:%n",
       footer = "  drover resource disable site --safe")
   public int disable(@Mixin ChangeOptions change, @Mixin ResourceNames names)
       throws IOException, InputException {
-    return change.apply(document -> new ResourceChanges(document).disable(names.get()));
+    return change.apply(document -> new ResourceModeChanges(document).disable(names.get()));
+  }
+
+  /** Manages resources. */
+  @Command(
+      name = "manage",
+      description = "Let the cluster start and stop resources again, or those of a tag.",
+      footerHeading = "%nExample:%n",
+      footer = "  drover resource manage backup")
+  public int manage(
+      @Mixin ChangeOptions change,
+      @Option(names = "--monitor", description = "Also enable their monitors.")
+          boolean withMonitors,
+      @Mixin ResourceNames names)
+      throws IOException, InputException {
+    return change.apply(
+        document -> new ResourceModeChanges(document).manage(names.get(), withMonitors));
+  }
+
+  /** Unmanages resources. */
+  @Command(
+      name = "unmanage",
+      description = "Make the cluster neither start nor stop resources, or those of a tag.",
+      footerHeading = "%nExample:%n",
+      footer = "  drover resource unmanage web")
+  public int unmanage(
+      @Mixin ChangeOptions change,
+      @Option(names = "--monitor", description = "Also disable their monitors.")
+          boolean withMonitors,
+      @Mixin ResourceNames names)
+      throws IOException, InputException {
+    return change.apply(
+        document -> new ResourceModeChanges(document).unmanage(names.get(), withMonitors));
+  }
+
+  /** Changes or lists what resources need. */
+  @Command(
+      name = "utilization",
+      description =
+          "Change what a primitive needs of a node's capacity, or list it. `NAME=` removes a value.",
+      footerHeading = "%nExample:%n",
+      footer = "  drover resource utilization web cpu=2")
+  public int changeUtilization(
+      @Mixin ChangeOptions change,
+      @Parameters(
+              index = "0",
+              arity = "0..1",
+              paramLabel = "RESOURCE",
+              description = "The name of the primitive (default: list all).")
+          @Nullable String name,
+      @Parameters(
+              index = "1..*",
+              paramLabel = "NAME=VALUE",
+              description = "The amounts (default: list them).")
+          @Nullable List<String> words)
+      throws IOException, InputException {
+    if (name != null && words != null) {
+      return change.apply(document -> new ResourceChanges(document).changeUtilization(name, words));
+    }
+    return change.print(
+        List.of("resources"),
+        document -> {
+          StringBuilder text = new StringBuilder();
+          for (String each : name == null ? document.resourceNames() : List.of(name)) {
+            YamlNode amounts = YamlNodes.get(document.resource(each), "utilization");
+            text.append(
+                amounts == null && name == null
+                    ? ""
+                    : ConfigurationListing.settings(each, amounts));
+          }
+          return text.toString();
+        });
   }
 
   /** Restarts a resource. */
@@ -168,8 +254,17 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
           "Stop a resource of a running cluster, wait until it is stopped, and start it again. If you interrupt the command, `drover resource enable` starts the resource.",
       footerHeading = "%nExample:%n",
       footer = "  drover resource restart web --wait=1min")
-  public int restart(@Mixin ChangeOptions change, @Mixin ResourceName name)
+  public int restart(
+      @Mixin ChangeOptions change,
+      @Mixin ResourceName name,
+      @Parameters(index = "1", arity = "0..1", hidden = true) @Nullable String node)
       throws IOException, InputException {
+    if (node != null) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "a resource restarts on all its nodes%nhint: use `drover resource ban %1$s %2$s --wait`, and then `drover resource clear %1$s %2$s`"
+              .formatted(name.get(), node));
+    }
     return change.restart(name.get());
   }
 
@@ -189,17 +284,14 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
               description = "The options.")
           List<String> words)
       throws IOException, InputException {
-    return change.apply(
-        document ->
-            new ResourceChanges(document)
-                .changeOptions(name.get(), ResourceChanges.parseOptions(words)));
+    return change.apply(document -> new ResourceChanges(document).changeOptions(name.get(), words));
   }
 
   /** Lists or changes the defaults of options. */
   @Command(
       name = "defaults",
       description =
-          "Set or list the default options of resources. `NAME=` removes an option. A set with a rule applies only while its condition is true. If several sets apply, the one with the highest score wins.",
+          "Set or list the default options of resources. `NAME=` removes an option. A set with a rule applies only while its condition is true. If several sets apply, the one with the highest score wins, and among those the newest.",
       footerHeading = "%nExamples:%n",
       footer = {
         "  drover resource defaults resource-stickiness=100",
@@ -208,6 +300,7 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
       })
   public int changeDefaults(
       @Mixin ChangeOptions change,
+      @Mixin FullListOptions full,
       @Parameters(
               paramLabel = "NAME=VALUE",
               description =
@@ -220,7 +313,8 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
   /** Clones a resource. */
   @Command(
       name = "clone",
-      description = "Run a resource or group on several nodes at the same time.",
+      description =
+          "Run a resource or group on several nodes at the same time. Its constraints then name the clone.",
       footerHeading = "%nExample:%n",
       footer = "  drover resource clone cache interleave=true")
   public int createClone(
@@ -234,8 +328,8 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
       throws IOException, InputException {
     return change.apply(
         document ->
-            new ResourceChanges(document)
-                .createClone(name.get(), new WordSections(words).first(), false));
+            new CloneChanges(document)
+                .create(name.get(), new WordSections(words).first(), CloneChanges.Style.CLONE));
   }
 
   /** Makes a promotable clone. */
@@ -255,8 +349,32 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
       throws IOException, InputException {
     return change.apply(
         document ->
-            new ResourceChanges(document)
-                .createClone(name.get(), new WordSections(words).first(), true));
+            new CloneChanges(document)
+                .create(
+                    name.get(), new WordSections(words).first(), CloneChanges.Style.PROMOTABLE));
+  }
+
+  /** Makes a promotable clone with the words of {@code pcs} 0.9. */
+  @Command(
+      name = "master",
+      description = "The same as `promotable`, with the arguments of pcs 0.9.",
+      footerHeading = "%nExample:%n",
+      footer = "  drover resource master both db notify=true")
+  public int createMaster(
+      @Mixin ChangeOptions change,
+      @Parameters(
+              arity = "1..*",
+              paramLabel = "WORD",
+              description =
+                  "The name of the clone (default: RESOURCE-master), that of the resource, and options.")
+          List<String> words)
+      throws IOException, InputException {
+    List<String> rest = new ArrayList<>(words);
+    boolean hasName =
+        words.size() > 1 && !words.get(1).contains("=") && !words.get(1).equals("meta");
+    String resource = rest.remove(hasName ? 1 : 0);
+    return change.apply(
+        document -> new CloneChanges(document).create(resource, rest, CloneChanges.Style.MASTER));
   }
 
   /** Removes a clone. */
@@ -273,7 +391,7 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
               description = "The name of the clone, or of a resource in it.")
           String name)
       throws IOException, InputException {
-    return change.apply(document -> new ResourceChanges(document).removeClone(name));
+    return change.apply(document -> new CloneChanges(document).remove(name));
   }
 
   /** Takes resources out of a group. */
@@ -285,39 +403,5 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
   public int ungroup(@Mixin ChangeOptions change, @Mixin GroupMembers members)
       throws IOException, InputException {
     return members.remove(change);
-  }
-
-  /**
-   * The place of a new resource in a group.
-   *
-   * @param neighbour the member next to it; null for the end of the group
-   */
-  record GroupPlace(String group, @Nullable String neighbour, boolean isAfter) {
-    /** Returns the place that options or the words after {@code group} describe. */
-    static @Nullable GroupPlace of(
-        @Nullable String group, GroupPlaceOptions options, WordSections sections) {
-      String neighbour = options.neighbour();
-      if (group != null) {
-        return new GroupPlace(group, neighbour, options.isAfter());
-      }
-      if (!sections.has("group")) {
-        if (neighbour != null) {
-          throw new InvalidWordsException(
-              options.isAfter() ? "--after" : "--before", "`--group` with it");
-        }
-        return null;
-      }
-      List<String> words = sections.after("group");
-      boolean isValid =
-          words.size() == 1
-              || (words.size() == 3 && List.of("before", "after").contains(words.get(1)));
-      if (!isValid) {
-        throw new InvalidWordsException(
-            "group " + String.join(" ", words), "`group NAME` or `group NAME before RESOURCE`");
-      }
-      return words.size() == 1
-          ? new GroupPlace(words.get(0), null, false)
-          : new GroupPlace(words.get(0), words.get(2), words.get(1).equals("after"));
-    }
   }
 }

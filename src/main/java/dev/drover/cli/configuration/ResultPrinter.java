@@ -4,6 +4,7 @@ import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.configuration.ConfigurationChange.Result;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.format.DurationFormat;
 import dev.drover.format.InputException;
 import dev.drover.format.report.JsonObjectWriter;
@@ -17,7 +18,7 @@ import java.util.function.Predicate;
 /** Prints the result of a change, and what the cluster has made of it. */
 final class ResultPrinter {
   /** The version of the JSON output. */
-  private static final int FORMAT = 1;
+  static final int FORMAT = 1;
 
   private final PrintWriter out;
   private final PrintWriter err;
@@ -81,13 +82,25 @@ final class ResultPrinter {
     return ExitCode.TIMED_OUT.number();
   }
 
+  /** Tells programs that a change was not applied. People read the error instead. */
+  void printRejection(String reason) {
+    if (isJson) {
+      out.print(json(false, reason, List.of(), "", List.of()));
+    }
+  }
+
   private int print(Result result, List<String> outcome) {
     if (result.exitCode() != ExitCode.OK.number()) {
+      // If no member has answered, the change may still be applied.
+      if (result.exitCode() != CommandResponse.UNAVAILABLE) {
+        printRejection(result.message());
+      }
       Diagnostics.error(err, result.message());
       return result.exitCode();
     }
     if (isJson) {
-      out.print(json(result, outcome));
+      out.print(
+          json(result.isApplied(), result.message(), result.notes(), result.effect(), outcome));
     } else {
       List<String> lines = new ArrayList<>(result.notes());
       if (!result.effect().isEmpty()) {
@@ -101,14 +114,15 @@ final class ResultPrinter {
     return ExitCode.OK.number();
   }
 
-  private static String json(Result result, List<String> outcome) {
+  private static String json(
+      boolean isApplied, String message, List<String> notes, String effect, List<String> outcome) {
     return JsonObjectWriter.toJsonWithInlineLists(
         json -> {
           json.writeNumber("format", FORMAT);
-          json.writeBoolean("applied", result.isApplied());
-          json.writeText("message", result.message());
-          json.writeTextList("notes", result.notes());
-          json.writeTextList("effect", result.effect().lines().map(String::strip).toList());
+          json.writeBoolean("applied", isApplied);
+          json.writeText("message", message);
+          json.writeTextList("notes", notes);
+          json.writeTextList("effect", effect.lines().map(String::strip).toList());
           json.writeTextList("outcome", outcome);
         });
   }

@@ -4,7 +4,9 @@ import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.configuration.ConfigurationStore.ConfigurationText;
 import dev.drover.format.InputException;
+import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -34,6 +36,15 @@ final class SourceOptions {
         selected == null ? openCluster(false) : new FileStore(selected)) {
       return store.read();
     }
+  }
+
+  /** Returns the name of the node whose site file is selected; null if it is not that of a node. */
+  @Nullable String ownNode() throws InputException {
+    if (file != null || !Files.exists(site.file())) {
+      return null;
+    }
+    SiteConfiguration own = site.readSite();
+    return own.role().isOperator() ? null : own.node();
   }
 
   boolean isJson() {

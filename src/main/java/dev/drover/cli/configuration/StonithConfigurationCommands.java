@@ -3,7 +3,9 @@ package dev.drover.cli.configuration;
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.configuration.edit.AgentAdvice;
 import dev.drover.cli.configuration.edit.ClusterDocument;
+import dev.drover.cli.configuration.edit.NewResource;
 import dev.drover.cli.configuration.edit.ResourceChanges;
+import dev.drover.cli.configuration.edit.ResourceModeChanges;
 import dev.drover.cli.configuration.edit.ResourceTree;
 import dev.drover.cli.configuration.edit.WordSections;
 import dev.drover.format.InputException;
@@ -26,11 +28,21 @@ public abstract class StonithConfigurationCommands extends CommandWithSubcommand
   /** Lists fencing devices. */
   @Command(
       name = "config",
-      aliases = "status",
-      description = "List the fencing devices. `drover stonith` does the same.",
+      aliases = {"status", "show"},
+      description =
+          "List the fencing devices, or print the settings of some. `drover stonith` does the same.",
       footerHeading = "%nExample:%n",
       footer = "  drover stonith config")
-  public int listDevices(@Mixin ListOptions options) throws IOException, InputException {
+  public int listDevices(
+      @Mixin ListOptions options,
+      @Parameters(paramLabel = "DEVICE", description = "The names of the devices.")
+          @Nullable List<String> names)
+      throws IOException, InputException {
+    if (names != null) {
+      return options.printSelected(
+          document -> ListOptions.select(document, requireDevices(document, names)),
+          ConfigurationListing::details);
+    }
     return options.print(
         List.of("resources"),
         document -> {
@@ -59,6 +71,9 @@ public abstract class StonithConfigurationCommands extends CommandWithSubcommand
       })
   public int create(
       @Mixin ChangeOptions change,
+      @Option(names = "--group", paramLabel = "GROUP", description = "Add it to this group.")
+          @Nullable String group,
+      @Mixin GroupPlaceOptions placeOptions,
       @Option(names = "--disabled", description = "Do not use it until it is enabled.")
           boolean isDisabled,
       @Parameters(index = "0", paramLabel = "DEVICE", description = "The name of the device.")
@@ -76,16 +91,17 @@ public abstract class StonithConfigurationCommands extends CommandWithSubcommand
           @Nullable List<String> words)
       throws IOException, InputException {
     String fullName = agent.startsWith(PREFIX) ? agent : PREFIX + agent;
-    AgentAdvice advice = change.readAdvice(AgentId.parse(fullName));
+    AgentAdvice advice = change.agents().read(AgentId.parse(fullName));
     return change.apply(
-        document -> {
-          document.append(
-              "resources",
-              new ResourceChanges(document)
-                  .createPrimitive(
-                      name, fullName, new WordSections(words, "op", "meta"), advice, isDisabled));
-          document.addSubject(name);
-        });
+        document ->
+            new NewResource(
+                    name,
+                    fullName,
+                    new WordSections(words, "op", "meta"),
+                    advice,
+                    isDisabled,
+                    placeOptions.in(group))
+                .apply(document));
   }
 
   /** Changes a fencing device. */
@@ -108,7 +124,7 @@ public abstract class StonithConfigurationCommands extends CommandWithSubcommand
       throws IOException, InputException {
     return change.apply(
         document -> {
-          requireDevice(document, name);
+          requireDevices(document, List.of(name));
           new ResourceChanges(document).update(name, new WordSections(words, "op", "meta"));
         });
   }
@@ -126,18 +142,48 @@ public abstract class StonithConfigurationCommands extends CommandWithSubcommand
           List<String> names)
       throws IOException, InputException {
     return change.apply(
-        document -> {
-          for (String name : names) {
-            requireDevice(document, name);
-          }
-          new ResourceChanges(document).delete(names);
-        });
+        document -> new ResourceChanges(document).delete(requireDevices(document, names)));
   }
 
-  private static void requireDevice(ClusterDocument document, String name) throws InputException {
-    if (!isFencingDevice(document.resource(name))) {
-      throw document.problem(
-          name, "the name of a fencing device", "use `drover resource` for other resources");
+  /** Enables fencing devices. */
+  @Command(
+      name = "enable",
+      description = "Allow the cluster to use disabled fencing devices again.",
+      footerHeading = "%nExample:%n",
+      footer = "  drover stonith enable fence-node1")
+  public int enable(
+      @Mixin ChangeOptions change,
+      @Parameters(arity = "1..*", paramLabel = "DEVICE", description = "The names of the devices.")
+          List<String> names)
+      throws IOException, InputException {
+    return change.apply(
+        document -> new ResourceModeChanges(document).enable(requireDevices(document, names)));
+  }
+
+  /** Disables fencing devices. */
+  @Command(
+      name = "disable",
+      description = "Keep the cluster from using fencing devices until they are enabled.",
+      footerHeading = "%nExample:%n",
+      footer = "  drover stonith disable fence-node1")
+  public int disable(
+      @Mixin ChangeOptions change,
+      @Parameters(arity = "1..*", paramLabel = "DEVICE", description = "The names of the devices.")
+          List<String> names)
+      throws IOException, InputException {
+    return change.apply(
+        document -> new ResourceModeChanges(document).disable(requireDevices(document, names)));
+  }
+
+  /** Returns names after checking that they are those of fencing devices. */
+  private static List<String> requireDevices(ClusterDocument document, List<String> names)
+      throws InputException {
+    for (String name : names) {
+      if (!isFencingDevice(document.resource(name))) {
+        throw document.problem(
+            name, "the name of a fencing device", "use `drover resource` for other resources");
+      }
     }
+    return names;
   }
 }

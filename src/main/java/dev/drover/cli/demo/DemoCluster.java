@@ -65,7 +65,8 @@ public final class DemoCluster implements AutoCloseable {
       Pattern.compile(
           "(?s)pcmk1: (leader|follower).*pcmk2: (leader|follower).*witness: (leader|witness)");
 
-  private static final Pattern CONFIGURATION_APPLIED = Pattern.compile("applied, ");
+  private static final Pattern CONFIGURATION_APPLIED =
+      Pattern.compile("applied, |nothing to change");
 
   private static final Pattern SERVICES_STARTED =
       Pattern.compile("(?s)peerservice[^\\n]*Started.*ctzservice[^\\n]*Started");

@@ -5,6 +5,7 @@ import dev.drover.cli.archive.ReportCommand;
 import dev.drover.cli.archive.RestoreCommand;
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.configuration.CibCommands;
 import dev.drover.cli.configuration.ClusterStartCommand;
 import dev.drover.cli.configuration.ClusterStopCommand;
 import dev.drover.cli.configuration.ClusterVerifyCommand;
@@ -43,7 +44,9 @@ import picocli.CommandLine.Spec;
       ClusterStartCommand.class,
       ClusterStopCommand.class,
       ClusterVerifyCommand.class,
-      ClusterWaitCommand.class
+      ClusterWaitCommand.class,
+      CibCommands.SaveCommand.class,
+      CibCommands.PushCommand.class
     })
 public final class ClusterCommand extends CommandWithSubcommands {
   /** The directory of the site file on every node. */

@@ -86,6 +86,19 @@ public record ConfigurationOverride(
     return new ConfigurationOverride(kind, target, name, value, changedAt, endsAt, onlyRole);
   }
 
+  /**
+   * Returns the override with its value only if that is no secret: a move, a ban, or the mode of a
+   * node.
+   */
+  public ConfigurationOverride withoutSecret() {
+    boolean isPublic =
+        kind == Kind.LOCATION
+            || (kind == Kind.NODE_ATTRIBUTE && List.of("standby", "maintenance").contains(name));
+    return isPublic
+        ? new ConfigurationOverride(kind, target, name, value, null, endsAt, role)
+        : removal();
+  }
+
   /** Returns the change that removes this override. */
   public ConfigurationOverride removal() {
     return new ConfigurationOverride(kind, target, name, null);

@@ -89,7 +89,7 @@ final class ConfigurationCommandHandler {
     ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
     String text = format(snapshot, command);
     List<ConfigurationOverride> overrides =
-        snapshot.overrides().stream().map(ConfigurationOverride::removal).toList();
+        snapshot.overrides().stream().map(ConfigurationOverride::withoutSecret).toList();
     int commentLength = overrides.isEmpty() ? 0 : comment(snapshot, command).length();
     request
         .respond()
@@ -101,7 +101,14 @@ final class ConfigurationCommandHandler {
   /** Responds without secrets, and without comments, which could contain some. */
   void showMasked(ShowConfiguration command, LeaderCommandContext request) {
     ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
-    ConfigurationState state = new ConfigurationState(snapshot.configurationIndex(), 0, List.of());
+    ConfigurationState state =
+        new ConfigurationState(
+            snapshot.configurationIndex(),
+            0,
+            snapshot.overrides().stream()
+                .map(ConfigurationOverride::withoutSecret)
+                .filter(override -> override.value() != null)
+                .toList());
     if (snapshot.configurationText().isBlank()) {
       request.respond().accept(state.toResponse(""));
       return;

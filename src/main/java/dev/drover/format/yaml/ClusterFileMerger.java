@@ -29,7 +29,12 @@ public final class ClusterFileMerger {
 
   private final List<String> conflicts = new ArrayList<>();
 
-  private ClusterFileMerger() {}
+  /** Whether the second file wins where both have changed a part. */
+  private final boolean isOverwriting;
+
+  private ClusterFileMerger(boolean isOverwriting) {
+    this.isOverwriting = isOverwriting;
+  }
 
   /**
    * Merges two changes of one file.
@@ -41,7 +46,20 @@ public final class ClusterFileMerger {
    */
   public static MergeResult merge(String base, String changed, String present)
       throws InputException {
-    ClusterFileMerger merger = new ClusterFileMerger();
+    return merge(new ClusterFileMerger(false), base, changed, present);
+  }
+
+  /**
+   * Like {@link #merge}, for a present text that says the same as the base in another form. There
+   * are no conflicts.
+   */
+  public static String overwrite(String base, String changed, String present)
+      throws InputException {
+    return merge(new ClusterFileMerger(true), base, changed, present).text();
+  }
+
+  private static MergeResult merge(
+      ClusterFileMerger merger, String base, String changed, String present) throws InputException {
     YamlNode baseTree = NamedItems.parse(base);
     YamlNode changedTree = NamedItems.parse(changed);
     String name = "the merged configuration";
@@ -81,6 +99,9 @@ public final class ClusterFileMerger {
         return mergeItems(path, baseItems.get(), changedItems.get(), presentItems.get(), present);
       }
     }
+    if (isOverwriting) {
+      return changed;
+    }
     conflicts.add(path);
     return present;
   }
@@ -118,7 +139,7 @@ public final class ClusterFileMerger {
       Map<String, YamlNode> changed,
       Map<String, YamlNode> present) {
     boolean isReordered = isList && hasOtherOrder(base, changed);
-    if (isReordered && hasOtherOrder(base, present)) {
+    if (isReordered && !isOverwriting && hasOtherOrder(base, present)) {
       conflicts.add("the order of " + path);
     }
     Map<String, YamlNode> first = isReordered ? changed : present;

@@ -5,6 +5,7 @@ import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.configuration.ConfigurationWithTemplates;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Shows a configuration from another format as a cluster file, so that commands can change it. The
@@ -46,12 +47,18 @@ public final class ClusterFileView {
   /**
    * Reads a changed copy of the root.
    *
+   * @param unknownOptions the names of options that the user wants although Drover does not know
+   *     them
    * @throws InputException if it has a mistake that the view does not have
    */
-  public ConfigurationWithTemplates readChanged(YamlNode changed) throws InputException {
+  public ConfigurationWithTemplates readChanged(YamlNode changed, Set<String> unknownOptions)
+      throws InputException {
     List<String> tolerated = new ArrayList<>(formerMistakes);
     ProblemCollector problems =
-        ProblemCollector.ignoring(source, mistake -> tolerated.remove(describe(mistake)));
+        ProblemCollector.ignoring(
+            source,
+            mistake ->
+                tolerated.remove(describe(mistake)) || unknownOptions.contains(mistake.found()));
     ConfigurationWithTemplates result = ClusterFileReader.readWithTemplates(changed, problems);
     if (!problems.problems().isEmpty()) {
       // Nobody can open the view, so its lines would not help.

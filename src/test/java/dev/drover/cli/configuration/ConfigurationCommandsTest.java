@@ -476,7 +476,7 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
   @Test
   void fileIsRejectedWhereTheCommandNeedsACluster() {
     PrintWriter writer = new PrintWriter(out);
-    assertEquals(64, Drover.run(writer, writer, "-f", file.toString(), "node", "standby", "n1"));
+    assertEquals(64, Drover.run(writer, writer, "-f", file.toString(), "quorum", "status"));
     assertEquals(
         64, Drover.run(writer, writer, "resource", "-f", file.toString(), "cleanup", "web"));
   }

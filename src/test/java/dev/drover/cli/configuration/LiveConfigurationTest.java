@@ -129,6 +129,39 @@ class LiveConfigurationTest {
   }
 
   @Test
+  @Order(2)
+  void repeatedCommandsChangeNothing() throws Exception {
+    Path cib = siteFile.resolveSibling("saved.xml");
+    assertOutput(0, "", "cluster cib " + cib);
+    assertOutput(0, "changed", "resource meta Ctz priority=2 -f " + cib);
+    assertOutput(1, "would stop or move", "node standby --all --safe");
+    assertOutput(
+        0, "is the agent `ocf:heartbeat:IPaddr2`", "resource create VIP4 IPaddr2 --simulate");
+    for (String command :
+        List.of(
+            "cluster cib-push " + cib,
+            "node maintenance a",
+            "node unmaintenance --all",
+            "resource ban Ctz a",
+            "resource clear Ctz")) {
+      assertOutput(0, "\"applied\" : true", command + " --output-as=json");
+      assertOutput(0, "\"applied\" : false", command + " --output-as=json");
+    }
+    assertOutput(0, "applied", "node attribute a maintenance=on");
+    assertOutput(0, "applied", "node unmaintenance a");
+
+    String shown = run("config show").substring("0\n".length());
+    assertThat(shown).contains("priority: 2").doesNotContain("maintenance", "<cib");
+    Path file =
+        Files.writeString(
+            siteFile.resolveSibling("c.yaml"), shown.replace("priority: 2", "priority: 3"));
+    String apply = "config apply --output-as=json " + file;
+    assertThat(run(apply + " --dry-run")).contains("\"applied\" : false", "\"changed\" : true");
+    assertThat(run(apply)).contains("\"applied\" : true", "\"changed\" : true");
+    assertThat(run(apply)).contains("\"applied\" : false", "\"changed\" : false");
+  }
+
+  @Test
   @Order(3)
   void unitThatStartsAtBootIsNamed() throws Exception {
     TestScripts.write(siteFile.getParent(), "init.d/signer", INIT_SCRIPT);

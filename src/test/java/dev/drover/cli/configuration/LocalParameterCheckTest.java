@@ -8,7 +8,7 @@ import dev.drover.cli.common.LocalAgents;
 import dev.drover.cli.configuration.ConfigurationChange.Mode;
 import dev.drover.cli.configuration.ConfigurationChange.Result;
 import dev.drover.cli.configuration.edit.AgentAdvice;
-import dev.drover.cli.configuration.edit.ResourceChanges;
+import dev.drover.cli.configuration.edit.NewResource;
 import dev.drover.cli.configuration.edit.WordSections;
 import dev.drover.daemon.TestScripts;
 import dev.drover.format.InputException;
@@ -46,16 +46,13 @@ class LocalParameterCheckTest {
     LocalAgents agents = new LocalAgents(folder.resolve("ocf"), List.of(folder.resolve("sbin")));
     return new ConfigurationChange(new FileStore(file, new LocalParameterCheck(agents)), Mode.PLAIN)
         .run(
-            document ->
-                document.append(
-                    "resources",
-                    new ResourceChanges(document)
-                        .createPrimitive(
-                            "vip",
-                            agent,
-                            new WordSections(List.of(parameters)),
-                            AgentAdvice.NONE,
-                            false)));
+            new NewResource(
+                "vip",
+                agent,
+                new WordSections(List.of(parameters)),
+                AgentAdvice.NONE,
+                false,
+                null));
   }
 
   @Test

@@ -11,7 +11,7 @@ import picocli.CommandLine;
 class PacemakerArgumentsTest {
   @Test
   void suggestedCommandsExist() {
-    for (String suggestion : PacemakerArguments.suggestions()) {
+    for (String suggestion : PcsAlternatives.suggestions()) {
       Arrays.stream(suggestion.split("`"))
           .filter(part -> part.startsWith("drover "))
           .forEach(

@@ -124,7 +124,7 @@ class ResponseCompatibilityTest {
         new ConfigurationState(
             change.index(),
             comment.length(),
-            overrides.stream().map(ConfigurationOverride::removal).toList()),
+            overrides.stream().map(ConfigurationOverride::withoutSecret).toList()),
         shown.result().configuration());
     ConfigurationState recovered =
         sendToOlderLeader(new ShowConfiguration()).result().configuration();

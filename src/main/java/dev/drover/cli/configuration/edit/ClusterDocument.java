@@ -2,7 +2,10 @@ package dev.drover.cli.configuration.edit;
 
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.InputException;
+import dev.drover.format.OptionCatalogue;
+import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.SpellingSuggestion;
+import dev.drover.format.configuration.OptionMistake;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
@@ -10,10 +13,14 @@ import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.config.Configuration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster file while a command changes it. */
@@ -22,7 +29,11 @@ public final class ClusterDocument {
   private final List<String> notes = new ArrayList<>();
   private final Set<String> subjects = new LinkedHashSet<>();
   private final List<ConfigurationOverride> replacedOverrides = new ArrayList<>();
+  private final Set<String> unknownOptions = new LinkedHashSet<>();
   private YamlNode.Mapping root;
+  private Configuration stored = Configuration.EMPTY;
+  private boolean isCib;
+  private boolean isForced;
 
   /**
    * Creates a document.
@@ -35,6 +46,73 @@ public final class ClusterDocument {
       throw problem(root.displayText(), "a cluster file", null);
     }
     this.root = map;
+  }
+
+  /** Returns the configuration before the change, with the ids that a CIB has. */
+  Configuration stored() {
+    return stored;
+  }
+
+  public void setStored(Configuration configuration, boolean isInCib) {
+    stored = configuration;
+    isCib = isInCib;
+  }
+
+  /** Returns the options that {@code --force} has accepted. */
+  public Set<String> unknownOptions() {
+    return unknownOptions;
+  }
+
+  /** Returns whether the command has {@code --force}. */
+  boolean isForced() {
+    return isForced;
+  }
+
+  public void setForced(boolean forced) {
+    isForced = forced;
+  }
+
+  /**
+   * Reads options from words. An unknown option needs {@code --force}, and in a cluster file
+   * becomes one of the user's own.
+   */
+  public Map<String, String> parseOptions(List<String> words, OptionScope... scopes)
+      throws InputException {
+    Map<String, String> options = new LinkedHashMap<>();
+    for (Map.Entry<String, String> option : SettingWords.parseOptions(words, scopes).entrySet()) {
+      String key = option.getKey();
+      String storedKey = isCib ? key : OptionCatalogue.CUSTOM_PREFIX + key;
+      if (OptionCatalogue.isCustom(key) || isKnownOption(key, scopes)) {
+        options.put(key, option.getValue());
+      } else if (option.getValue().isEmpty()) {
+        options.put(storedKey, "");
+      } else if (isForced) {
+        addNote(
+            "warning: Drover does not know the option `%s`, and stores it as `%s`"
+                .formatted(key, storedKey));
+        unknownOptions.add(key);
+        options.put(storedKey, option.getValue());
+      } else {
+        OptionMistake mistake = OptionMistake.ofName(key, scopes);
+        throw problem(
+            key,
+            mistake.expected(),
+            Objects.requireNonNullElse(
+                mistake.suggestion(), "use `--force` to store it as an option of your own"));
+      }
+    }
+    return options;
+  }
+
+  /**
+   * Counts the options of resources everywhere, because the file's reader says where they belong.
+   */
+  private static boolean isKnownOption(String name, OptionScope... scopes) {
+    OptionCatalogue catalogue = OptionCatalogue.load();
+    return catalogue
+        .find(name, scopes)
+        .or(() -> catalogue.find(name, ResourceChanges.optionScopes()))
+        .isPresent();
   }
 
   public YamlNode.Mapping root() {
@@ -139,6 +217,33 @@ public final class ClusterDocument {
     return resource;
   }
 
+  /**
+   * Returns the group, clone or bundle that directly contains a resource; null if there is none.
+   */
+  YamlNode.@Nullable Mapping parent(String id) {
+    return ResourceTree.findParent(section("resources"), id);
+  }
+
+  /** Returns the clone that contains a resource, perhaps in a group; null if there is none. */
+  YamlNode.@Nullable Mapping enclosingClone(String id) {
+    YamlNode.Mapping parent = parent(id);
+    return parent == null || ResourceTree.kind(parent).equals("clone")
+        ? parent
+        : enclosingClone(ResourceTree.name(parent));
+  }
+
+  /** Returns names of resources, in which each tag is replaced by its resources. */
+  public List<String> expandTags(List<String> names) throws InputException {
+    Set<String> expanded = new LinkedHashSet<>();
+    for (String each : names) {
+      List<String> tagged = configuration().tags().get(each);
+      for (String resource : tagged == null ? List.of(each) : tagged) {
+        expanded.add(ResourceTree.name(resource(resource)));
+      }
+    }
+    return List.copyOf(expanded);
+  }
+
   /** Replaces a resource by others, wherever it is. Groups and clones without members go, too. */
   void replaceResource(String id, List<YamlNode> replacement) {
     List<YamlNode> resources = YamlNodes.items(section("resources"));
@@ -165,6 +270,24 @@ public final class ClusterDocument {
       setSection(section, renamer.rewrite(section, section(section)));
     }
     notes.addAll(renamer.notes());
+  }
+
+  /** Changes or removes names of resources in some constraints only. */
+  void renameInConstraints(
+      Predicate<YamlNode.Mapping> isMeant, ReferenceRenamer.Renaming renaming) {
+    ReferenceRenamer renamer = new ReferenceRenamer(renaming, constraintNames());
+    setSection("constraints", renamer.rewriteConstraints(section("constraints"), isMeant));
+    notes.addAll(renamer.notes());
+  }
+
+  /** Returns the names of the constraints that name a resource or tag. */
+  public List<String> constraintsNaming(String id) {
+    List<String> names = constraintNames();
+    List<YamlNode> constraints = YamlNodes.items(section("constraints"));
+    return IntStream.range(0, names.size())
+        .filter(i -> ReferenceRenamer.namesIn(constraints.get(i)).contains(id))
+        .mapToObj(names::get)
+        .toList();
   }
 
   /** Returns the name of each constraint in the order of the file, also of those without an id. */

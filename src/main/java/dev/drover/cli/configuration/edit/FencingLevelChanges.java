@@ -5,8 +5,10 @@ import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -84,18 +86,14 @@ public final class FencingLevelChanges {
       if (levels.get(i) instanceof YamlNode.Mapping old
           && target.isOf(old)
           && level.equals(YamlNodes.getText(old, "level"))) {
-        List<String> all = new ArrayList<>(devicesOf(old));
-        if (!devices.stream()
-            .filter(device -> !all.contains(device))
-            .map(all::add)
-            .toList()
-            .isEmpty()) {
-          levels.set(i, YamlNodes.with(old, DEVICES, YamlNodes.texts(all)));
+        Set<String> all = new LinkedHashSet<>(devicesOf(old));
+        if (all.addAll(devices)) {
+          levels.set(i, YamlNodes.with(old, DEVICES, YamlNodes.texts(List.copyOf(all))));
           document.setSection(SECTION, ClusterDocument.copyOf(document.section(SECTION), levels));
-          return;
+          document.addNote(
+              "added to the existing level, which now needs " + String.join(", ", all));
         }
-        throw document.problem(
-            "level " + level + " of " + targetWord, "a level without these devices", null);
+        return;
       }
     }
     Map<String, String> keys = new LinkedHashMap<>(target.keys());
@@ -122,15 +120,22 @@ public final class FencingLevelChanges {
     YamlNode old = document.section(SECTION);
     List<YamlNode> kept = new ArrayList<>(YamlNodes.items(old));
     if (!kept.removeIf(each -> each instanceof YamlNode.Mapping map && isMeant.test(map))) {
-      throw document.problem(
-          "no such fencing level", "one that `drover stonith level` lists", null);
+      if (level != null && target == null && devices.isEmpty()) {
+        throw document.problem(
+            "no such fencing level", "one that `drover stonith level` lists", null);
+      }
+      document.addNote("there is no such fencing level: see `drover stonith level`");
+      return;
     }
     document.setSection(SECTION, ClusterDocument.copyOf(old, kept));
   }
 
-  /** Returns whether a word is the target of a level. */
-  public boolean hasTarget(String word) {
-    return YamlNodes.items(document.section(SECTION)).stream()
-        .anyMatch(each -> each instanceof YamlNode.Mapping level && targetOf(level).equals(word));
+  /** Returns whether a word is a target, and not a device. */
+  public boolean isTarget(String word) {
+    return word.contains("%")
+        || document.configuration().nodes().stream().anyMatch(node -> node.name().equals(word))
+        || YamlNodes.items(document.section(SECTION)).stream()
+            .anyMatch(
+                each -> each instanceof YamlNode.Mapping level && targetOf(level).equals(word));
   }
 }

@@ -7,4 +7,8 @@ public final class InvalidWordsException extends RuntimeException {
   public InvalidWordsException(String found, String expected) {
     super("found `" + found + "`, expected " + expected);
   }
+
+  public InvalidWordsException(String found, String expected, String hint) {
+    this(found, expected + "\nhint: " + hint);
+  }
 }

@@ -8,21 +8,21 @@ import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.config.LocationConstraint;
-import dev.drover.model.config.LocationConstraint.LocationRule;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
-/** Changes where the resources of a cluster file run, by scores for nodes and by rules. */
+/**
+ * Changes where the resources of a cluster file run, by scores for nodes. {@link
+ * LocationRuleChanges} does so by rules.
+ */
 public final class LocationChanges {
   private static final String SECTION = "constraints";
-
-  /** What may come before the expression of a rule. */
-  private static final List<String> RULE_OPTIONS =
-      List.of("id", "constraint-id", "role", "score", "score-attribute", "resource-discovery");
 
   private final ClusterDocument document;
 
@@ -35,23 +35,22 @@ public final class LocationChanges {
    *
    * @param key {@code locate}, or {@code locate-pattern}
    */
-  private record LocatedResource(String key, String name) {
+  record LocatedResource(String key, String name) {
     static LocatedResource parse(String word) {
       return new LocatedResource(
           word.startsWith("regexp%") ? "locate-pattern" : "locate",
-          word.replaceFirst("^(resource|regexp)%", ""));
+          word.replaceFirst("^(resource|regexp)?%", ""));
     }
 
     YamlNode.Mapping toYaml() {
       return YamlNodes.texts(Map.of(key, name));
     }
 
-    /** Returns whether a constraint gives these resources a score for a node, in every role. */
+    /** Returns whether a constraint gives these resources a score for a node. */
     boolean hasScoreFor(String node, YamlNode constraint) {
       return constraint instanceof YamlNode.Mapping map
           && name.equals(YamlNodes.getText(map, key))
-          && node.equals(YamlNodes.getText(map, "on"))
-          && !map.entries().containsKey("role");
+          && node.equals(YamlNodes.getText(map, "on"));
     }
   }
 
@@ -61,7 +60,8 @@ public final class LocationChanges {
    * @param resource a name, or {@code regexp%PATTERN}
    * @param nodes names, each with {@code =SCORE} if the score is not infinite
    */
-  public void setLocation(String resource, boolean isPreferred, List<String> nodes) {
+  public void setLocation(String resource, boolean isPreferred, List<String> nodes)
+      throws InputException {
     LocatedResource located = LocatedResource.parse(resource);
     for (String word : nodes) {
       String node = word.replaceFirst("=.*", "");
@@ -70,25 +70,114 @@ public final class LocationChanges {
           Score.parse(scoreText)
               .orElseThrow(
                   () -> new InvalidWordsException(word, "a score such as `" + node + "=50`"));
-      YamlNode newScore = YamlNodes.text((isPreferred ? score : score.negate()).toString());
-      YamlNode.Mapping changed = null;
-      List<YamlNode> constraints = new ArrayList<>();
-      for (YamlNode constraint : YamlNodes.items(document.section(SECTION))) {
-        if (!located.hasScoreFor(node, constraint)) {
-          constraints.add(constraint);
-        } else if (changed == null) {
-          changed = YamlNodes.with((YamlNode.Mapping) constraint, "score", newScore);
-          constraints.add(changed);
+      setScore(located, node, isPreferred ? score : score.negate());
+    }
+    document.addSubject(located.name());
+  }
+
+  private void setScore(LocatedResource located, String node, Score score) throws InputException {
+    // Otherwise `resource clear` would remove the new score.
+    removeConstraints(
+        findScores(located, node).keySet().stream()
+            .filter(LocationConstraint::isMadeByCommand)
+            .toList());
+    YamlNode.Mapping existing = null;
+    List<String> others = new ArrayList<>();
+    for (Map.Entry<String, YamlNode.Mapping> each : findScores(located, node).entrySet()) {
+      Map<String, Object> settings = ComparableContent.ofConstraint(each.getValue());
+      if (settings.containsKey("role")) {
+        document.addNote("kept `%s`, which is for one role".formatted(each.getKey()));
+      } else if (existing != null) {
+        others.add(each.getKey());
+      } else {
+        existing = each.getValue();
+        if (settings.containsKey("discovery")) {
+          document.addNote("kept the `resource-discovery` of `%s`".formatted(each.getKey()));
         }
       }
-      if (changed == null) {
-        YamlNode.Mapping constraint = YamlNodes.with(located.toYaml(), "on", YamlNodes.text(node));
-        document.append(SECTION, YamlNodes.with(constraint, "score", newScore));
-      } else {
-        document.setSection(
-            SECTION, ClusterDocument.copyOf(document.section(SECTION), constraints));
+    }
+    removeConstraints(others);
+    Map<String, String> change = Map.of("score", score.toString());
+    if (existing == null) {
+      new ConstraintChanges(document).add(with(with(located.toYaml(), Map.of("on", node)), change));
+    } else {
+      replace(existing, with(existing, change));
+    }
+  }
+
+  private static YamlNode.Mapping with(YamlNode.Mapping constraint, Map<String, String> changes) {
+    return (YamlNode.Mapping) Objects.requireNonNull(SettingChanges.apply(constraint, changes));
+  }
+
+  /** Returns the constraints that give resources a score for a node, by their names. */
+  private Map<String, YamlNode.Mapping> findScores(LocatedResource located, String node) {
+    Map<String, YamlNode.Mapping> found = byName();
+    found.values().removeIf(constraint -> !located.hasScoreFor(node, constraint));
+    return found;
+  }
+
+  /** Returns the location constraints by their names. */
+  Map<String, YamlNode.Mapping> byName() {
+    List<String> names = document.constraintNames();
+    List<YamlNode> constraints = YamlNodes.items(document.section(SECTION));
+    Map<String, YamlNode.Mapping> found = new LinkedHashMap<>();
+    for (int i = 0; i < names.size(); i++) {
+      if (ConstraintKind.of(constraints.get(i)) == ConstraintKind.LOCATION) {
+        found.put(names.get(i), (YamlNode.Mapping) constraints.get(i));
       }
-      document.addSubject(located.name());
+    }
+    return found;
+  }
+
+  void replace(YamlNode old, YamlNode edited) {
+    YamlNode section = document.section(SECTION);
+    document.setSection(
+        SECTION,
+        ClusterDocument.copyOf(
+            section,
+            YamlNodes.items(section).stream().map(each -> each == old ? edited : each).toList()));
+  }
+
+  /**
+   * Adds a score with a name. It replaces the location of that name, and other scores of the
+   * resource for the node.
+   *
+   * @param words the name, the resource, the node, the score, and perhaps {@code
+   *     resource-discovery=WORD}
+   */
+  public void addLocation(List<String> words) throws InputException {
+    if (words.size() < 4) {
+      throw new InvalidWordsException(
+          "add " + String.join(" ", words), "`add NAME RESOURCE NODE SCORE`");
+    }
+    LocatedResource located = LocatedResource.parse(words.get(1));
+    Map<String, String> settings = new LinkedHashMap<>();
+    settings.put("id", words.get(0));
+    settings.put("on", words.get(2));
+    settings.put("score", ConstraintChanges.checkedScore(words.get(3)));
+    SettingWords.parse(words.subList(4, words.size()))
+        .forEach(
+            (name, value) -> {
+              if (!name.equals("resource-discovery")) {
+                throw new InvalidWordsException(name, "`resource-discovery`");
+              }
+              settings.put("discovery", value);
+            });
+    put(words.get(0), with(located.toYaml(), settings), findScores(located, words.get(2)).keySet());
+    document.addSubject(located.name());
+  }
+
+  /** Adds a location in place of some others, and of the one that has its name. */
+  private void put(String name, YamlNode.Mapping constraint, Collection<String> replaced) {
+    YamlNode.Mapping existing = byName().get(name);
+    List<String> others = replaced.stream().filter(other -> !other.equals(name)).toList();
+    others.forEach(other -> document.addNote("removed the constraint `" + other + "`"));
+    removeConstraints(others);
+    if (existing == null) {
+      document.append(SECTION, constraint);
+    } else if (!ComparableContent.ofConstraint(existing)
+        .equals(ComparableContent.ofConstraint(constraint))) {
+      replace(existing, constraint);
     }
   }
 
@@ -104,10 +193,6 @@ public final class LocationChanges {
         Score.parse(score, Score.ZERO).isPositive()
             ? "cli-prefer-" + resource
             : "cli-ban-%s-on-%s".formatted(resource, node);
-    List<String> replaced = new ArrayList<>(List.of(id));
-    replaced.addAll(
-        PacemakerMoves.findIds(document.configuration(), resource, (on, role) -> node.equals(on)));
-    removeConstraints(replaced);
 
     YamlNode.Mapping constraint =
         YamlNodes.with(YamlNodes.texts(Map.of("locate", resource)), "id", YamlNodes.text(id));
@@ -127,7 +212,10 @@ public final class LocationChanges {
     if (role != null) {
       constraint = YamlNodes.with(constraint, "role", YamlNodes.text(role.label()));
     }
-    document.append(SECTION, constraint);
+    put(
+        id,
+        constraint,
+        PacemakerMoves.findIds(document.configuration(), resource, (on, any) -> node.equals(on)));
     document.addSubject(resource);
   }
 
@@ -141,100 +229,5 @@ public final class LocationChanges {
             .mapToObj(constraints::get)
             .toList();
     document.setSection(SECTION, ClusterDocument.copyOf(document.section(SECTION), kept));
-  }
-
-  /**
-   * Adds a rule that says where a resource runs.
-   *
-   * @param resource a name, or {@code regexp%PATTERN}
-   * @param words options such as {@code score=50}, then an expression
-   */
-  public void addLocationRule(String resource, List<String> words) {
-    int optionCount = 0;
-    while (optionCount < words.size() && words.get(optionCount).matches("[\\w-]+=.*")) {
-      optionCount++;
-    }
-    Map<String, String> options = SettingWords.parseOptions(words.subList(0, optionCount));
-    for (String name : options.keySet()) {
-      if (!RULE_OPTIONS.contains(name)) {
-        throw new InvalidWordsException(name, "one of " + String.join(", ", RULE_OPTIONS));
-      }
-    }
-    List<String> expression = words.subList(optionCount, words.size());
-    if (expression.isEmpty()) {
-      throw new InvalidWordsException(
-          String.join(" ", words), "an expression after it, such as `rack eq r1`");
-    }
-    LocatedResource located = LocatedResource.parse(resource);
-    YamlNode.Mapping constraint = located.toYaml();
-    String id = options.getOrDefault("constraint-id", options.get("id"));
-    if (id != null) {
-      constraint = YamlNodes.with(constraint, "id", YamlNodes.text(id));
-    }
-    constraint = YamlNodes.with(constraint, "where", RuleExpression.parse(expression));
-    if (!options.containsKey("score-attribute")) {
-      options.putIfAbsent("score", "INFINITY");
-    }
-    for (String key : List.of("score", "score-attribute", "role", "resource-discovery")) {
-      String value = options.get(key);
-      if (value != null) {
-        constraint =
-            YamlNodes.with(constraint, key.replaceFirst("^resource-", ""), YamlNodes.text(value));
-      }
-    }
-    document.append(SECTION, constraint);
-    document.addSubject(located.name());
-  }
-
-  /**
-   * Deletes rules of location constraints. A constraint without rules is removed.
-   *
-   * @param names the names of the rules, or of constraints with only one
-   */
-  public void deleteRules(List<String> names) throws InputException {
-    List<LocationConstraint> locations = document.configuration().locations();
-    List<String> remaining = new ArrayList<>(names);
-    List<YamlNode> kept = new ArrayList<>();
-    int locationCount = 0;
-    for (YamlNode constraint : YamlNodes.items(document.section(SECTION))) {
-      YamlNode changed = constraint;
-      if (ConstraintKind.of(constraint) == ConstraintKind.LOCATION) {
-        changed =
-            withoutRules((YamlNode.Mapping) constraint, locations.get(locationCount++), remaining);
-      }
-      if (changed != null) {
-        kept.add(changed);
-      }
-    }
-    if (!remaining.isEmpty()) {
-      throw document.unknownName(
-          remaining.get(0),
-          "the name of a rule",
-          locations.stream().flatMap(each -> each.rules().stream()).map(LocationRule::id).toList());
-    }
-    document.setSection(SECTION, ClusterDocument.copyOf(document.section(SECTION), kept));
-  }
-
-  /** Returns a constraint without the named rules, whose names it removes; null if none is left. */
-  private static @Nullable YamlNode withoutRules(
-      YamlNode.Mapping constraint, LocationConstraint location, List<String> names) {
-    List<LocationRule> rules = location.rules();
-    if (rules.size() == 1 && names.remove(location.id())) {
-      return null;
-    }
-    List<Integer> kept = new ArrayList<>();
-    for (int i = 0; i < rules.size(); i++) {
-      if (!names.remove(rules.get(i).id())) {
-        kept.add(i);
-      }
-    }
-    if (kept.size() == rules.size()) {
-      return constraint;
-    }
-    List<YamlNode> items = YamlNodes.items(YamlNodes.get(constraint, "rules"));
-    return kept.isEmpty()
-        ? null
-        : YamlNodes.with(
-            constraint, "rules", YamlNodes.list(kept.stream().map(items::get).toList()));
   }
 }

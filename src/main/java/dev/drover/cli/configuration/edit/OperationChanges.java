@@ -36,10 +36,13 @@ final class OperationChanges {
         if (operations.isEmpty()) {
           throw new InvalidWordsException(word, "the name of an operation such as `monitor` first");
         }
-        operations
-            .get(operations.size() - 1)
-            .settings()
-            .putAll(SettingWords.parseOptions(List.of(word)));
+        if (word.startsWith("id=")) {
+          throw new InvalidWordsException(
+              word, "an operation without `id`, because its name and interval identify it");
+        }
+        Map<String, String> settings = operations.get(operations.size() - 1).settings();
+        SettingWords.parseOptions(List.of(word))
+            .forEach((name, value) -> SettingWords.put(settings, name, value));
       } else {
         operations.add(new NamedOperation(word, new LinkedHashMap<>()));
       }
@@ -47,47 +50,105 @@ final class OperationChanges {
     return operations;
   }
 
-  /** Returns the operations of a new resource. A monitor without an interval runs each minute. */
+  /** Returns the operations of a new resource. */
   static @Nullable YamlNode create(List<NamedOperation> operations) {
-    operations.stream()
-        .filter(operation -> operation.name().equals(MONITOR))
-        .forEach(monitor -> monitor.settings().putIfAbsent(INTERVAL, "1min"));
     long names = operations.stream().map(NamedOperation::name).distinct().count();
-    if (names == operations.size()) {
-      return apply(null, operations);
-    }
-    return YamlNodes.list(operations.stream().map(OperationChanges::item).toList());
+    return names == operations.size()
+        ? add(null, operations)
+        : YamlNodes.list(operations.stream().map(OperationChanges::item).toList());
   }
 
-  private static YamlNode item(NamedOperation operation) {
-    return changed(
-        YamlNodes.with(YamlNodes.map(), NAME, YamlNodes.text(operation.name())), operation);
+  /** Returns a new operation. A monitor without an interval runs each minute. */
+  private static YamlNode.Mapping item(NamedOperation operation) {
+    YamlNode.Mapping item = changed(YamlNodes.texts(Map.of(NAME, operation.name())), operation);
+    return operation.name().equals(MONITOR) && !item.entries().containsKey(INTERVAL)
+        ? YamlNodes.with(item, INTERVAL, YamlNodes.text("1min"))
+        : item;
   }
 
   /**
-   * Changes operations. One with the same name gets the new settings; if there are several, the one
-   * with the same interval, or else the first with the same role.
+   * Changes the operation that {@link #find} selects, or adds one.
    *
    * @param old a map by name, or a list; null if there are no operations
    */
-  static @Nullable YamlNode apply(@Nullable YamlNode old, List<NamedOperation> changes) {
-    YamlNode result = old;
-    for (NamedOperation change : changes) {
-      result = apply(result, change);
+  static YamlNode apply(@Nullable YamlNode old, NamedOperation change) {
+    List<YamlNode.Mapping> items = items(old);
+    YamlNode.Mapping existing = find(old, change);
+    if (existing == null) {
+      return add(old, List.of(change));
     }
-    return result;
+    if (old instanceof YamlNode.Mapping byName) {
+      YamlNode.Mapping settings = settings(YamlNodes.get(byName, change.name()));
+      YamlNode.Mapping edited = changed(settings, change);
+      return edited.equals(settings)
+          ? byName
+          : YamlNodes.with(byName, change.name(), simplify(change.name(), edited));
+    }
+    return ClusterDocument.copyOf(
+        old,
+        items.stream()
+            .<YamlNode>map(item -> item.equals(existing) ? changed(item, change) : item)
+            .toList());
+  }
+
+  /** Finds the operation of the same name that a change selects by its role or interval. */
+  static YamlNode.@Nullable Mapping find(@Nullable YamlNode operations, NamedOperation change) {
+    List<YamlNode.Mapping> named =
+        items(operations).stream().filter(item -> hasName(item, change)).toList();
+    boolean hasRole = change.settings().containsKey(ROLE);
+    boolean removesRole = "".equals(change.settings().get(ROLE));
+    List<Predicate<YamlNode.Mapping>> criteria =
+        List.of(
+            item -> isSameRole(item, change) && isSameInterval(item, change),
+            item -> hasRole && isSameRole(item, change),
+            item -> isSameInterval(item, change),
+            item -> isSameRole(item, change),
+            item ->
+                named.size() == 1
+                    && (removesRole || (!hasRole && !change.settings().containsKey(INTERVAL))));
+    return criteria.stream()
+        .flatMap(criterion -> named.stream().filter(criterion))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Returns the settings of an operation that a change does not name, as {@code name=value}. */
+  static List<String> unnamedSettings(YamlNode.Mapping item, NamedOperation change) {
+    Map<String, String> settings = allSettings(item);
+    settings.keySet().removeAll(change.settings().keySet());
+    if (DurationParser.parseMillisOrZero(settings.getOrDefault(INTERVAL, "0")) == 0) {
+      settings.remove(INTERVAL);
+    }
+    return settings.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).toList();
+  }
+
+  /** Returns the settings of an operation with its parameters, and without its name. */
+  static Map<String, String> allSettings(YamlNode.Mapping item) {
+    Map<String, String> settings = new LinkedHashMap<>();
+    item.entries()
+        .forEach(
+            (key, entry) -> {
+              if (entry.value() instanceof YamlNode.Mapping inner) {
+                settings.putAll(allSettings(inner));
+              } else if (entry.value() instanceof YamlNode.Scalar text && !key.equals(NAME)) {
+                settings.put(key, text.value());
+              }
+            });
+    return settings;
   }
 
   /** Adds operations, and keeps those of the same name. */
   static YamlNode add(@Nullable YamlNode old, List<NamedOperation> operations) {
     YamlNode result = old == null ? YamlNodes.map() : old;
     for (NamedOperation operation : operations) {
-      boolean isNewName =
-          result instanceof YamlNode.Mapping map && !map.entries().containsKey(operation.name());
-      if (isNewName) {
-        result = apply(result, operation);
+      if (result instanceof YamlNode.Mapping map && !map.entries().containsKey(operation.name())) {
+        result =
+            YamlNodes.with(
+                map,
+                operation.name(),
+                simplify(operation.name(), YamlNodes.without(item(operation), NAME)));
       } else {
-        List<YamlNode> items = new ArrayList<>(toList(result).items());
+        List<YamlNode> items = new ArrayList<>(items(result));
         items.add(item(operation));
         result = YamlNodes.list(items);
       }
@@ -95,85 +156,76 @@ final class OperationChanges {
     return result;
   }
 
+  /** Finds the operation with the name and interval that a new one would have. */
+  static YamlNode.@Nullable Mapping findConflict(
+      @Nullable YamlNode operations, NamedOperation added) {
+    String interval = Objects.requireNonNullElse(YamlNodes.getText(item(added), INTERVAL), "0");
+    NamedOperation key = new NamedOperation(added.name(), Map.of(INTERVAL, interval));
+    return items(operations).stream().filter(item -> matches(item, key)).findFirst().orElse(null);
+  }
+
   /**
-   * Removes operations by name, and by interval and role if they are given.
+   * Removes the operations that have a name and all given settings.
    *
-   * @return the same object if there is none of them
+   * @return the same object if there is none
    */
-  static @Nullable YamlNode remove(@Nullable YamlNode old, List<NamedOperation> operations) {
-    if (old == null) {
-      return null;
-    }
-    List<YamlNode> items = new ArrayList<>(toList(old).items());
-    boolean isRemoved =
-        items.removeIf(
-            item -> operations.stream().anyMatch(each -> isMeant((YamlNode.Mapping) item, each)));
-    if (!isRemoved) {
+  static @Nullable YamlNode remove(@Nullable YamlNode old, NamedOperation operation) {
+    List<YamlNode> kept =
+        items(old).stream()
+            .filter(item -> !matches(item, operation))
+            .<YamlNode>map(item -> item)
+            .toList();
+    if (kept.size() == items(old).size()) {
       return old;
     }
-    if (old instanceof YamlNode.Mapping map) {
-      for (NamedOperation operation : operations) {
-        boolean isConfigured =
-            toList(old).items().stream()
-                .anyMatch(item -> isMeant((YamlNode.Mapping) item, operation));
-        if (isConfigured) {
-          map = YamlNodes.without(map, operation.name());
-        }
-      }
-      return map;
-    }
-    return YamlNodes.list(items);
+    return old instanceof YamlNode.Mapping map
+        ? YamlNodes.without(map, operation.name())
+        : YamlNodes.list(kept);
   }
 
-  private static boolean isMeant(YamlNode.Mapping item, NamedOperation operation) {
-    return operation.name().equals(YamlNodes.getText(item, NAME))
-        && (!operation.settings().containsKey(INTERVAL) || isSameInterval(item, operation))
-        && (!operation.settings().containsKey(ROLE) || isSameRole(item, operation));
+  /** Returns whether an operation has a name and all given settings. Times are compared as such. */
+  static boolean matches(YamlNode.Mapping item, NamedOperation operation) {
+    Map<String, String> settings = allSettings(item);
+    settings.putIfAbsent(INTERVAL, "0");
+    return hasName(item, operation)
+        && operation.settings().entrySet().stream()
+            .allMatch(
+                given -> {
+                  String value = settings.getOrDefault(given.getKey(), "");
+                  return value.equals(given.getValue())
+                      || (DurationParser.parse(value).isPresent()
+                          && DurationParser.parse(value)
+                              .equals(DurationParser.parse(given.getValue())));
+                });
   }
 
-  private static YamlNode apply(@Nullable YamlNode old, NamedOperation change) {
-    if (old instanceof YamlNode.Sequence list) {
-      return applyToList(list, change);
+  /** Sets whether all monitors are enabled. */
+  static @Nullable YamlNode enableMonitors(@Nullable YamlNode old, boolean isEnabled) {
+    YamlNode result = old;
+    for (YamlNode.Mapping item : items(old)) {
+      if (MONITOR.equals(YamlNodes.getText(item, NAME))) {
+        Map<String, String> settings = new LinkedHashMap<>(allSettings(item));
+        settings.keySet().retainAll(List.of(INTERVAL, ROLE));
+        settings.put("enabled", isEnabled ? "" : "false");
+        result = apply(result, new NamedOperation(MONITOR, settings));
+      }
     }
-    YamlNode.Mapping byName = old instanceof YamlNode.Mapping map ? map : YamlNodes.map();
-    YamlNode existing = YamlNodes.get(byName, change.name());
-    boolean isForAnotherRole =
-        existing != null
-            && change.settings().containsKey(INTERVAL)
-            && change.settings().containsKey(ROLE)
-            && !isSameRole(settings(existing), change)
-            && !isSameInterval(settings(existing), change);
-    return isForAnotherRole
-        ? applyToList(toList(byName), change)
-        : YamlNodes.with(
-            byName, change.name(), simplify(change.name(), changed(settings(existing), change)));
+    return result;
   }
 
-  private static YamlNode applyToList(YamlNode.Sequence list, NamedOperation change) {
-    List<YamlNode> items = new ArrayList<>(list.items());
-    List<Integer> sameName = new ArrayList<>();
-    for (int i = 0; i < items.size(); i++) {
-      if (items.get(i) instanceof YamlNode.Mapping item
-          && change.name().equals(YamlNodes.getText(item, NAME))) {
-        sameName.add(i);
-      }
-    }
-    List<Predicate<YamlNode.Mapping>> criteria =
-        List.of(
-            item -> isSameInterval(item, change),
-            item -> isSameRole(item, change),
-            item -> sameName.size() == 1 && !change.settings().containsKey(ROLE));
-    for (Predicate<YamlNode.Mapping> isMatch : criteria) {
-      for (int i : sameName) {
-        YamlNode.Mapping item = (YamlNode.Mapping) items.get(i);
-        if (isMatch.test(item)) {
-          items.set(i, changed(item, change));
-          return YamlNodes.list(items);
-        }
-      }
-    }
-    items.add(item(change));
-    return YamlNodes.list(items);
+  static boolean hasDisabledMonitor(@Nullable YamlNode operations) {
+    NamedOperation disabled = new NamedOperation(MONITOR, Map.of("enabled", "false"));
+    return items(operations).stream().anyMatch(item -> matches(item, disabled));
+  }
+
+  private static boolean hasName(YamlNode.Mapping item, NamedOperation operation) {
+    return operation.name().equals(YamlNodes.getText(item, NAME));
+  }
+
+  static List<YamlNode.Mapping> items(@Nullable YamlNode operations) {
+    return operations == null
+        ? List.of()
+        : toList(operations).items().stream().map(YamlNode.Mapping.class::cast).toList();
   }
 
   private static YamlNode.Sequence toList(YamlNode operations) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Renames resources, or removes them, wherever constraints, tags and fencing levels name them. */
@@ -49,11 +50,37 @@ final class ReferenceRenamer {
     if (content instanceof YamlNode.Mapping tags && section.equals("tags")) {
       return rewriteTags(tags);
     }
+    return rewriteItems(section, content, item -> true);
+  }
+
+  /** Changes the names in some constraints. */
+  @Nullable YamlNode rewriteConstraints(
+      @Nullable YamlNode constraints, Predicate<YamlNode.Mapping> isMeant) {
+    return rewriteItems("constraints", constraints, isMeant);
+  }
+
+  /** Returns the resources and tags that a constraint names. */
+  static List<String> namesIn(YamlNode constraint) {
+    List<String> names = new ArrayList<>();
+    new ReferenceRenamer(
+            name -> {
+              names.add(name);
+              return name;
+            },
+            List.of(""))
+        .rewrite("constraints", constraint);
+    return names;
+  }
+
+  private @Nullable YamlNode rewriteItems(
+      String section, @Nullable YamlNode content, Predicate<YamlNode.Mapping> isMeant) {
     List<YamlNode> kept = new ArrayList<>();
     List<YamlNode> items = YamlNodes.items(content);
     for (int i = 0; i < items.size(); i++) {
       YamlNode.Mapping rewritten =
-          items.get(i) instanceof YamlNode.Mapping map ? rewrite(map) : null;
+          items.get(i) instanceof YamlNode.Mapping map
+              ? (isMeant.test(map) ? rewrite(map) : map)
+              : null;
       if (rewritten != null) {
         kept.add(rewritten);
       } else if (section.equals("constraints")) {

@@ -4,18 +4,18 @@ import dev.drover.cli.configuration.edit.OperationChanges.NamedOperation;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.InputException;
 import dev.drover.format.OptionDefinition.OptionScope;
-import dev.drover.format.SpellingSuggestion;
+import dev.drover.format.yaml.OperationReader;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
-import dev.drover.model.AgentId;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.ResourceConfig.OperationConfig;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Creates, changes and removes the resources of a cluster file. */
+/** Changes, groups and removes the resources of a cluster file. */
 public final class ResourceChanges {
   private static final List<String> KEYS =
       List.of(
@@ -37,10 +37,6 @@ public final class ResourceChanges {
           "of");
   private static final String OPTIONS = "options";
   private static final String OPERATIONS = "operations";
-  private static final String TARGET_ROLE = "target-role";
-  private static final OptionScope[] OPTION_SCOPES = {
-    OptionScope.RESOURCE, OptionScope.CLONE, OptionScope.GROUP
-  };
 
   private final ClusterDocument document;
 
@@ -48,102 +44,154 @@ public final class ResourceChanges {
     this.document = document;
   }
 
-  /**
-   * Creates a primitive.
-   *
-   * @param words parameters, then {@code op} with operations and {@code meta} with options
-   * @param advice applies where the words say nothing
-   */
-  public YamlNode.Mapping createPrimitive(
-      String name, String agent, WordSections words, AgentAdvice advice, boolean isDisabled)
-      throws InputException {
-    if (document.resourceNames().contains(name)) {
-      throw document.problem(name, "a name that no other resource has", null);
-    }
-    Map<String, String> options =
-        SettingWords.parseOptions(words.after("meta"), OptionScope.RESOURCE);
-    if (isDisabled) {
-      options.put(TARGET_ROLE, "Stopped");
-    }
-    if (advice.isMissing() && !AgentId.parse(agent).isFenceDevice()) {
-      document.addNote(
-          "warning: the metadata of `%s` are unavailable, so its recommended timeouts and monitors are not set"
-              .formatted(agent));
-    }
-    if (advice.providesUnfencing()) {
-      options.putIfAbsent("provides", "unfencing");
-    }
-    List<NamedOperation> operations = advice.complete(OperationChanges.parse(words.after("op")));
-    YamlNode.Mapping primitive = YamlNodes.texts(Map.of("primitive", name));
-    primitive = YamlNodes.with(primitive, "agent", YamlNodes.text(agent));
-    primitive = with(primitive, OPTIONS, SettingChanges.apply(null, options));
-    primitive =
-        with(
-            primitive, "parameters", SettingChanges.apply(null, SettingWords.parse(words.first())));
-    return with(primitive, OPERATIONS, OperationChanges.create(operations));
+  /** Returns the scopes of the options that a resource may have. */
+  static OptionScope[] optionScopes() {
+    return new OptionScope[] {OptionScope.RESOURCE, OptionScope.CLONE, OptionScope.GROUP};
   }
 
-  private static YamlNode.Mapping with(
-      YamlNode.Mapping resource, String key, @Nullable YamlNode value) {
+  static YamlNode.Mapping with(YamlNode.Mapping resource, String key, @Nullable YamlNode value) {
     return ClusterDocument.withUnlessEmpty(resource, key, value, KEYS);
   }
 
   /** Replaces a resource by a version of itself. */
-  private void replace(YamlNode.Mapping old, YamlNode.Mapping edited) {
+  void replace(YamlNode.Mapping old, YamlNode.Mapping edited) {
     if (!old.equals(edited)) {
       document.replaceResource(ResourceTree.name(old), List.of(edited));
     }
   }
 
-  /** Changes parameters, operations and options of a resource. */
+  /** Changes parameters, operations and options of a resource. A clone has only options. */
   public void update(String name, WordSections words) throws InputException {
     YamlNode.Mapping old = document.resource(name);
-    boolean isPrimitive = ResourceTree.kind(old).equals("primitive");
-    if (!isPrimitive && !(words.first().isEmpty() && words.after("op").isEmpty())) {
+    List<String> options = new ArrayList<>(words.after("meta"));
+    if (words.has("op") && words.after("op").isEmpty()) {
+      throw new InvalidWordsException(
+          "op", "an operation after it, such as `op start timeout=1min`");
+    }
+    if (ResourceTree.kind(old).equals("clone") && !words.has("op")) {
+      options.addAll(words.first());
+    } else if (!words.first().isEmpty() || words.has("op")) {
+      if (ResourceTree.kind(old).equals("clone")) {
+        List<String> inside = ResourceTree.names(List.of(old));
+        throw document.problem(
+            name,
+            "a primitive, which has operations",
+            "use `drover resource update " + inside.get(inside.size() - 1) + "`");
+      }
+      requirePrimitive(name);
+      YamlNode parameters =
+          SettingChanges.apply(YamlNodes.get(old, "parameters"), SettingWords.parse(words.first()));
+      YamlNode operations = YamlNodes.get(old, OPERATIONS);
+      for (NamedOperation change : OperationChanges.parse(words.after("op"))) {
+        noteKeptSettings(operations, change);
+        operations = OperationChanges.apply(operations, change);
+      }
+      replace(old, with(with(old, "parameters", parameters), OPERATIONS, operations));
+    }
+    changeOptions(name, options);
+  }
+
+  /** Names the settings that {@code pcs} would reset. */
+  private void noteKeptSettings(@Nullable YamlNode operations, NamedOperation change) {
+    YamlNode.Mapping existing = OperationChanges.find(operations, change);
+    List<String> kept =
+        existing == null || OperationChanges.matches(existing, change)
+            ? List.of()
+            : OperationChanges.unnamedSettings(existing, change);
+    if (!kept.isEmpty()) {
+      document.addNote(
+          "kept `%s` of `%s`; `NAME=` removes a setting"
+              .formatted(String.join(" ", kept), change.name()));
+    }
+  }
+
+  private YamlNode.Mapping requirePrimitive(String name) throws InputException {
+    YamlNode.Mapping resource = document.resource(name);
+    if (!ResourceTree.kind(resource).equals("primitive")) {
       throw document.problem(
           name,
-          "a primitive, which has parameters and operations",
+          "a primitive, which has parameters, operations and utilization",
           "use `drover resource meta " + name + "` to change its options");
     }
-    YamlNode.Mapping edited =
-        with(
-            old,
-            "parameters",
-            SettingChanges.apply(
-                YamlNodes.get(old, "parameters"), SettingWords.parse(words.first())));
-    edited =
-        with(
-            edited,
-            OPERATIONS,
-            OperationChanges.apply(
-                YamlNodes.get(old, OPERATIONS), OperationChanges.parse(words.after("op"))));
-    replace(old, edited);
-    changeOptions(name, SettingWords.parseOptions(words.after("meta"), OPTION_SCOPES));
+    return resource;
+  }
+
+  /** Changes what a primitive needs of a node's capacity. */
+  public void changeUtilization(String name, List<String> words) throws InputException {
+    YamlNode.Mapping old = requirePrimitive(name);
+    Map<String, String> changes = SettingWords.parseUtilization(words);
+    replace(
+        old,
+        with(old, "utilization", SettingChanges.apply(YamlNodes.get(old, "utilization"), changes)));
+    changes
+        .keySet()
+        .forEach(
+            key ->
+                document.replaceOverride(
+                    ConfigurationOverride.Kind.RESOURCE_OPTION,
+                    name,
+                    ConfigurationOverride.UTILIZATION_PREFIX + key));
+    document.addSubject(name);
   }
 
   /** Adds an operation, and keeps those of the same name. */
   public void addOperation(String name, List<String> words) throws InputException {
-    YamlNode.Mapping old = document.resource(name);
-    replace(
-        old,
-        with(
-            old,
-            OPERATIONS,
-            OperationChanges.add(YamlNodes.get(old, OPERATIONS), OperationChanges.parse(words))));
+    YamlNode.Mapping old = requirePrimitive(name);
+    YamlNode operations = YamlNodes.get(old, OPERATIONS);
+    for (NamedOperation added : OperationChanges.parse(words)) {
+      YamlNode.Mapping existing = OperationChanges.findConflict(operations, added);
+      if (existing == null) {
+        operations = OperationChanges.add(operations, List.of(added));
+      } else if (!OperationChanges.matches(existing, added)) {
+        throw document.problem(
+            String.join(" ", words),
+            "an operation that `%s` does not have with this interval".formatted(name),
+            "use `drover resource update %s op` to change it".formatted(name));
+      }
+    }
+    replace(old, with(old, OPERATIONS, operations));
     document.addSubject(name);
   }
 
-  /** Removes an operation, which words name in the same way as for {@link #addOperation}. */
+  /** Removes the operations that have a name and all settings after it. */
   public void removeOperation(String name, List<String> words) throws InputException {
-    YamlNode.Mapping old = document.resource(name);
-    YamlNode operations = YamlNodes.get(old, OPERATIONS);
-    YamlNode changed = OperationChanges.remove(operations, OperationChanges.parse(words));
-    if (changed == operations) {
-      throw document.problem(
-          String.join(" ", words), "the name and interval of an operation of `" + name + "`", null);
+    for (NamedOperation operation : OperationChanges.parse(words)) {
+      if (!OperationReader.NAMES.contains(operation.name())) {
+        throw document.unknownName(
+            operation.name(), "the name of an operation", OperationReader.NAMES);
+      }
+      YamlNode.Mapping old = requirePrimitive(name);
+      YamlNode operations = YamlNodes.get(old, OPERATIONS);
+      YamlNode changed = OperationChanges.remove(operations, operation);
+      if (changed == operations) {
+        document.addNote(
+            "`%1$s` has no such operation: see `drover resource config %1$s`".formatted(name));
+      }
+      replace(old, with(old, OPERATIONS, changed));
     }
-    replace(old, with(old, OPERATIONS, changed));
     document.addSubject(name);
+  }
+
+  /** Removes an operation by its id, or by the id that {@code pcs} would have given it. */
+  public void removeOperation(String id) throws InputException {
+    for (ResourceConfig resource : document.stored().allResources().toList()) {
+      for (OperationConfig operation : resource.operations()) {
+        if (operation.id().equals(id) || PcsAliases.namesOperation(id, resource.id(), operation)) {
+          removeOperation(
+              resource.id(), List.of(operation.name(), "interval=" + operation.interval()));
+          return;
+        }
+      }
+    }
+    throw document.problem(
+        id,
+        "the id of an operation, or a resource and an operation",
+        "use `drover resource config` to list the operations");
+  }
+
+  /** Changes options of any resource by words such as {@code priority=5}. */
+  public void changeOptions(String name, List<String> words) throws InputException {
+    changeOptions(name, document.parseOptions(words, optionScopes()));
   }
 
   /** Changes options of any resource. An empty value removes an option. */
@@ -156,10 +204,6 @@ public final class ResourceChanges {
             option ->
                 document.replaceOverride(ConfigurationOverride.Kind.RESOURCE_OPTION, name, option));
     document.addSubject(name);
-  }
-
-  public static Map<String, String> parseOptions(List<String> words) {
-    return SettingWords.parseOptions(words, OPTION_SCOPES);
   }
 
   /** Removes resources with their members, and everything that refers to them. */
@@ -186,38 +230,6 @@ public final class ResourceChanges {
     document.removeReferences(before);
   }
 
-  /** Stops resources until they are enabled. */
-  public void disable(List<String> names) throws InputException {
-    for (String name : names) {
-      changeOptions(name, Map.of(TARGET_ROLE, "Stopped"));
-    }
-  }
-
-  /** Lets resources run again that were disabled. */
-  public void enable(List<String> names) throws InputException {
-    for (String name : names) {
-      changeOptions(name, Map.of(TARGET_ROLE, ""));
-      for (YamlNode.Mapping parent = parent(name);
-          parent != null;
-          parent = parent(ResourceTree.name(parent))) {
-        if (isDisabled(parent)) {
-          document.addNote(
-              "`%1$s` stays stopped, because `%2$s` is disabled: `drover resource enable %2$s`"
-                  .formatted(name, ResourceTree.name(parent)));
-        }
-      }
-    }
-  }
-
-  boolean isDisabled(YamlNode.Mapping resource) {
-    return YamlNodes.get(resource, OPTIONS) instanceof YamlNode.Mapping options
-        && "Stopped".equals(YamlNodes.getText(options, TARGET_ROLE));
-  }
-
-  private YamlNode.@Nullable Mapping parent(String name) {
-    return ResourceTree.findParent(document.section("resources"), name);
-  }
-
   /**
    * Adds primitives to a group in the given order, and creates the group if there is none. Takes
    * them out of other groups.
@@ -234,6 +246,11 @@ public final class ResourceChanges {
     List<String> names = ResourceTree.names(primitives);
     List<YamlNode> members =
         new ArrayList<>(existing == null ? List.of() : ResourceTree.members(existing));
+    if (neighbour == null
+        && ResourceTree.names(members).stream().filter(names::contains).toList().equals(names)) {
+      document.addSubject(group);
+      return;
+    }
     members.removeIf(member -> names.contains(ResourceTree.name(member)));
     int place = members.size();
     if (neighbour != null) {
@@ -249,7 +266,7 @@ public final class ResourceChanges {
       createGroup(group, members);
     } else {
       for (String name : names) {
-        YamlNode.Mapping parent = parent(name);
+        YamlNode.Mapping parent = document.parent(name);
         if (parent == null || !ResourceTree.name(parent).equals(group)) {
           document.replaceResource(name, List.of());
         }
@@ -264,7 +281,7 @@ public final class ResourceChanges {
     YamlNode.Mapping created =
         YamlNodes.with(YamlNodes.texts(Map.of("group", group)), "members", YamlNodes.list(members));
     String first = ResourceTree.name(members.get(0));
-    boolean isAtTop = document.resourceNames().contains(first) && parent(first) == null;
+    boolean isAtTop = document.resourceNames().contains(first) && document.parent(first) == null;
     for (YamlNode member : isAtTop ? members.subList(1, members.size()) : members) {
       document.replaceResource(ResourceTree.name(member), List.of());
     }
@@ -280,7 +297,7 @@ public final class ResourceChanges {
     List<YamlNode.Mapping> primitives = new ArrayList<>();
     for (String name : new LinkedHashSet<>(names)) {
       YamlNode.Mapping resource = document.resource(name);
-      YamlNode.Mapping parent = parent(name);
+      YamlNode.Mapping parent = document.parent(name);
       if (!ResourceTree.kind(resource).equals("primitive")) {
         throw document.problem(name, "a primitive, because groups contain only primitives", null);
       }
@@ -309,12 +326,18 @@ public final class ResourceChanges {
     List<String> known = kept.stream().map(ResourceTree::name).toList();
     List<YamlNode> removed = new ArrayList<>();
     for (String name : new LinkedHashSet<>(members.isEmpty() ? known : members)) {
-      if (!known.contains(name)) {
+      if (known.contains(name)) {
+        removed.add(kept.remove(kept.stream().map(ResourceTree::name).toList().indexOf(name)));
+      } else if (document.resourceNames().contains(name) && document.parent(name) == null) {
+        document.addNote("`%s` is in no group".formatted(name));
+      } else {
         throw document.unknownName(name, "a member of `" + group + "`", known);
       }
-      removed.add(kept.remove(kept.stream().map(ResourceTree::name).toList().indexOf(name)));
     }
-    YamlNode.Mapping parent = parent(group);
+    if (removed.isEmpty()) {
+      return;
+    }
+    YamlNode.Mapping parent = document.parent(group);
     if (parent != null && !(kept.isEmpty() && removed.size() == 1)) {
       throw document.problem(
           group, "a group that is not cloned", "run `drover resource unclone " + group + "` first");
@@ -328,74 +351,5 @@ public final class ResourceChanges {
     replacement.addAll(removed);
     document.replaceResource(group, replacement);
     removeReferences(before, List.of(group));
-  }
-
-  /**
-   * Turns a resource into a clone.
-   *
-   * @param words the name of the clone, if it is not the default one, and options
-   */
-  public void createClone(String name, List<String> words, boolean isPromotable)
-      throws InputException {
-    YamlNode.Mapping resource = document.resource(name);
-    YamlNode.Mapping parent = parent(name);
-    if (parent != null || !List.of("primitive", "group").contains(ResourceTree.kind(resource))) {
-      throw document.problem(
-          name,
-          "a primitive or group that is not a member of another resource",
-          parent == null ? null : SpellingSuggestion.didYouMean(ResourceTree.name(parent)));
-    }
-    document.replaceResource(name, List.of(cloneOf(resource, words, isPromotable)));
-    document.addSubject(name);
-  }
-
-  /** Returns a clone of a resource, which need not be part of the file. */
-  public YamlNode.Mapping cloneOf(
-      YamlNode.Mapping resource, List<String> words, boolean isPromotable) throws InputException {
-    boolean hasName = !words.isEmpty() && !words.get(0).contains("=");
-    String clone = hasName ? words.get(0) : ResourceTree.name(resource) + "-clone";
-    if (document.resourceNames().contains(clone)) {
-      throw document.problem(clone, "a name that no other resource has", null);
-    }
-    List<String> settings =
-        words.stream().skip(hasName ? 1 : 0).filter(word -> !word.equals("meta")).toList();
-    Map<String, String> options = new LinkedHashMap<>();
-    if (isPromotable) {
-      options.put("promotable", "true");
-    }
-    options.putAll(SettingWords.parseOptions(settings, OptionScope.CLONE, OptionScope.RESOURCE));
-    YamlNode.Mapping result = YamlNodes.texts(Map.of("clone", clone));
-    result = with(result, OPTIONS, SettingChanges.apply(null, options));
-    return YamlNodes.with(result, "of", resource);
-  }
-
-  /** Lets a bundle run a new primitive. */
-  public void putIntoBundle(List<String> words, YamlNode.Mapping primitive) throws InputException {
-    String name = words.isEmpty() ? "" : words.get(0);
-    YamlNode.Mapping bundle = document.resource(name);
-    if (!ResourceTree.kind(bundle).equals("bundle") || YamlNodes.get(bundle, "of") != null) {
-      throw document.problem(name, "a bundle without a resource inside", null);
-    }
-    replace(bundle, YamlNodes.with(bundle, "of", primitive, KEYS));
-  }
-
-  /**
-   * Turns a clone into what it contains. Constraints on the clone then apply to that.
-   *
-   * @param name the clone, or a resource in it
-   */
-  public void removeClone(String name) throws InputException {
-    YamlNode.Mapping clone = document.resource(name);
-    while (clone != null && !ResourceTree.kind(clone).equals("clone")) {
-      clone = parent(ResourceTree.name(clone));
-    }
-    if (clone == null) {
-      throw document.problem(name, "a clone, or a resource in one", null);
-    }
-    String cloneName = ResourceTree.name(clone);
-    YamlNode content = ResourceTree.members(clone).get(0);
-    document.addSubject(cloneName);
-    document.replaceResource(cloneName, List.of(content));
-    document.rename(each -> each.equals(cloneName) ? ResourceTree.name(content) : each);
   }
 }

@@ -11,7 +11,8 @@ import java.util.Set;
 
 /**
  * Converts the rule expressions of {@code pcs}, such as {@code rack eq r1 and date-spec
- * hours=9-16}, to conditions of a cluster file. {@code and} binds more closely than {@code or}.
+ * hours=9-16}, to conditions of a cluster file. An {@code and} after an {@code or} needs
+ * parentheses: {@code pcs} reads from left to right, unlike most languages.
  */
 final class RuleExpression {
   private static final Set<String> COMPARISONS = Set.of("lt", "gt", "lte", "gte", "eq", "ne");
@@ -86,7 +87,10 @@ final class RuleExpression {
     List<YamlNode> parts = new ArrayList<>(List.of(readConjunction()));
     while (next().equals("or")) {
       position++;
-      parts.add(readConjunction());
+      parts.add(readTest());
+      if (next().equals("and")) {
+        throw invalid("parentheses that say whether `or` or `and` comes first");
+      }
     }
     return combine("any", parts);
   }
@@ -184,6 +188,10 @@ final class RuleExpression {
         return map("before", YamlNodes.text(take("a date")));
       }
       case "in_range" -> {
+        if (next().equals("to")) {
+          position++;
+          return map("before", YamlNodes.text(take("a date")));
+        }
         YamlNode.Mapping range = map("after", YamlNodes.text(take("a date")));
         if (!take("`to`").equals("to")) {
           position--;

@@ -4,6 +4,7 @@ import dev.drover.format.InputException;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
+import dev.drover.model.Score;
 import dev.drover.model.config.SettingSet;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -50,7 +51,12 @@ public final class SettingSetChanges {
     String verb = words.isEmpty() ? "" : words.get(0);
     List<YamlNode> sets = new ArrayList<>(toSets(settings));
     switch (verb) {
-      case "create" -> sets.add(create(arguments));
+      case "create" -> {
+        YamlNode.Mapping created = create(arguments);
+        if (!exists(sets, created)) {
+          insert(sets, created);
+        }
+      }
       case "update" -> {
         int index = indexOf(arguments.isEmpty() ? "" : arguments.get(0));
         YamlNode changed = update((YamlNode.Mapping) sets.remove(index), arguments);
@@ -59,6 +65,9 @@ public final class SettingSetChanges {
         }
       }
       case "delete", "remove" -> {
+        if (arguments.isEmpty()) {
+          throw new InvalidWordsException("set " + verb, "the names of sets after it");
+        }
         List<YamlNode> removed = new ArrayList<>();
         for (String name : arguments) {
           removed.add(sets.get(indexOf(name)));
@@ -67,6 +76,9 @@ public final class SettingSetChanges {
       }
       default ->
           throw new InvalidWordsException("set " + verb, "`set create`, `update` or `delete`");
+    }
+    if (sets.equals(toSets(settings))) {
+      return settings;
     }
     return sets.isEmpty() ? null : ClusterDocument.copyOf(settings, sets);
   }
@@ -85,10 +97,55 @@ public final class SettingSetChanges {
     return index;
   }
 
-  private YamlNode create(List<String> words) {
+  /**
+   * Adds a set. As with {@code pcs}, it wins against those of the same score, so it precedes them.
+   */
+  private void insert(List<YamlNode> sets, YamlNode.Mapping created) {
+    int place =
+        (int) sets.stream().takeWhile(set -> !scoreOf(set).equals(scoreOf(created))).count();
+    // Default names depend on the position, and must not change.
+    for (int i = place; i < sets.size(); i++) {
+      sets.set(i, withId((YamlNode.Mapping) sets.get(i), names.get(i)));
+    }
+    int number = sets.size() + 1;
+    String prefix = scope == OptionScope.OPERATION ? "operation-defaults-" : "resource-defaults-";
+    while (names.contains(prefix + number)) {
+      number++;
+    }
+    sets.add(place, place == sets.size() ? created : withId(created, prefix + number));
+  }
+
+  private static YamlNode.Mapping withId(YamlNode.Mapping set, String id) {
+    return set.entries().containsKey("id")
+        ? set
+        : YamlNodes.with(set, "id", YamlNodes.text(id), KEYS);
+  }
+
+  private static Score scoreOf(YamlNode set) {
+    return Score.parse(
+        String.valueOf(YamlNodes.getText((YamlNode.Mapping) set, "score")), Score.ZERO);
+  }
+
+  private boolean exists(List<YamlNode> sets, YamlNode.Mapping created) throws InputException {
+    String id = YamlNodes.getText(created, "id");
+    for (int i = 0; i < sets.size(); i++) {
+      if ((id == null || id.equals(names.get(i)))
+          && ComparableContent.ofConstraint(sets.get(i))
+              .equals(ComparableContent.ofConstraint(created))) {
+        return true;
+      }
+    }
+    if (id != null && names.contains(id)) {
+      throw document.problem(
+          id, "a name that no other set has", "use `set update` to change that set");
+    }
+    return false;
+  }
+
+  private YamlNode.Mapping create(List<String> words) throws InputException {
     WordSections sections = new WordSections(words, "meta", "rule");
     Map<String, String> settings = new LinkedHashMap<>(SettingWords.parse(sections.first()));
-    Map<String, String> values = SettingWords.parseOptions(sections.after("meta"), scope);
+    Map<String, String> values = document.parseOptions(sections.after("meta"), scope);
     if (!Set.of("id", "score").containsAll(settings.keySet()) || values.isEmpty()) {
       throw new InvalidWordsException(
           "set create " + String.join(" ", words),
@@ -105,11 +162,11 @@ public final class SettingSetChanges {
   }
 
   /** Returns a set with other options; null if none is left. */
-  private @Nullable YamlNode update(YamlNode.Mapping set, List<String> words) {
+  private @Nullable YamlNode update(YamlNode.Mapping set, List<String> words)
+      throws InputException {
     List<String> options = words.stream().skip(1).filter(word -> !word.equals("meta")).toList();
     YamlNode values =
-        SettingChanges.apply(
-            YamlNodes.get(set, "values"), SettingWords.parseOptions(options, scope));
+        SettingChanges.apply(YamlNodes.get(set, "values"), document.parseOptions(options, scope));
     return values == null ? null : YamlNodes.with(set, "values", values);
   }
 }

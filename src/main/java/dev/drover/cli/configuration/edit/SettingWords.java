@@ -19,9 +19,17 @@ public final class SettingWords {
       if (separator < 1) {
         throw new InvalidWordsException(word, "a setting such as `name=value`");
       }
-      settings.put(word.substring(0, separator), word.substring(separator + 1));
+      put(settings, word.substring(0, separator), word.substring(separator + 1));
     }
     return settings;
+  }
+
+  /** Adds a setting, which must not have another value already. */
+  static void put(Map<String, String> settings, String name, String value) {
+    String former = settings.put(name, value);
+    if (former != null && !former.equals(value)) {
+      throw new InvalidWordsException(name + "=", "only one value for `" + name + "`");
+    }
   }
 
   /** Like {@link #parse}, but replaces former names of options and roles by current ones. */
@@ -30,9 +38,22 @@ public final class SettingWords {
     parse(words)
         .forEach(
             (name, value) ->
-                settings.put(
+                put(
+                    settings,
                     OptionCatalogue.currentName(name, scopes),
                     name.endsWith("role") ? role(value) : value));
+    return settings;
+  }
+
+  /** Like {@link #parse}, for capacities. */
+  public static Map<String, String> parseUtilization(List<String> words) {
+    Map<String, String> settings = parse(words);
+    settings.forEach(
+        (name, value) -> {
+          if (!value.matches("(-?\\d+)?")) {
+            throw new InvalidWordsException(name + "=" + value, "an integer as its value");
+          }
+        });
     return settings;
   }
 

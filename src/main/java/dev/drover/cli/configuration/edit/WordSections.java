@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The words of a command, divided by keywords such as {@code op} and {@code meta}. */
@@ -43,6 +44,11 @@ public final class WordSections {
 
   public boolean has(String keyword) {
     return sections.containsKey(keyword);
+  }
+
+  /** Returns those of some keywords that occur. */
+  List<String> present(String... keywords) {
+    return Stream.of(keywords).filter(this::has).toList();
   }
 
   /** Returns the words after each occurrence of a keyword. */

@@ -50,7 +50,8 @@ class ResourceChangesTest {
         .toList();
   }
 
-  private void changeAnything(ResourceChanges changes) throws InputException {
+  private void changeAnything(ClusterDocument document) throws InputException {
+    ResourceChanges changes = new ResourceChanges(document);
     switch (random.nextInt(7)) {
       case 0, 1 ->
           changes.addToGroup(anyOf("g", "i"), changes.primitives(someResources()), null, false);
@@ -60,9 +61,11 @@ class ResourceChangesTest {
       case 3 ->
           changes.removeFromGroup(
               anyOf("g", "i"), random.nextBoolean() ? List.of() : someResources());
-      case 4 -> changes.createClone(anyOf("a", "b", "c", "g", "i"), List.of(), false);
-      case 5 -> changes.removeClone(anyOf("a", "b", "e", "g", "h", "i"));
-      default -> changes.disable(someResources());
+      case 4 ->
+          new CloneChanges(document)
+              .create(anyOf("a", "b", "c", "g", "i"), List.of(), CloneChanges.Style.CLONE);
+      case 5 -> new CloneChanges(document).remove(anyOf("a", "b", "e", "g", "h", "i"));
+      default -> new ResourceModeChanges(document).disable(someResources());
     }
   }
 
@@ -85,7 +88,7 @@ class ResourceChangesTest {
                 "cluster.yaml",
                 root -> {
                   ClusterDocument document = new ClusterDocument("cluster.yaml", root);
-                  changeAnything(new ResourceChanges(document));
+                  changeAnything(document);
                   return document.root();
                 });
         successes++;

@@ -24,7 +24,7 @@ class RuleExpressionTest {
         "date-spec hours=9-16 weekdays=1-5 | {date: {during: {hours: 9-16, weekdays: 1-5}}}",
         "resource ocf:heartbeat: | {agent: ocf:heartbeat:*}",
         "op start interval=0 | {operation: start, interval: 0}",
-        "a eq 1 or b eq 2 and c eq 3 | {any: [{attribute: a, is: 1}, {all: [{attribute: b, is: 2}, {attribute: c, is: 3}]}]}",
+        "a eq 1 or (b eq 2 and c eq 3) | {any: [{attribute: a, is: 1}, {all: [{attribute: b, is: 2}, {attribute: c, is: 3}]}]}",
         "(a eq 1 or b eq 2) and c eq 3 | {all: [{any: [{attribute: a, is: 1}, {attribute: b, is: 2}]}, {attribute: c, is: 3}]}",
       })
   void becomesCondition(String expression, String condition) {

@@ -1,0 +1,87 @@
+package dev.drover.cli.configuration.edit;
+
+import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.format.InputException;
+import dev.drover.format.yaml.YamlNode;
+import dev.drover.format.yaml.YamlNodes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Changes the attributes and capacities of the nodes in a cluster file. */
+public final class NodeChanges {
+  public static final String ATTRIBUTES = "attributes";
+  public static final String UTILIZATION = "utilization";
+  private static final String SECTION = "nodes";
+  private static final List<String> KEYS =
+      List.of("id", "kind", ATTRIBUTES, UTILIZATION, "state", "reports", "watchdog");
+
+  private final ClusterDocument document;
+
+  public NodeChanges(ClusterDocument document) {
+    this.document = document;
+  }
+
+  /** Changes attributes. An empty value removes one. */
+  public void changeAttributes(String node, Map<String, String> changes) throws InputException {
+    change(node, ATTRIBUTES, changes, "");
+  }
+
+  /** Changes capacities. An empty value removes one. */
+  public void changeUtilization(String node, Map<String, String> changes) throws InputException {
+    change(node, UTILIZATION, changes, ConfigurationOverride.UTILIZATION_PREFIX);
+  }
+
+  private void change(String node, String key, Map<String, String> changes, String overridePrefix)
+      throws InputException {
+    YamlNode.Mapping old = settings(node);
+    YamlNode.Mapping edited =
+        ClusterDocument.withUnlessEmpty(
+            old, key, SettingChanges.apply(YamlNodes.get(old, key), changes), KEYS);
+    if (!edited.equals(old)) {
+      document.setSection(SECTION, withSettings(node, edited));
+    }
+    for (String name : changes.keySet()) {
+      document.replaceOverride(
+          ConfigurationOverride.Kind.NODE_ATTRIBUTE, node, overridePrefix + name);
+    }
+  }
+
+  public List<String> names() {
+    YamlNode nodes = document.section(SECTION);
+    if (nodes instanceof YamlNode.Mapping map) {
+      return List.copyOf(map.entries().keySet());
+    }
+    List<String> names = new ArrayList<>();
+    for (YamlNode each : YamlNodes.items(nodes)) {
+      if (each instanceof YamlNode.Scalar text) {
+        names.add(text.value());
+      }
+    }
+    return names;
+  }
+
+  public YamlNode.Mapping settings(String node) throws InputException {
+    List<String> names = names();
+    if (!names.contains(node)) {
+      throw document.unknownName(node, "the name of a node", names);
+    }
+    return document.section(SECTION) instanceof YamlNode.Mapping map
+            && YamlNodes.get(map, node) instanceof YamlNode.Mapping settings
+        ? settings
+        : YamlNodes.map();
+  }
+
+  /** Returns all nodes with new settings for one. A list of names becomes a map. */
+  private YamlNode withSettings(String node, YamlNode.Mapping settings) {
+    YamlNode value = settings.entries().isEmpty() ? YamlNodes.text("") : settings;
+    if (document.section(SECTION) instanceof YamlNode.Mapping map) {
+      return YamlNodes.with(map, node, value);
+    }
+    YamlNode.Mapping nodes = YamlNodes.map();
+    for (String name : names()) {
+      nodes = YamlNodes.with(nodes, name, name.equals(node) ? value : YamlNodes.text(""));
+    }
+    return nodes;
+  }
+}
