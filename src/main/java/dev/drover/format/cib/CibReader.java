@@ -3,14 +3,17 @@ package dev.drover.format.cib;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.InputFile;
+import dev.drover.format.configuration.ConfigurationWithTemplates;
 import dev.drover.format.configuration.OptionMistake;
 import dev.drover.format.xml.XmlElement;
 import dev.drover.format.xml.XmlReader;
 import dev.drover.format.xml.XmlReader.XmlLimits;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +77,26 @@ public final class CibReader {
   public static ClusterState readNew(
       InputStream input, String name, Consumer<InputProblem> onWarning)
       throws IOException, InputException {
+    return readNew(parse(input, name, XmlLimits.DEFAULT), onWarning);
+  }
+
+  /**
+   * Reads the configuration of a CIB that no cluster has stored, with its templates.
+   *
+   * @param onOmission receives a line for each part of the CIB that the result lacks
+   * @see #readNew(InputStream, String, Consumer)
+   */
+  public static ConfigurationWithTemplates readForConversion(
+      InputStream input, String name, Consumer<InputProblem> onWarning, Consumer<String> onOmission)
+      throws IOException, InputException {
     CibDocument document = parse(input, name, XmlLimits.DEFAULT);
+    ConfigurationWithTemplates content = withTemplates(readNew(document, onWarning), document);
+    CibOmissions.find(document.root(), content).forEach(onOmission);
+    return content;
+  }
+
+  private static ClusterState readNew(CibDocument document, Consumer<InputProblem> onWarning)
+      throws InputException {
     for (XmlElement element :
         document
             .root()
@@ -94,6 +116,28 @@ public final class CibReader {
       }
     }
     return read(document, onWarning);
+  }
+
+  /**
+   * Reads the configuration in a text, with its templates.
+   *
+   * @param name the name of the text in problems
+   */
+  public static ConfigurationWithTemplates readWithTemplates(String text, String name)
+      throws IOException, InputException {
+    CibDocument document =
+        parse(
+            new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
+            name,
+            XmlLimits.DEFAULT);
+    return withTemplates(read(document, warning -> {}), document);
+  }
+
+  private static ConfigurationWithTemplates withTemplates(
+      ClusterState state, CibDocument document) {
+    return new ConfigurationWithTemplates(
+        state.configuration(),
+        ConfigurationReader.readTemplates(document, configurationOf(document.root())));
   }
 
   static ClusterState read(InputStream input, String name, XmlLimits limits)
@@ -116,9 +160,7 @@ public final class CibReader {
     ConditionReader rules = new ConditionReader(document);
     SettingReader settings = new SettingReader(document, rules);
     ConfigurationReader configurationReader = new ConfigurationReader(document, rules, settings);
-    Configuration configuration =
-        configurationReader.read(
-            cib.child("configuration").orElseGet(() -> emptyElement("configuration")));
+    Configuration configuration = configurationReader.read(configurationOf(cib));
     ClusterState state =
         new ClusterState(configuration, new StatusReader(document, settings).read(cib));
     document.throwIfInvalid();
@@ -126,7 +168,7 @@ public final class CibReader {
     return state;
   }
 
-  private static XmlElement emptyElement(String name) {
-    return new XmlElement(name, Map.of(), 0, 0);
+  private static XmlElement configurationOf(XmlElement cib) {
+    return cib.child("configuration").orElseGet(() -> XmlElement.of("configuration"));
   }
 }

@@ -1,5 +1,6 @@
 package dev.drover.format.cib;
 
+import dev.drover.format.configuration.ConfigurationWithTemplates;
 import dev.drover.format.xml.XmlElement;
 import dev.drover.format.xml.XmlWriter;
 import dev.drover.model.NodeKind;
@@ -7,6 +8,7 @@ import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.Configuration.FencingLevel;
 import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ReportedClusterStatus;
@@ -14,17 +16,17 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Writes a cluster state as a Cluster Information Base. */
 public final class CibWriter {
-  /**
-   * The schema that allows every element and attribute written here: current role names and
-   * attributes of bundles. Pacemaker 2.1.5 and later releases know it.
-   */
-  private static final String SCHEMA = "pacemaker-3.9";
+
+  /** The feature set of Pacemaker 2.1.5, which rejects later ones. pcs requires one. */
+  private static final String FEATURE_SET = "3.16.1";
 
   private CibWriter() {}
 
@@ -40,11 +42,60 @@ public final class CibWriter {
    * @throws IOException if writing fails
    */
   public static void write(ClusterState state, Writer out) throws IOException {
+    write(withUniqueIds(state.configuration()), state, out);
+  }
+
+  /**
+   * Writes a state for Pacemaker's tools: with its templates, and in the words of the schema.
+   *
+   * @param onViolation receives each attribute that the schema does not allow
+   */
+  public static void writeForPacemaker(
+      ClusterState state, List<ResourceConfig> templates, Writer out, Consumer<String> onViolation)
+      throws IOException {
+    XmlElement configuration =
+        configurationElement(new ConfigurationWithTemplates(state.configuration(), templates));
+    configuration
+        .selfAndDescendants()
+        .filter(element -> element.is("op"))
+        .toList()
+        .forEach(CibWriter::adaptOperation);
+    DuplicateIdRenamer.assign(configuration);
+    for (XmlElement element : configuration.selfAndDescendants().toList()) {
+      element
+          .attributes()
+          .forEach(
+              (name, value) -> {
+                if (!CibSchema.isKnown(element.name(), name, value)) {
+                  onViolation.accept("`%s=%s` in %s".formatted(name, value, element));
+                }
+              });
+    }
+    write(configuration, state, out);
+  }
+
+  /** Turns the options that the schema does not allow as attributes into meta attributes. */
+  private static void adaptOperation(XmlElement operation) {
+    operation.attributes().put("id", SettingWriter.validId(operation.id()));
+    operation.attributes().replaceAll(CibSchema.DEFAULT::spell);
+    Map<String, String> options = new LinkedHashMap<>(operation.attributes());
+    options.entrySet().removeIf(each -> CibSchema.isKnown("op", each.getKey(), each.getValue()));
+    if (!options.isEmpty()) {
+      operation.attributes().keySet().removeAll(options.keySet());
+      SettingWriter.addSets(
+          operation,
+          "meta_attributes",
+          List.of(SettingSet.unconditional(operation.id() + "-meta_attributes", options)));
+    }
+  }
+
+  private static void write(XmlElement configuration, ClusterState state, Writer out)
+      throws IOException {
     try {
       XmlWriter xml = new XmlWriter(out);
       xml.writeDeclaration();
       xml.startElement("cib", rootElement(state.status()).attributes());
-      xml.writeTree(configurationElement(state.configuration()));
+      xml.writeTree(configuration);
       xml.startElement("status", Map.of());
       StatusWriter.writeParts(state.status(), xml::writeTree);
       xml.endElement();
@@ -58,7 +109,7 @@ public final class CibWriter {
   /** Returns the whole state as one tree, which may need much more memory than the state. */
   static XmlElement toTree(ClusterState state) {
     XmlElement cib = rootElement(state.status());
-    cib.add(configurationElement(state.configuration()));
+    cib.add(withUniqueIds(state.configuration()));
     XmlElement status = cib.add("status");
     StatusWriter.writeParts(state.status(), part -> status.add(part));
     return cib;
@@ -68,7 +119,9 @@ public final class CibWriter {
     return XmlElement.of(
         "cib",
         "validate-with",
-        SCHEMA,
+        CibSchema.DEFAULT,
+        "crm_feature_set",
+        FEATURE_SET,
         "admin_epoch",
         0,
         "epoch",
@@ -85,7 +138,16 @@ public final class CibWriter {
         status.executionDate());
   }
 
-  private static XmlElement configurationElement(Configuration configuration) {
+  private static XmlElement withUniqueIds(Configuration configuration) {
+    XmlElement element =
+        configurationElement(new ConfigurationWithTemplates(configuration, List.of()));
+    DuplicateIdRenamer.assign(element);
+    return element;
+  }
+
+  /** Returns the element {@code <configuration>}, in which ids may occur twice. */
+  static XmlElement configurationElement(ConfigurationWithTemplates content) {
+    Configuration configuration = content.configuration();
     XmlElement element = XmlElement.of("configuration");
     XmlElement options = element.add("crm_config");
     SettingWriter.addSets(
@@ -94,14 +156,13 @@ public final class CibWriter {
         configuration.options().stream().map(CibWriter::withFormerNames).toList());
     XmlElement nodes = element.add("nodes");
     configuration.nodes().forEach(node -> nodes.add(nodeElement(node)));
-    element.add(ResourceWriter.resourcesElement(configuration.resources()));
+    element.add(ResourceWriter.resourcesElement(configuration.resources(), content.templates()));
     element.add(ConstraintWriter.constraintsElement(configuration));
     addLevels(element, configuration.fencingLevels());
     addDefaults(element, "rsc_defaults", configuration.resourceDefaults());
     addDefaults(element, "op_defaults", configuration.operationDefaults());
     addTags(element, configuration.tags());
     AlertWriter.add(element, configuration.alerts());
-    DuplicateIdRenamer.assign(element);
     return element;
   }
 

@@ -11,10 +11,12 @@ import dev.drover.model.config.ResourceConfig.OperationConfig;
 import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -71,15 +73,20 @@ public final class OperationReader {
                         readOperation(field.value(), name, resource), field.keyPosition()));
               });
     }
-    return node == null ? operations : withoutRepeatedIntervals(operations, node);
+    return node == null ? operations : withoutRepetitions(operations, node);
   }
 
-  private List<OperationConfig> withoutRepeatedIntervals(
+  /**
+   * Reports repeated intervals. Operations for different roles stay, because a CIB may have them.
+   */
+  private List<OperationConfig> withoutRepetitions(
       List<OperationConfig> operations, YamlNode node) {
+    Set<String> keys = new HashSet<>();
     Map<String, OperationConfig> distinct = new LinkedHashMap<>();
     for (OperationConfig operation : operations) {
       String key = operation.name() + " with interval " + operation.interval();
-      if (distinct.putIfAbsent(key, operation) != null) {
+      distinct.putIfAbsent(key + " " + operation.attributes().get("role"), operation);
+      if (!keys.add(key)) {
         problems.add(
             node.position(), key + " twice", "each operation once with the same interval", null);
       }
