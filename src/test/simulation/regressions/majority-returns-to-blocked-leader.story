@@ -1,5 +1,5 @@
-# The same leader continues when the majority returns.
-seed 1, members 3, workers 0
-50s move n2 web
-60s wipe-disk n3
-65.1s isolate n1 for 40s
+# A leader that could not commit continues its term when the majority returns.
+seed 1, members 4, workers 0
+50s move n1 web
+60s wipe-disk n4
+62.9s isolate n3 for 40s

@@ -3,13 +3,15 @@ package dev.drover.cli;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /** What the examples in the help of commands print if they work. */
 final class ExpectedOutputs {
   /**
    * A part of the output for each command; a command without text prints nothing. A command that
-   * changes a part of the configuration needs no line if it prints {@code applied}.
+   * changes a part of the configuration needs no line if it prints {@code applied}. A bar separates
+   * the outputs of different formats.
    */
   private static final String TABLE =
       """
@@ -74,7 +76,7 @@ final class ExpectedOutputs {
       rules show: rule
       rules weights: INFINITY
       simulate: Transition Summary
-      status: Cluster Summary
+      status: Cluster Summary | <pacemaker-result
       stonith config: fence-node1
       stonith describe: pcmk_host_list
       stonith enable: nothing to change
@@ -127,7 +129,8 @@ final class ExpectedOutputs {
     boolean isAsExpected =
         expected.isEmpty()
             ? result.equals("0\n")
-            : result.startsWith("0\n") && result.contains(expected);
+            : result.startsWith("0\n")
+                && Stream.of(expected.split(" \\| ", -1)).anyMatch(result::contains);
     return isAsExpected ? "" : "expected `" + expected + "`, found\n" + result;
   }
 }
