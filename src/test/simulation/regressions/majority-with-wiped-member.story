@@ -2,4 +2,4 @@
 seed 1, members 4, workers 0
 50s move n1 web
 60s wipe-disk n4
-62.9s isolate n3 for 215s
+65.11s isolate n3 for 215s
