@@ -3,6 +3,7 @@ package dev.drover.cli.common;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ConfigurationFile;
+import dev.drover.controller.protocol.OperatorRequest.ConfirmConfigurationIndex;
 import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
@@ -70,6 +71,23 @@ public record ConfigurationClient(
             "applied, the configuration's index is "
                 + CommandSender.requireCommitted(response).index())
         : response;
+  }
+
+  /**
+   * Makes sure that a configuration is the committed one, before a command reports that it changes
+   * nothing. A leader of an older release cannot tell.
+   *
+   * @throws FailedCommandException if it has changed, or the leader has no majority
+   */
+  public void requireCurrent(ShownConfiguration shown) throws IOException {
+    CommandResponse response = session.send(new ConfirmConfigurationIndex());
+    if (!response.result().isUnknownCommand()
+        && Long.parseLong(FailedCommandException.requireSuccess(response).text())
+            != shown.index()) {
+      throw new FailedCommandException(
+          CommandResponse.rejected(
+              "the configuration was changed concurrently\nhint: run the command again"));
+    }
   }
 
   /** Keeps a configuration, so that it can be restored. A failure must not prevent a change. */

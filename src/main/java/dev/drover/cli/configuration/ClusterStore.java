@@ -162,6 +162,11 @@ final class ClusterStore implements ConfigurationStore {
   }
 
   @Override
+  public void requireCurrent() throws IOException {
+    client.requireCurrent(shown);
+  }
+
+  @Override
   public boolean isOutdated() throws IOException {
     return Long.parseLong(send(new ShowConfigurationIndex())) != shown.index();
   }

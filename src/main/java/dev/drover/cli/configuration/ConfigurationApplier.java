@@ -146,6 +146,7 @@ final class ConfigurationApplier {
       return planExitCode;
     }
     if (mode.expectedIndex() == null && file.text().equals(present.text())) {
+      client.requireCurrent(present);
       return sender.print(ConfigurationChange.UNCHANGED);
     }
     long expected = mode.expectedIndex() == null ? present.index() : mode.expectedIndex();

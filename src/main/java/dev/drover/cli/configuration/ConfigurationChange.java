@@ -27,6 +27,13 @@ final class ConfigurationChange {
    */
   record Mode(boolean isSimulation, boolean isSafe, boolean showsEffect) {
     static final Mode PLAIN = new Mode(false, false, false);
+
+    /** Must precede the report that nothing changes. */
+    void confirmUnchanged(ConfigurationStore store) throws IOException {
+      if (!isSimulation) {
+        store.requireCurrent();
+      }
+    }
   }
 
   /**
@@ -114,6 +121,7 @@ final class ConfigurationChange {
         store.findOverrides(edited.document.replacedOverrides());
     boolean isTextChanged = !after.text().equals(before.text());
     if (!isTextChanged && overrides.isEmpty()) {
+      mode.confirmUnchanged(store);
       return result(CommandResponse.ok(UNCHANGED), false, "", edited);
     }
     String effect = "";

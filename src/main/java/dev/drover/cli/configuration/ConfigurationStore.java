@@ -92,6 +92,9 @@ interface ConfigurationStore extends AutoCloseable {
   /** Removes overrides of the configuration. */
   void removeOverrides(List<ConfigurationOverride> overrides) throws IOException;
 
+  /** Fails unless the configuration that was read is certain to be the current one. */
+  default void requireCurrent() throws IOException {}
+
   /** Returns whether the configuration has changed since it was read. */
   boolean isOutdated() throws IOException;
 

@@ -62,6 +62,7 @@ record LocationChange(LocationRequest request) {
     ConfigurationText present = store.read();
     Set<String> subjects = subjects(present);
     if (!subjects.isEmpty() && isInEffect(store.overrides(), present.readState().configuration())) {
+      mode.confirmUnchanged(store);
       return new Result(0, false, ConfigurationChange.UNCHANGED, "", List.of(), subjects, present);
     }
     String effect = "";
@@ -101,7 +102,9 @@ record LocationChange(LocationRequest request) {
     return request.role() == null
         && (node == null
             || configuration.nodes().stream().anyMatch(each -> each.name().equals(node)))
-        && locations.stream().noneMatch(each -> request.clears(each.name(), each.role()))
+        && // A leader of an older release does not name the nodes.
+        locations.stream()
+            .noneMatch(each -> each.name().isEmpty() || request.clears(each.name(), each.role()))
         && PacemakerMoves.findIds(configuration, request.resource(), request::clears).isEmpty();
   }
 

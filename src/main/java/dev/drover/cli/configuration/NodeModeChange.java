@@ -73,6 +73,7 @@ record NodeModeChange(NodeMode nodeMode, boolean isOn, List<String> nodes)
                         : store.overrides().stream().anyMatch(change::hasSameSubject))
             .toList();
     if (changes.isEmpty()) {
+      mode.confirmUnchanged(store);
       return new Result(0, false, ConfigurationChange.UNCHANGED, "", List.of(), Set.of(), present);
     }
     String effect =

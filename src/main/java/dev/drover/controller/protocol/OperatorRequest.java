@@ -118,6 +118,16 @@ public sealed interface OperatorRequest {
     }
   }
 
+  /** Shows the index of the configuration after all earlier changes are committed. */
+  record ConfirmConfigurationIndex() implements OperatorRequest {
+    public static final String VERB = "config-index-confirmed";
+
+    @Override
+    public Encoded encode() {
+      return new Encoded(VERB, NONE);
+    }
+  }
+
   /** Shows the log index of the latest change of the configuration. */
   record ShowConfigurationIndex() implements OperatorRequest {
     public static final String VERB = "config-index";

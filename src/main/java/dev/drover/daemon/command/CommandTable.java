@@ -8,6 +8,7 @@ import dev.drover.controller.protocol.OperatorRequest.ApplyRules;
 import dev.drover.controller.protocol.OperatorRequest.ChangeLocation;
 import dev.drover.controller.protocol.OperatorRequest.CheckPolicySupport;
 import dev.drover.controller.protocol.OperatorRequest.CleanUpResource;
+import dev.drover.controller.protocol.OperatorRequest.ConfirmConfigurationIndex;
 import dev.drover.controller.protocol.OperatorRequest.ConfirmPoweredOff;
 import dev.drover.controller.protocol.OperatorRequest.ExplainSubject;
 import dev.drover.controller.protocol.OperatorRequest.ExportState;
@@ -95,6 +96,11 @@ final class CommandTable {
         READ,
         arguments -> new ShowConfigurationIndex(),
         all -> all.configuration::showIndex);
+    onLeader(
+        ConfirmConfigurationIndex.VERB,
+        OPERATE,
+        arguments -> new ConfirmConfigurationIndex(),
+        all -> all.configuration::confirmIndex);
     onLeader(ShowAttributes.VERB, READ, ShowAttributes::read, all -> all.attributes::show);
     onLeader(ListAgents.VERB, READ, arguments -> new ListAgents(), all -> all.agentCatalogue::list);
     onLeader(

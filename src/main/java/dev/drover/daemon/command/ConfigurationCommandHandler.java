@@ -4,6 +4,7 @@ import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.NameCheck;
 import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ConfigurationFile;
+import dev.drover.controller.protocol.OperatorRequest.ConfirmConfigurationIndex;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
@@ -126,6 +127,12 @@ final class ConfigurationCommandHandler {
 
   void showIndex(ShowConfigurationIndex command, LeaderCommandContext request) {
     request.respondOk(Long.toString(replicatedState.current().snapshot().configurationIndex()));
+  }
+
+  /** A leader that is cut off, or has uncommitted changes, must not claim that nothing changes. */
+  void confirmIndex(ConfirmConfigurationIndex command, LeaderCommandContext request) {
+    logEntryAppender.appendBarrier(
+        () -> showIndex(new ShowConfigurationIndex(), request), request.respond());
   }
 
   /** Responds with the actions that a configuration would cause, and with warnings. */

@@ -43,6 +43,23 @@ final class LogEntryAppender {
             (result, problem) -> loop.execute(() -> respond.accept(response(result, problem))));
   }
 
+  /**
+   * Commits an entry that changes nothing, because no configuration has its expected index.
+   *
+   * @param onCommitted runs after all earlier entries are applied
+   */
+  void appendBarrier(Runnable onCommitted, Consumer<CommandResponse> onFailure) {
+    append(
+        new LogEntry.ConfigurationChange(Long.MAX_VALUE, "", "", "", 0),
+        response -> {
+          if (response.exitCode() == CommandResponse.UNAVAILABLE) {
+            onFailure.accept(response);
+          } else {
+            onCommitted.run();
+          }
+        });
+  }
+
   private static CommandResponse response(
       @Nullable AppendResult result, @Nullable Throwable problem) {
     if (result == null) {

@@ -25,6 +25,7 @@ import dev.drover.raft.EpochAndTerm;
 import dev.drover.raft.replica.RaftReplica;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +55,8 @@ public final class LeadershipManager implements PausableLeadership {
 
   /** The term in which this member leads a blocked log. */
   private @Nullable EpochAndTerm blockedTerm;
+
+  private CompletableFuture<Void> lastBarrier = CompletableFuture.completedFuture(null);
 
   /** The token of the latest decision that was made here. */
   private LeaderToken latestToken = LeaderToken.NONE;
@@ -109,6 +112,7 @@ public final class LeadershipManager implements PausableLeadership {
 
   private void startActiveLeader(RaftReplica replica, EpochAndTerm term) {
     isLogBlocked = false;
+    lastBarrier = CompletableFuture.completedFuture(null);
     failover.leaderElected();
     TwoMemberFailover.LostMember lostMember = failover.finish(term.epoch());
     leader = context.node();
@@ -219,7 +223,8 @@ public final class LeadershipManager implements PausableLeadership {
   public void resumeDeciding() {
     EpochAndTerm term = epochAndTerm;
     RaftReplica replica = log.replica();
-    if (term == null || activeLeader != null || replica == null) {
+    // Further appends would keep a leader without a majority from noticing that.
+    if (term == null || activeLeader != null || replica == null || !lastBarrier.isDone()) {
       return;
     }
     ReportedClusterStatus now = replicatedState.current().state().status();
@@ -227,7 +232,7 @@ public final class LeadershipManager implements PausableLeadership {
         new LogEntry.StatusChange(
             StatusPatch.between(now, now), List.of(), context.currentTimeMillis());
     // All entries that were appended before the barrier are applied first.
-    var unused =
+    lastBarrier =
         replica
             .append(MessageCodec.encode(barrier))
             .thenAccept(appended -> context.loop().execute(() -> restartActiveLeader(term)));

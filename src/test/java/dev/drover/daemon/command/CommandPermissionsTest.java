@@ -35,7 +35,7 @@ class CommandPermissionsTest {
       read: status why events config-show config-show-masked config-index attribute-show
       read: agent-list agent-metadata
       operate: config-plan config-plan-without config-apply config-apply-states amend amend-for
-      operate: config-verify locate clear cleanup attribute-set fence-test
+      operate: config-index-confirmed config-verify locate clear cleanup attribute-set fence-test
       administer: fence-confirm node-stop ticket-set policy-plan policy-apply state-export agent
       administer: policy-support
       administer: skip-wait

@@ -35,6 +35,23 @@ class OperatorCommandsTest {
   }
 
   @Test
+  void onlyLeaderWithMajorityConfirmsThatNothingHasChanged() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
+      String index = cluster.succeed("config-index", Map.of());
+      assertEquals(index, cluster.succeed("config-index-confirmed", Map.of()));
+      assertEquals(index, cluster.succeed("config-index", Map.of()));
+
+      String leader = cluster.awaitLeader();
+      cluster.begin(Step.Kind.ISOLATE, leader);
+
+      assertEquals(index, cluster.sendTo(leader, "config-index", Map.of()).text());
+      assertEquals(
+          CommandResponse.UNAVAILABLE,
+          cluster.sendTo(leader, "config-index-confirmed", Map.of()).exitCode());
+    }
+  }
+
+  @Test
   void configurationIsAppliedOnlyWithExpectedIndexAndValidText() {
     try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
       String text = cluster.configuration();
