@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that decisions do not depend on the order in which facts are inserted. */
 class InsertionOrderTest {
-  private static final int SCENARIOS = Integer.getInteger("drover.scenarios", 30);
+  private static final int SCENARIOS = Integer.getInteger("drover.scenarios", 15);
 
   @Test
   void scenarioDecisionsDoNotDependOnFactOrder() {

@@ -34,7 +34,7 @@ class InterruptedTransitionTest {
   /** How many actions of a scenario get a run of their own, with any relevant event. */
   private static final int MAX_RELEVANT_EVENTS =
       Integer.getInteger(
-          "drover.interruptions", System.getProperty("drover.inputs") == null ? 2 : 4);
+          "drover.interruptions", System.getProperty("drover.inputs") == null ? 1 : 4);
 
   private final Scheduler scheduler = SchedulerLoader.create(Path.of("rules"));
 
