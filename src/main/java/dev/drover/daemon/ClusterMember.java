@@ -295,6 +295,7 @@ public final class ClusterMember
       Function<PeerIdentity, Duration> timeSinceHeartbeat,
       Function<PeerIdentity, Duration> reachableTime) {
     parts.membership.voters().useHeartbeats(reachableTime);
+    parts.membership.lossConfirmation().tick();
     parts.failureDetector.watchHeartbeats(timeSinceHeartbeat);
     parts.logStatusExchange.openLogIfDecided();
     context.loop().repeat(CHECK_INTERVAL, parts.logStatusExchange::resendUntilFollowing);
@@ -310,6 +311,7 @@ public final class ClusterMember
 
   private void checkLeadership() {
     runtime.fencingService.checkForPause();
+    parts.membership.lossConfirmation().tick();
     parts.leadershipManager.checkBlockedLog(parts.blockedLog.isBlocked());
     parts.leadershipManager.checkLeaderWithoutVote(parts.membership.reachableNodes());
     parts.failover.check();

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -27,6 +28,9 @@ final class StartRecordFiles implements StartRecordStore {
 
   /** The maximum size of a file in bytes; a longer one cannot be a start record. */
   private static final long MAX_BYTES = 4 << 20;
+
+  /** The modification time that marks a stop as begun on a full disk, because it needs no space. */
+  private static final FileTime STOP_BEGUN = FileTime.fromMillis(0);
 
   private final Path folder;
   private final String machineBootId;
@@ -67,8 +71,10 @@ final class StartRecordFiles implements StartRecordStore {
       return;
     }
     try {
+      StartRecord record =
+          MessageCodec.decodeStartRecord(text.substring(end + 1).getBytes(StandardCharsets.UTF_8));
       records.add(
-          MessageCodec.decodeStartRecord(text.substring(end + 1).getBytes(StandardCharsets.UTF_8)));
+          Files.getLastModifiedTime(file).equals(STOP_BEGUN) ? record.withStopBegun(true) : record);
     } catch (IOException e) {
       // the message of the exception may contain a password
       daemonLogger.warn(
@@ -89,9 +95,21 @@ final class StartRecordFiles implements StartRecordStore {
       Files.writeString(draft, machineBootId + "\n" + record);
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
+      if (startRecord.stopBegun() != null && markStopBegun(file)) {
+        return;
+      }
       daemonLogger.warn(
           "%s cannot be written (%s): after a restart of Drover, `%s` will be stopped with its configuration at that time"
               .formatted(file, e.getMessage(), startRecord.resource()));
+    }
+  }
+
+  private static boolean markStopBegun(Path file) {
+    try {
+      Files.setLastModifiedTime(file, STOP_BEGUN);
+      return true;
+    } catch (IOException e) {
+      return false;
     }
   }
 

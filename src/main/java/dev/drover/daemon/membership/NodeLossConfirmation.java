@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether an unreachable node is really lost. It is lost if this member has reached a
@@ -31,11 +32,19 @@ public final class NodeLossConfirmation {
   /** The time after its first link in which a node has tried all its other links, too. */
   private static final Duration LINK_SETUP_TIME = Duration.ofSeconds(3);
 
+  /** A longer time between two ticks is a pause, in which no node could connect. */
+  private static final Duration MAX_TICK_INTERVAL = Duration.ofSeconds(3);
+
   private final String self;
   private final Voters voters;
   private final Duration bootTimeout;
   private final InstantSource clock;
-  private final Instant startedAt;
+
+  /** When this member started, plus the time in which it was paused. */
+  private Instant startedAt;
+
+  private @Nullable Instant lastTick;
+  private Instant resumedAt = Instant.MIN;
 
   /** The time of the last heartbeat of each unreachable node. */
   private final Map<String, Instant> unreachableSince = new HashMap<>();
@@ -55,6 +64,21 @@ public final class NodeLossConfirmation {
     this.bootTimeout = bootTimeout;
     this.clock = clock;
     this.startedAt = clock.instant();
+  }
+
+  /** Notes that this member is not paused. Must be called every second. */
+  public void tick() {
+    lastTick = nowAfterAnyPause();
+  }
+
+  private Instant nowAfterAnyPause() {
+    Instant now = clock.instant();
+    if (lastTick != null && now.isAfter(lastTick.plus(MAX_TICK_INTERVAL))) {
+      startedAt = startedAt.plus(Duration.between(lastTick, now));
+      resumedAt = now;
+      lastTick = now;
+    }
+    return now;
   }
 
   /** Handles that heartbeats of a node arrive. */
@@ -77,13 +101,17 @@ public final class NodeLossConfirmation {
    * Returns whether a node was reachable before, or had enough time to connect for the first time.
    */
   public boolean hadTimeToConnect(String node) {
+    Instant now = nowAfterAnyPause();
     return firstReachable.containsKey(node)
-        || Duration.between(startedAt, clock.instant()).compareTo(bootTimeout) >= 0;
+        || Duration.between(startedAt, now).compareTo(bootTimeout) >= 0;
   }
 
   /** Returns whether an unreachable node is lost for the majority as well. */
   public boolean confirmsLossOf(String node) {
-    Instant now = clock.instant();
+    Instant now = nowAfterAnyPause();
+    if (now.isBefore(resumedAt.plus(LINK_SETUP_TIME))) {
+      return false;
+    }
     Duration unreachableTime =
         Duration.between(unreachableSince.getOrDefault(node, startedAt), now);
     Instant first = firstReachable.get(node);

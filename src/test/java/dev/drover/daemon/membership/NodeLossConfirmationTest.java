@@ -80,6 +80,23 @@ class NodeLossConfirmationTest {
   }
 
   @Test
+  void pauseOfThisMemberIsNoTimeToConnect() {
+    now = 1_000;
+    contact.tick();
+    now = 60_000;
+    nodeUnreachable("worker");
+    assertFalse(contact.hadTimeToConnect("d"));
+    assertFalse(contact.confirmsLossOf("worker"));
+    for (; now < 78_000; now += 1_000) {
+      contact.tick();
+      assertFalse(contact.confirmsLossOf("d"));
+    }
+    assertTrue(contact.confirmsLossOf("worker"));
+    now = 79_000;
+    assertTrue(contact.confirmsLossOf("d"));
+  }
+
+  @Test
   void lossIsUnconfirmedAfterOwnOutage() {
     nodeUnreachable("b");
     nodeUnreachable("c");
