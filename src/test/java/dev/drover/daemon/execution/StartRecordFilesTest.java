@@ -46,6 +46,22 @@ class StartRecordFilesTest {
   }
 
   @Test
+  void begunStopIsKeptAlthoughNothingCanBeWritten() throws IOException {
+    files("boot-1").write(WEB);
+    Path draft;
+    try (var all = Files.list(data.resolve("started"))) {
+      draft = Files.createDirectory(Path.of(all.findFirst().orElseThrow() + ".new"));
+    }
+
+    files("boot-1").write(WEB.withStopBegun(true));
+    Files.delete(draft);
+
+    assertEquals(List.of(WEB.withStopBegun(true)), files("boot-1").read());
+    files("boot-1").write(WEB);
+    assertEquals(List.of(WEB), files("boot-1").read());
+  }
+
+  @Test
   void deletesRecord() {
     files("boot-1").write(record("a/../" + "long".repeat(100), "x"));
     files("boot-1").delete("a/../" + "long".repeat(100));
