@@ -15,6 +15,9 @@ import java.util.concurrent.CompletableFuture;
 
 /** The links between the machines. Each direction of each link can fail on its own. */
 final class SimulatedNetwork {
+
+  private static final int PROBE_ATTEMPTS = 5;
+
   /** Tells which packets a fault drops. */
   @FunctionalInterface
   interface Filter {
@@ -109,22 +112,35 @@ final class SimulatedNetwork {
         && time.millis() - brokenSince >= LINK_FAILOVER_MILLIS;
   }
 
+  /** Probes a machine in several attempts, as {@code TcpHostProbe} does. */
   CompletableFuture<HostProbe.Result> probe(DaemonProcess from, Address address, Duration timeout) {
-    Endpoint target = endpoints.get(address.host());
-    boolean answers =
-        target == null
-            ? reachesPowerSwitch(from.machine.name)
-            : target.machine().isOn()
-                && worksBothWays(from.machine.name, target.machine().name, target.link());
-    HostProbe.Result result =
-        !answers
-            ? HostProbe.Result.NO_ANSWER
-            : target != null && target.machine().isPortOpen()
-                ? HostProbe.Result.ACCEPTED
-                : HostProbe.Result.REFUSED;
     CompletableFuture<HostProbe.Result> done = new CompletableFuture<>();
-    from.networkThread.after(answers ? time.between(0, 2) : timeout, () -> done.complete(result));
+    attemptProbe(from, address, timeout.dividedBy(PROBE_ATTEMPTS), PROBE_ATTEMPTS, done);
     return done;
+  }
+
+  private void attemptProbe(
+      DaemonProcess from,
+      Address address,
+      Duration wait,
+      int attemptsLeft,
+      CompletableFuture<HostProbe.Result> done) {
+    Endpoint target = endpoints.get(address.host());
+    if (attemptsLeft == 0) {
+      done.complete(HostProbe.Result.NO_ANSWER);
+    } else if (target == null
+        ? reachesPowerSwitch(from.machine.name)
+        : target.machine().isOn()
+            && worksBothWays(from.machine.name, target.machine().name, target.link())) {
+      HostProbe.Result result =
+          target != null && target.machine().isPortOpen()
+              ? HostProbe.Result.ACCEPTED
+              : HostProbe.Result.REFUSED;
+      from.networkThread.after(time.between(0, 2), () -> done.complete(result));
+    } else {
+      from.networkThread.after(
+          wait, () -> attemptProbe(from, address, wait, attemptsLeft - 1, done));
+    }
   }
 
   /** Connects to an address until the process ends, and again after each end of the connection. */
