@@ -337,7 +337,7 @@ final class OperationTracker {
       // A node of an earlier release does not report its latest token.
       if (accepted == null
           ? entry.isSuperseded || !own.token().isSameTerm(token)
-          : own.token().compareTo(accepted) < 0) {
+          : own.token().compareTo(accepted) < 0 || wasStartedAlone(own, accepted, token)) {
         entries.remove();
         isAnyLost = true;
       } else if (accepted == null || own.token().equals(token)) {
@@ -351,6 +351,17 @@ final class OperationTracker {
       pending.put(++lastNumber, entry);
     }
     return isAnyLost;
+  }
+
+  /**
+   * Whether a node began an operation without a leader, and follows this one since. Its token is
+   * then higher than the leader's.
+   */
+  private static boolean wasStartedAlone(
+      OperationAssignment assignment, LeaderToken accepted, LeaderToken leader) {
+    return accepted.isSameTerm(leader)
+        && !assignment.token().isSameTerm(leader)
+        && assignment.token().compareTo(leader) > 0;
   }
 
   /** An operation or a fencing request that was sent out and has not ended. */
