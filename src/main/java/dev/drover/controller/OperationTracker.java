@@ -354,14 +354,12 @@ final class OperationTracker {
   }
 
   /**
-   * Whether a node began an operation without a leader, and follows this one since. Its token is
-   * then higher than the leader's.
+   * Whether a node began an operation without a leader, and has reported since the latest decision.
+   * The token of such an operation is higher than the leader's.
    */
   private static boolean wasStartedAlone(
       OperationAssignment assignment, LeaderToken accepted, LeaderToken leader) {
-    return accepted.isSameTerm(leader)
-        && !assignment.token().isSameTerm(leader)
-        && assignment.token().compareTo(leader) > 0;
+    return accepted.equals(leader) && assignment.token().compareTo(leader) > 0;
   }
 
   /** An operation or a fencing request that was sent out and has not ended. */

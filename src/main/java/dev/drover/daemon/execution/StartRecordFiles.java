@@ -32,6 +32,8 @@ final class StartRecordFiles implements StartRecordStore {
   /** The modification time that marks a stop as begun on a full disk, because it needs no space. */
   private static final FileTime STOP_BEGUN = FileTime.fromMillis(0);
 
+  private static final FileTime STOP_ENDED = FileTime.fromMillis(86_400_000);
+
   private final Path folder;
   private final String machineBootId;
   private final DaemonLogger daemonLogger;
@@ -95,7 +97,8 @@ final class StartRecordFiles implements StartRecordStore {
       Files.writeString(draft, machineBootId + "\n" + record);
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
-      if (startRecord.stopBegun() != null && markStopBegun(file)) {
+      boolean isStopping = startRecord.stopBegun() != null;
+      if (markStop(file, isStopping) && isStopping) {
         return;
       }
       daemonLogger.warn(
@@ -104,9 +107,9 @@ final class StartRecordFiles implements StartRecordStore {
     }
   }
 
-  private static boolean markStopBegun(Path file) {
+  private static boolean markStop(Path file, boolean isBegun) {
     try {
-      Files.setLastModifiedTime(file, STOP_BEGUN);
+      Files.setLastModifiedTime(file, isBegun ? STOP_BEGUN : STOP_ENDED);
       return true;
     } catch (IOException e) {
       return false;

@@ -57,7 +57,9 @@ class StartRecordFilesTest {
     Files.delete(draft);
 
     assertEquals(List.of(WEB.withStopBegun(true)), files("boot-1").read());
+    Files.createDirectory(draft);
     files("boot-1").write(WEB);
+    Files.delete(draft);
     assertEquals(List.of(WEB), files("boot-1").read());
   }
 
