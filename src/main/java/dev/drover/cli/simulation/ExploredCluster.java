@@ -241,18 +241,7 @@ record ExploredCluster(
                             .map(operation -> withoutSecrets(operation, secrets))
                             .toList()))
             .toList();
-    return new NodeState(
-        node.id(),
-        node.name(),
-        node.remote(),
-        node.membershipStatus(),
-        node.daemonStatus(),
-        node.join(),
-        node.expected(),
-        node.flags(),
-        attributes,
-        node.utilization(),
-        histories);
+    return node.publicCopyWith(attributes, histories);
   }
 
   private static OperationRecord withoutSecrets(OperationRecord operation, Secrets secrets) {

@@ -221,4 +221,21 @@ public record NodeState(
     String failures = flags.get(flag);
     return failures != null && failures.matches("\\d{1,9}") ? Integer.parseInt(failures) : 0;
   }
+
+  /** Returns a copy with other attributes and histories, and without private attributes. */
+  public NodeState publicCopyWith(
+      Map<String, String> newAttributes, List<ResourceHistory> newHistory) {
+    return new NodeState(
+        id,
+        name,
+        remote,
+        membershipStatus,
+        daemonStatus,
+        join,
+        expected,
+        flags,
+        newAttributes,
+        utilization,
+        newHistory);
+  }
 }

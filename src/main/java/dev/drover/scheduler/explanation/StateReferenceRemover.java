@@ -146,17 +146,8 @@ final class StateReferenceRemover {
 
   private static NodeState copy(
       NodeState node, Map<String, String> attributes, Predicate<String> keepsHistoryOf) {
-    return new NodeState(
-        node.id(),
-        node.name(),
-        node.remote(),
-        node.membershipStatus(),
-        node.daemonStatus(),
-        node.join(),
-        node.expected(),
-        node.flags(),
+    return node.publicCopyWith(
         attributes,
-        node.utilization(),
         node.history().stream()
             .filter(history -> keepsHistoryOf.test(history.resource()))
             .toList());
