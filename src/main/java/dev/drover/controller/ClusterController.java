@@ -639,6 +639,7 @@ public final class ClusterController {
       memoryRecorder.recordDecision(decision, now);
     }
     waitTimer.set(decision.decision().executionPolicy().timedWaits().nextDecision(), now);
+    transitionPlanner.adoptLastDecision(token);
     listener.transitionPlanned(decision, state());
     StatusDraft status = new StatusDraft(state());
     ActiveTransition transition =

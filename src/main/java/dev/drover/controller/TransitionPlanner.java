@@ -1,11 +1,20 @@
 package dev.drover.controller;
 
+import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /** Plans a transition from the cluster state and the time, without side effects. */
 @FunctionalInterface
 public interface TransitionPlanner {
   ExecutableDecision plan(ClusterState state, Instant now);
+
+  /**
+   * Notes that the last decision of this planner is carried out, so that it can be recorded.
+   *
+   * @param token the token of its transition; null if it has none
+   */
+  default void adoptLastDecision(@Nullable LeaderToken token) {}
 }

@@ -22,6 +22,7 @@ import dev.drover.daemon.messaging.MessageHandlers;
 import dev.drover.daemon.messaging.NodeConnections;
 import dev.drover.daemon.metrics.NodeHealth;
 import dev.drover.daemon.noquorum.PausableLeadership;
+import dev.drover.daemon.recording.Decider;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.executor.AgentResult;
 import dev.drover.format.report.ClusterStatusData.Votes;
@@ -425,8 +426,7 @@ public final class ClusterMember
     if (hasNewRules) {
       activeLeader
           .clusterController()
-          .rulesChanged(
-              context.statistics().measure(parts.rules.planner()), context.clock().instant());
+          .rulesChanged(parts.rules.planner(Decider.LEADER), context.clock().instant());
     }
     activeLeader.configured(parts.replicatedState.current().state().configuration());
   }

@@ -26,6 +26,7 @@ import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.messaging.Messaging;
 import dev.drover.daemon.noquorum.LeaderLossHandler;
 import dev.drover.daemon.noquorum.TwoMemberFailover;
+import dev.drover.daemon.recording.DecisionRecorder;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.daemon.rules.ClusterRules.RulesTrialMarker;
 import dev.drover.daemon.rules.PlannerLoader;
@@ -74,6 +75,8 @@ final class MemberParts {
             replicatedState,
             plannerLoader,
             RulesTrialMarker.in(site.dataFolder(), context.logger()),
+            runtime.parts.register(new DecisionRecorder(context)),
+            context.statistics(),
             member::rulesFailed);
     messaging = Messaging.create(context, member, RESPONSE_TIMEOUT);
     MessageSender sender = messaging.sender();

@@ -183,7 +183,7 @@ public final class SchedulerLoader {
     }
   }
 
-  private static OptionDefaults optionDefaults(Duration restartTimeout) {
+  static OptionDefaults optionDefaults(Duration restartTimeout) {
     OptionDefaults catalogueDefaults = DefaultScheduler.optionDefaults();
     Map<String, String> values = new LinkedHashMap<>(catalogueDefaults.values());
     values.put(OptionCatalogue.NODE_RETURN_TIMEOUT, restartTimeout.toMillis() + "ms");

@@ -44,6 +44,15 @@ public record CommandArguments(Map<String, String> values) {
     return value;
   }
 
+  long requireNumber(String name) {
+    String value = require(name);
+    if (!value.matches("\\d{1,18}")) {
+      throw new IllegalArgumentException(
+          "the argument `%s` is `%s`: expected a number".formatted(name, value));
+    }
+    return Long.parseLong(value);
+  }
+
   public boolean has(String name) {
     return values.containsKey(name);
   }

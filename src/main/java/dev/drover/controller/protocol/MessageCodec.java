@@ -1,6 +1,9 @@
 package dev.drover.controller.protocol;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
@@ -27,10 +30,14 @@ import dev.drover.controller.state.ClusterStateMachine.EntryResult;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.LogEntry;
 import dev.drover.executor.StartRecord;
+import dev.drover.model.AgentId;
+import dev.drover.model.Score;
 import dev.drover.model.StoredName;
+import dev.drover.model.config.ConditionExpression;
 import dev.drover.model.task.TaskName;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -100,6 +107,18 @@ public final class MessageCodec {
   /** Rejects null in received messages; log entries were checked before they were accepted. */
   private static final ObjectMapper STRICT_JSON =
       JSON.copy().setAnnotationIntrospector(new NullRejectingIntrospector());
+
+  /** Also knows configurations and times, which only recorded decisions contain. */
+  private static final ObjectMapper RECORDING_JSON =
+      STRICT_JSON
+          .copy()
+          .addMixIn(ConditionExpression.class, ConditionTypes.class)
+          .addMixIn(Score.class, OnlyComponents.class)
+          .addMixIn(AgentId.class, OnlyComponents.class)
+          .registerModule(
+              new SimpleModule("times")
+                  .addSerializer(Instant.class, ToStringSerializer.instance)
+                  .addDeserializer(Instant.class, new InstantDeserializer()));
 
   private MessageCodec() {}
 
@@ -200,6 +219,25 @@ public final class MessageCodec {
     return decode(JSON, bytes, 0, StartRecord.class);
   }
 
+  /** Encodes a part of a recorded decision, in one line. */
+  public static byte[] encodeRecorded(Record value) {
+    try {
+      return RECORDING_JSON.writeValueAsBytes(value);
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("not to be written: " + value.getClass(), e);
+    }
+  }
+
+  /**
+   * Decodes a part of a recorded decision.
+   *
+   * @throws IOException if the bytes are invalid
+   */
+  public static <T extends Record> T decodeRecorded(byte[] bytes, Class<T> type)
+      throws IOException {
+    return decode(RECORDING_JSON, bytes, 0, type);
+  }
+
   /** Decodes what another process of this installation has encoded with {@link #toJson}. */
   public static <T> T fromJson(byte[] bytes, Class<T> type) throws IOException {
     return decode(JSON, bytes, 0, type);
@@ -293,6 +331,28 @@ public final class MessageCodec {
     public TaskName deserialize(JsonParser parser, DeserializationContext context)
         throws IOException {
       return TaskName.of(StringDeserializer.instance.deserialize(parser, context));
+    }
+  }
+
+  @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "kind")
+  @JsonSubTypes({
+    @JsonSubTypes.Type(ConditionExpression.All.class),
+    @JsonSubTypes.Type(ConditionExpression.Any.class),
+    @JsonSubTypes.Type(ConditionExpression.AttributeTest.class),
+    @JsonSubTypes.Type(ConditionExpression.DateTest.class),
+    @JsonSubTypes.Type(ConditionExpression.ResourceTest.class),
+    @JsonSubTypes.Type(ConditionExpression.OperationTest.class)
+  })
+  private interface ConditionTypes {}
+
+  @JsonAutoDetect(isGetterVisibility = JsonAutoDetect.Visibility.NONE)
+  private interface OnlyComponents {}
+
+  private static final class InstantDeserializer extends JsonDeserializer<Instant> {
+    @Override
+    public Instant deserialize(JsonParser parser, DeserializationContext context)
+        throws IOException {
+      return Instant.parse(StringDeserializer.instance.deserialize(parser, context));
     }
   }
 }

@@ -8,6 +8,7 @@ import dev.drover.format.report.ClusterStatusReport.Part;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -649,6 +650,56 @@ public sealed interface OperatorRequest {
 
     public static ExplainSubject read(CommandArguments arguments) {
       return new ExplainSubject(arguments.require("subject"), "json".equals(arguments.get("as")));
+    }
+  }
+
+  /** Lists the decisions that the receiving member has recorded since a time. */
+  record ListRecordings(String member, Instant since) implements OperatorRequest {
+    public static final String VERB = "recording-list";
+
+    @Override
+    public Encoded encode() {
+      return new Encoded(
+          VERB,
+          NONE.with("member", member)
+              .with("since", since.isBefore(Instant.EPOCH) ? 0 : since.toEpochMilli()));
+    }
+
+    public static ListRecordings read(CommandArguments arguments) {
+      return new ListRecordings(
+          arguments.require("member"), Instant.ofEpochMilli(arguments.requireNumber("since")));
+    }
+  }
+
+  /** Fetches a recording of the receiving member. */
+  record ShowRecording(String member, long number, boolean isMasked) implements OperatorRequest {
+    public static final String VERB = "recording-show";
+    public static final String MASKED_VERB = "recording-show-masked";
+
+    @Override
+    public Encoded encode() {
+      return new Encoded(
+          isMasked ? MASKED_VERB : VERB, NONE.with("member", member).with("number", number));
+    }
+
+    /** Reads the arguments; only the verb tells whether secrets are masked. */
+    public static ShowRecording read(CommandArguments arguments) {
+      return new ShowRecording(
+          arguments.require("member"), arguments.requireNumber("number"), false);
+    }
+  }
+
+  /** Fetches a version of the rules that recordings of the receiving member refer to. */
+  record ShowRecordedRules(String member, String version) implements OperatorRequest {
+    public static final String VERB = "recording-rules";
+
+    @Override
+    public Encoded encode() {
+      return new Encoded(VERB, NONE.with("member", member).with("version", version));
+    }
+
+    public static ShowRecordedRules read(CommandArguments arguments) {
+      return new ShowRecordedRules(arguments.require("member"), arguments.require("version"));
     }
   }
 

@@ -25,6 +25,7 @@ final class CommandHandlers {
   final StatusReporter status;
   final ExplanationHandler explanations;
   final StateExporter exporter;
+  final RecordingHandler recordings;
   final ConfigurationCommandHandler configuration;
   final VerificationHandler verification;
   final LocationCommandHandler locations;
@@ -55,6 +56,8 @@ final class CommandHandlers {
     status = new StatusReporter(dependencies, observer, queryThread);
     explanations = new ExplanationHandler(context, replicatedState, rules, queryThread);
     exporter = new StateExporter(replicatedState);
+    AgentParameterCheck parameterCheck = new AgentParameterCheck(survey);
+    recordings = new RecordingHandler(context, rules.recorder(), parameterCheck);
     locations =
         new LocationCommandHandler(
             context,
@@ -74,7 +77,7 @@ final class CommandHandlers {
                 context.site().members().stream().map(SiteConfiguration.Member::name).toList(),
                 versions),
             new AgentAvailabilityCheck(survey),
-            new AgentParameterCheck(survey),
+            parameterCheck,
             observer.autostartCollector(),
             verification,
             locations,

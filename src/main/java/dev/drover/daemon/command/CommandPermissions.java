@@ -4,6 +4,7 @@ import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
 import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.ShowRecording;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.daemon.command.check.OperatingSettings;
 import dev.drover.transport.peer.OperatorRole;
@@ -28,7 +29,12 @@ final class CommandPermissions {
    */
   private static final Map<OperatorRole, Map<String, String>> SUBSTITUTES =
       Map.of(
-          OperatorRole.READ, Map.of(ShowConfiguration.VERB, SHOW_MASKED_CONFIGURATION),
+          OperatorRole.READ,
+              Map.of(
+                  ShowConfiguration.VERB,
+                  SHOW_MASKED_CONFIGURATION,
+                  ShowRecording.VERB,
+                  ShowRecording.MASKED_VERB),
           OperatorRole.OPERATE, Map.of(ApplyConfiguration.VERB, APPLY_RESOURCE_STATES));
 
   private CommandPermissions() {}

@@ -13,6 +13,7 @@ import dev.drover.controller.protocol.OperatorRequest.ConfirmPoweredOff;
 import dev.drover.controller.protocol.OperatorRequest.ExplainSubject;
 import dev.drover.controller.protocol.OperatorRequest.ExportState;
 import dev.drover.controller.protocol.OperatorRequest.ListAgents;
+import dev.drover.controller.protocol.OperatorRequest.ListRecordings;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.PreviewRules;
@@ -23,6 +24,8 @@ import dev.drover.controller.protocol.OperatorRequest.ShowAttributes;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfigurationIndex;
 import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
+import dev.drover.controller.protocol.OperatorRequest.ShowRecordedRules;
+import dev.drover.controller.protocol.OperatorRequest.ShowRecording;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.controller.protocol.OperatorRequest.SkipWaits;
 import dev.drover.controller.protocol.OperatorRequest.StopNodes;
@@ -177,6 +180,10 @@ final class CommandTable {
     onLeader(
         AgentToolHandler.VERB, ADMINISTER, AgentToolRequests::check, all -> all.agentTools::handle);
 
+    onReceiver(ListRecordings.VERB, READ, all -> all.recordings::list);
+    onReceiver(ShowRecording.VERB, OPERATE, all -> all.recordings::show);
+    onReceiver(ShowRecording.MASKED_VERB, READ, all -> all.recordings::showMasked);
+    onReceiver(ShowRecordedRules.VERB, READ, all -> all.recordings::showRules);
     onReceiver(TestDevice.VERB, OPERATE, all -> all::testDevice);
     onReceiver(RulesUpdateHandler.CHECK_VERB, ADMINISTER, all -> all::checkRules);
     onReceiver(NodeCondition.COMMAND, ADMINISTER, all -> all::showCondition);

@@ -3,6 +3,7 @@ package dev.drover.daemon.command;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ExplainSubject;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
+import dev.drover.daemon.recording.RecordingMask;
 import dev.drover.format.report.JsonMasking;
 import dev.drover.format.report.MonitoringStatusXml;
 import dev.drover.model.config.Secrets;
@@ -11,7 +12,6 @@ import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerIdentity;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Hides secrets from operators who may only read. The member that such an operator is connected to
@@ -48,12 +48,7 @@ final class ReaderResponseMasking {
   }
 
   static Secrets secrets(ClusterState state) {
-    return Secrets.of(
-        state.configuration(),
-        state.status().nodes().stream()
-            .flatMap(node -> Stream.of(node.attributes(), node.privateAttributes()))
-            .toList(),
-        Secrets.WITHOUT_METADATA);
+    return RecordingMask.findSecrets(state, Secrets.WITHOUT_METADATA);
   }
 
   private static String maskAttributes(String lines) {

@@ -17,6 +17,7 @@ public final class DaemonStatistics {
   private final InstantSource monotonicClock;
   private final StartTimeCheck startTimeCheck;
   private final LongAdder electionCount = new LongAdder();
+  private final LongAdder lostRecordingCount = new LongAdder();
   private final LongAdder decisionCount = new LongAdder();
   private final LongAdder decisionNanos = new LongAdder();
   private final LongAdder successfulFencingCount = new LongAdder();
@@ -65,6 +66,15 @@ public final class DaemonStatistics {
       lastDecisionTime = clock.instant();
       return decision;
     };
+  }
+
+  /** Counts a decision that could not be recorded. */
+  public void recordingLost() {
+    lostRecordingCount.increment();
+  }
+
+  public long lostRecordingCount() {
+    return lostRecordingCount.sum();
   }
 
   public long electionCount() {

@@ -18,6 +18,7 @@ import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.noquorum.LeaderLossHandler;
 import dev.drover.daemon.noquorum.PausableLeadership;
 import dev.drover.daemon.noquorum.TwoMemberFailover;
+import dev.drover.daemon.recording.Decider;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.daemon.watchdog.LeaseClock;
 import dev.drover.model.status.ReportedClusterStatus;
@@ -321,7 +322,7 @@ public final class LeadershipManager implements PausableLeadership {
       return new ActiveLeader(
           dependencies,
           replica,
-          context.statistics().measure(rules.planner()),
+          rules.planner(Decider.LEADER),
           token,
           replicatedState.current().state());
     }

@@ -95,6 +95,10 @@ final class NodeMetrics {
         "drover_last_decision_timestamp_seconds",
         "When this node made its last decision as the leader",
         () -> seconds(statistics.lastDecisionTime()));
+    FunctionCounter.builder(
+            "drover_recordings_lost", statistics, DaemonStatistics::lostRecordingCount)
+        .description("The decisions that this node could not record")
+        .register(registry);
     FunctionCounter.builder("drover_elections", statistics, DaemonStatistics::electionCount)
         .description("How often this node has found a leader")
         .register(registry);

@@ -5,6 +5,7 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.daemon.membership.OpenLog;
+import dev.drover.daemon.recording.Decider;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.model.status.ClusterState;
 import dev.drover.transport.peer.PeerRole;
@@ -190,7 +191,11 @@ public final class LeaderLossHandler {
       state =
           new FollowerState.WithoutQuorum(
               LocalController.applyNoQuorumPolicy(
-                  context, nodeWorker, rules.planner(), alone, rebootOrPowerOff));
+                  context,
+                  nodeWorker,
+                  rules.planner(Decider.WITHOUT_QUORUM),
+                  alone,
+                  rebootOrPowerOff));
     }
   }
 
@@ -230,7 +235,9 @@ public final class LeaderLossHandler {
     if (before != null) {
       before.handOver();
     }
-    LocalController next = LocalController.shutDown(context, nodeWorker, rules.planner(), known);
+    LocalController next =
+        LocalController.shutDown(
+            context, nodeWorker, rules.planner(Decider.SHUTTING_DOWN_ALONE), known);
     if (before != null) {
       next.succeed(before);
     }

@@ -10,6 +10,7 @@ import dev.drover.daemon.membership.HostProbe;
 import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.membership.NodeLossConfirmation;
 import dev.drover.daemon.membership.StartupLogSelection;
+import dev.drover.daemon.recording.Decider;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.model.status.ClusterState;
 import dev.drover.raft.replica.RaftReplica;
@@ -360,7 +361,7 @@ public final class TwoMemberFailover {
         new TwoMemberFencing(
             context,
             peer,
-            rules.planner(),
+            rules.planner(Decider.SURVIVOR),
             known,
             (assignment, lost, ended) ->
                 fencingService.startFencing(assignment, lost, context.node(), ended),
@@ -372,7 +373,10 @@ public final class TwoMemberFailover {
     LocalController stops =
         fencing.isFencing()
             ? LocalController.stopDuringFencing(
-                context, nodeWorker, rules.planner(), LostNodeMarker.withMemberLost(known, peer))
+                context,
+                nodeWorker,
+                rules.planner(Decider.SURVIVOR),
+                LostNodeMarker.withMemberLost(known, peer))
             : null;
     state = new PairState.Fencing(loss, fencing, stops);
   }

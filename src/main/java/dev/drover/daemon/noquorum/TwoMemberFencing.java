@@ -94,6 +94,7 @@ final class TwoMemberFencing {
       context.loop().schedule(MAX_RETRY_INTERVAL, this::start);
       return;
     }
+    planner.adoptLastDecision(null);
     Action action = fencingAction.get();
     FencingActionDetails details = FencingActionDetails.of(action);
     fencingReason = action.reason() == null ? "it is lost" : action.reason();

@@ -3,8 +3,11 @@ package dev.drover.daemon.rules;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.core.DaemonStatistics;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.recording.Decider;
+import dev.drover.daemon.recording.DecisionRecorder;
 import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.source.StoredRules;
@@ -25,6 +28,8 @@ public final class ClusterRules {
   private final ReplicatedState replicatedState;
   private final PlannerLoader plannerLoader;
   private final RulesWithFallback rules;
+  private final DecisionRecorder recorder;
+  private final DaemonStatistics statistics;
 
   /** The latest rules that were compiled before the cluster switched to them. */
   private Map<String, String> compiledFiles = Map.of();
@@ -46,7 +51,11 @@ public final class ClusterRules {
       ReplicatedState replicatedState,
       PlannerLoader plannerLoader,
       RulesTrialMarker trialMarker,
+      DecisionRecorder recorder,
+      DaemonStatistics statistics,
       Consumer<String> onFailure) {
+    this.statistics = statistics;
+    this.recorder = recorder;
     this.replicatedState = replicatedState;
     this.plannerLoader = plannerLoader;
     this.rules =
@@ -59,6 +68,18 @@ public final class ClusterRules {
     ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
     rules.useRules(snapshot.rules(), snapshot.rulesIndex());
     return rules;
+  }
+
+  /** Returns the planner for decisions that are carried out, and therefore recorded. */
+  public TransitionPlanner planner(Decider decider) {
+    return recorder.record(
+        decider,
+        decider == Decider.LEADER ? statistics.measure(planner()) : planner(),
+        rules::provenFiles);
+  }
+
+  public DecisionRecorder recorder() {
+    return recorder;
   }
 
   public PlannerLoader loader() {

@@ -90,6 +90,27 @@ public final class PlannerLoader {
     return load(files, ruleLoader::load);
   }
 
+  /**
+   * Loads rules from a temporary directory, to which their texts are written.
+   *
+   * @throws IllegalArgumentException if the rules are invalid
+   */
+  public static <T> T loadFromTexts(Map<String, String> files, Function<Path, T> load) {
+    try {
+      Path folder = Files.createTempDirectory("drover-rules");
+      try {
+        InMemoryRuleLoader.write(folder, new StoredRules(files).toFiles());
+        return load.apply(folder);
+      } catch (RuntimeException error) {
+        throw InMemoryRuleLoader.withRelativePaths(folder, error);
+      } finally {
+        DurableFiles.deleteWithoutSync(folder);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   private TransitionPlanner load(
       Map<String, String> files, Function<Path, TransitionPlanner> loader) {
     return files.isEmpty() ? loader.apply(shippedRules) : InMemoryRuleLoader.load(files, loader);
@@ -212,34 +233,20 @@ public final class PlannerLoader {
      */
     static TransitionPlanner load(
         Map<String, String> files, Function<Path, TransitionPlanner> load) {
-      try {
-        Path folder = Files.createTempDirectory("drover-rules");
-        try {
-          write(folder, new StoredRules(files).toFiles());
-          return loadFolder(folder, load);
-        } finally {
-          DurableFiles.deleteWithoutSync(folder);
-        }
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      return loadFromTexts(files, folder -> loadFolder(folder, load));
     }
 
     private static TransitionPlanner loadFolder(
         Path folder, Function<Path, TransitionPlanner> load) {
-      try {
-        TransitionPlanner planner = load.apply(folder);
-        return (state, now) -> {
-          try {
-            return DecisionTimeLimit.decide(
-                () -> planner.plan(state, now), DecisionTimeLimit.DEFAULT);
-          } catch (RuntimeException error) {
-            throw withRelativePaths(folder, error);
-          }
-        };
-      } catch (RuntimeException error) {
-        throw withRelativePaths(folder, error);
-      }
+      TransitionPlanner planner = load.apply(folder);
+      return (state, now) -> {
+        try {
+          return DecisionTimeLimit.decide(
+              () -> planner.plan(state, now), DecisionTimeLimit.DEFAULT);
+        } catch (RuntimeException error) {
+          throw withRelativePaths(folder, error);
+        }
+      };
     }
 
     /**

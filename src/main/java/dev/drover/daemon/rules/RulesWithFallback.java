@@ -132,7 +132,7 @@ final class RulesWithFallback implements TransitionPlanner {
     return shippedRules;
   }
 
-  /** Returns the files of the {@link #provenRules}. */
+  /** Returns the files of the {@link #provenRules}, which have made the last decision. */
   Map<String, String> provenFiles() {
     return hasDecided && problem == null ? ruleFiles : fallbackFiles;
   }

@@ -40,6 +40,13 @@ public final class PrivateParameters implements BiPredicate<AgentId, String> {
     }
   }
 
+  /** Returns a copy for another thread. */
+  public PrivateParameters copy() {
+    PrivateParameters copy = new PrivateParameters();
+    namesByAgent.forEach((agent, names) -> copy.namesByAgent.put(agent, new HashSet<>(names)));
+    return copy;
+  }
+
   /** Returns whether an agent's metadata is known, and declares a parameter as private. */
   public boolean isDeclared(AgentId agent, String parameter) {
     return namesByAgent.getOrDefault(agent.toString(), Set.of()).contains(parameter);

@@ -136,7 +136,12 @@ public final class Secrets {
 
   /** Masks the value of a setting, or its secret parts. */
   public static String maskValue(String name, String value) {
-    return replace(setting(name, value), WITHOUT_METADATA, secret -> MASK);
+    return replaceValue(name, value, secret -> MASK);
+  }
+
+  /** Replaces the value of a setting if it is secret, or else its secret parts. */
+  public static String replaceValue(String name, String value, UnaryOperator<String> replacement) {
+    return replace(setting(name, value), WITHOUT_METADATA, replacement);
   }
 
   /**

@@ -71,12 +71,17 @@ public record RememberedAttributes(Map<String, Value> values) {
   public static boolean isKept(String name, String text) {
     return name.length() <= MAX_LENGTH
         && text.length() <= MAX_LENGTH
-        && !name.equals("shutdown")
-        && Stream.of(
-                "fail-count-", "last-failure-", FailureTimes.PREFIX, "#digests-", "#node-unfenced")
-            .noneMatch(name::startsWith)
+        && !isClusterAttribute(name)
         && !Secrets.isSecretName(name)
         && Secrets.maskValue(name, text).equals(text);
+  }
+
+  /** Whether the cluster sets an attribute for itself, such as a fail count. */
+  public static boolean isClusterAttribute(String name) {
+    return name.equals("shutdown")
+        || Stream.of(
+                "fail-count-", "last-failure-", FailureTimes.PREFIX, "#digests-", "#node-unfenced")
+            .anyMatch(name::startsWith);
   }
 
   private static boolean removeOldestErased(Map<String, Value> all, Map<String, String> current) {

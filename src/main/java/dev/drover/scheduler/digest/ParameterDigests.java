@@ -105,6 +105,18 @@ public final class ParameterDigests {
     return privateOnly ? ParameterChange.PRIVATE_ONLY : change;
   }
 
+  /** Returns the digests that a record would hold if nothing had changed, by their names. */
+  public static Map<String, String> currentDigests(OperationRecord record, DigestInput current) {
+    HashedParameters all = allParameters(record.intervalMs(), current);
+    return Map.of(
+        "op-digest",
+        all.digest(),
+        "op-restart-digest",
+        restartParameters(all, record.attributes().get("op-force-restart")).digest(),
+        "op-secure-digest",
+        secureDigest(record, current));
+  }
+
   /** Returns whether a record holds any parameter digest. */
   public static boolean isRecorded(OperationRecord record) {
     Map<String, String> recorded = record.attributes();

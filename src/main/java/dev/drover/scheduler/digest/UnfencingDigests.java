@@ -61,4 +61,9 @@ public record UnfencingDigests(String all, String publicDigest) {
         ? ParameterChange.PRIVATE_ONLY
         : ParameterChange.RESTART;
   }
+
+  /** Returns whether a node attribute stores such digests. */
+  public static boolean isAttribute(String name) {
+    return name.equals(ALL_ATTRIBUTE) || name.equals(PUBLIC_ATTRIBUTE);
+  }
 }

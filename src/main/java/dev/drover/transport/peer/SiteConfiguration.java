@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param workerNodes names of the worker nodes that may connect
  * @param metricsAddress where this node's daemon answers monitoring programs, or null if it does
  *     not
+ * @param recordingLimits how many of its decisions this member keeps
  */
 public record SiteConfiguration(
     String cluster,
@@ -42,7 +43,8 @@ public record SiteConfiguration(
     List<Address> networkCheckAddresses,
     @Nullable Path watchdogDevice,
     List<String> workerNodes,
-    @Nullable Address metricsAddress) {
+    @Nullable Address metricsAddress,
+    RecordingLimits recordingLimits) {
   /** Where a daemon answers monitoring programs by default: only on its own machine. */
   public static final Address DEFAULT_METRICS_ADDRESS = new Address("127.0.0.1", 9664);
 
@@ -103,6 +105,54 @@ public record SiteConfiguration(
         watchdogDevice,
         workerNodes,
         null);
+  }
+
+  /** Creates the configuration of a node with the default limits for recordings. */
+  public SiteConfiguration(
+      String cluster,
+      String node,
+      PeerRole role,
+      Path dataFolder,
+      List<Member> members,
+      TlsFiles tls,
+      Heartbeat heartbeat,
+      ElectionTimeout electionTimeout,
+      Timeouts timeouts,
+      ResourceAgents resourceAgents,
+      List<Address> networkCheckAddresses,
+      @Nullable Path watchdogDevice,
+      List<String> workerNodes,
+      @Nullable Address metricsAddress) {
+    this(
+        cluster,
+        node,
+        role,
+        dataFolder,
+        members,
+        tls,
+        heartbeat,
+        electionTimeout,
+        timeouts,
+        resourceAgents,
+        networkCheckAddresses,
+        watchdogDevice,
+        workerNodes,
+        metricsAddress,
+        RecordingLimits.DEFAULT);
+  }
+
+  /**
+   * The limits of a member's recorded decisions.
+   *
+   * @param maxCount 0 if it records none
+   */
+  public record RecordingLimits(int maxCount, int maxMegabytes) {
+    public static final RecordingLimits DEFAULT = new RecordingLimits(1000, 100);
+    public static final RecordingLimits OFF = new RecordingLimits(0, 0);
+
+    public long maxBytes() {
+      return (long) maxMegabytes << 20;
+    }
   }
 
   /**

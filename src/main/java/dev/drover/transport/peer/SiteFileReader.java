@@ -35,7 +35,8 @@ public final class SiteFileReader {
           "reach",
           "watchdog",
           "agents",
-          "metrics");
+          "metrics",
+          "recordings");
 
   /** The current name for each key of release 0.2.0 that was renamed. */
   static final Map<String, String> FORMER_KEYS =
@@ -122,6 +123,8 @@ public final class SiteFileReader {
             : null;
     List<String> workerNodes = readWorkerNodes(members);
     Address metricsAddress = settingsReader.readMetricsAddress(mapReader.node("metrics"));
+    SiteConfiguration.RecordingLimits recordingLimits =
+        settingsReader.readRecordingLimits(mapReader.node("recordings"));
     problemCollector.throwIfAny();
     return new SiteConfiguration(
         cluster,
@@ -137,7 +140,8 @@ public final class SiteFileReader {
         networkCheckAddresses,
         watchdogDevice,
         workerNodes,
-        metricsAddress);
+        metricsAddress,
+        recordingLimits);
   }
 
   private String readName(String key) {

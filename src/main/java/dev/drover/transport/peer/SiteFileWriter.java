@@ -63,6 +63,16 @@ public final class SiteFileWriter {
       fields.put("watchdog", site.watchdogDevice().toString());
     }
     putUnlessEmpty(fields, "agents", site.workerNodes());
+    SiteConfiguration.RecordingLimits limits = site.recordingLimits();
+    if (limits.maxCount() == 0) {
+      fields.put("recordings", "off");
+    } else if (!limits.equals(SiteConfiguration.RecordingLimits.DEFAULT)) {
+      fields.put(
+          "recordings",
+          orderedMap(
+              entry("max-count", limits.maxCount()),
+              entry("max-megabytes", limits.maxMegabytes())));
+    }
     Address metricsAddress = site.metricsAddress();
     if (metricsAddress == null) {
       fields.put("metrics", "off");

@@ -110,6 +110,20 @@ final class SitePathAndTimeoutReader {
         problemCollector);
   }
 
+  SiteConfiguration.RecordingLimits readRecordingLimits(@Nullable YamlNode node) {
+    if (node instanceof YamlNode.Scalar text) {
+      if (!text.value().equals("off")) {
+        problemCollector.add(text, "`off`, or a map with `max-count` and `max-megabytes`");
+      }
+      return SiteConfiguration.RecordingLimits.OFF;
+    }
+    MapReader mapReader = open(node, "recordings", List.of("max-count", "max-megabytes"));
+    SiteConfiguration.RecordingLimits defaults = SiteConfiguration.RecordingLimits.DEFAULT;
+    return new SiteConfiguration.RecordingLimits(
+        mapReader.integer("max-count", 1, 10_000, defaults.maxCount()),
+        mapReader.integer("max-megabytes", 1, 10_000, defaults.maxMegabytes()));
+  }
+
   private Duration readProcessCheckInterval(MapReader mapReader, Duration defaults) {
     Duration interval = readDuration(mapReader, "watch", 0, 10_000, defaults);
     if (!interval.isZero() && interval.compareTo(MIN_PROCESS_CHECK_INTERVAL) < 0) {

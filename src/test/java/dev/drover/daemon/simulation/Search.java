@@ -52,6 +52,11 @@ final class Search implements Callable<Integer> {
   boolean printsDigest;
 
   @Option(
+      names = "--recordings",
+      description = "Record all decisions, and check that each replays to the same actions.")
+  boolean checksRecordings;
+
+  @Option(
       names = "--story",
       paramLabel = "FILE",
       description = "Replay this story instead of seeds.")
@@ -103,7 +108,11 @@ final class Search implements Callable<Integer> {
     return Math.min(1, violations.get());
   }
 
-  private void run(String name, Story story, Duration length) {
+  private void run(String name, Story given, Duration length) {
+    Story story =
+        checksRecordings
+            ? new Story(given.setup().with(Setup.Feature.RECORDINGS), given.steps())
+            : given;
     CRC32 digest = new CRC32();
     Optional<Violation> violation =
         story.run(

@@ -47,10 +47,13 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
     /** The priority delay ends when the power switch reports that the node is off. */
     POWER_CHECK,
     /** Each sync of the log takes up to 200 ms. */
-    SLOW_DISKS
+    SLOW_DISKS,
+    /** Members record their decisions, and each recording is replayed. No seed draws this. */
+    RECORDINGS
   }
 
   static final String WITNESS = "q";
+  static final String PASSWORD = "hunter22";
   static final Address POWER_SWITCH = new Address("10.9.0.1", 623);
 
   Setup {
@@ -59,6 +62,12 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
 
   static Setup of(int members, int workers, Feature... features) {
     return new Setup(1, members, workers, Set.of(features));
+  }
+
+  Setup with(Feature feature) {
+    Set<Feature> extended = new TreeSet<>(features);
+    extended.add(feature);
+    return new Setup(seed, members, workers, extended);
   }
 
   boolean has(Feature feature) {
@@ -142,7 +151,11 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
             data, data, List.of(), agents.maxConcurrent(), Duration.ZERO),
         has(Feature.NETWORK_CHECK) ? List.of(POWER_SWITCH) : List.of(),
         has(Feature.WATCHDOGS) ? data.getRoot() : null,
-        numbered("w", workers).toList());
+        numbered("w", workers).toList(),
+        null,
+        has(Feature.RECORDINGS)
+            ? SiteConfiguration.RecordingLimits.DEFAULT
+            : SiteConfiguration.RecordingLimits.OFF);
   }
 
   private SiteConfiguration.Member member(String name) {
@@ -162,7 +175,14 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
         new ArrayList<>(
             List.of("fencing-action: " + (has(Feature.FENCING_OFF) ? "\"off\"" : "reboot")));
     List<String> resources =
-        new ArrayList<>(List.of(primitive("web", ", options: {priority: 10}")));
+        new ArrayList<>(
+            List.of(
+                primitive(
+                    "web",
+                    ", options: {priority: 10}"
+                        + (has(Feature.RECORDINGS)
+                            ? ", parameters: {password: %s}".formatted(PASSWORD)
+                            : ""))));
     List<String> constraints =
         new ArrayList<>(
             List.of("{locate: web, on: %s, score: 50}".formatted(nodes.get(nodes.size() - 1))));

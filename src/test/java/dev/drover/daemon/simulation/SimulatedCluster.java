@@ -119,6 +119,9 @@ final class SimulatedCluster implements AutoCloseable {
     if (!time.runUntil(() -> faults.isFinished() && progress.isChecked(), Duration.ofHours(1))) {
       throw new Violation(Violation.Guarantee.PROGRESS, time, "the cluster does not come to rest");
     }
+    if (setup.has(Setup.Feature.RECORDINGS)) {
+      new RecordingCheck(this).checkAll();
+    }
   }
 
   Collection<SimulatedMachine> machines() {

@@ -54,7 +54,7 @@ final class SimulatedMachine implements Closeable {
 
   private final SimulatedCluster cluster;
   private final VirtualTime time;
-  private final FileSystem disk = Jimfs.newFileSystem(DISK);
+  private final FileSystem disk;
   private boolean isOn;
 
   /** Whether systemd is to run the daemon. */
@@ -67,6 +67,11 @@ final class SimulatedMachine implements Closeable {
     this.cluster = cluster;
     this.time = cluster.time;
     this.name = name;
+    this.disk =
+        Jimfs.newFileSystem(
+            cluster.setup.has(Setup.Feature.RECORDINGS)
+                ? DISK.toBuilder().setMaxSize(4 << 20).build()
+                : DISK);
     this.site = cluster.setup.site(name, disk.getPath("/data"));
     this.identity = site.identity();
     this.services = new SimulatedServices(cluster, this);

@@ -35,7 +35,7 @@ final class StoryGenerator {
     random = new SplittableRandom(seed).split();
     int members = pick(MEMBER_COUNTS);
     Set<Setup.Feature> features = EnumSet.noneOf(Setup.Feature.class);
-    for (Setup.Feature feature : Setup.Feature.values()) {
+    for (Setup.Feature feature : EnumSet.complementOf(EnumSet.of(Setup.Feature.RECORDINGS))) {
       double probability =
           switch (feature) {
             case TWO_LINKS -> 0.7;

@@ -15,7 +15,8 @@ final class Violation extends AssertionError {
     FENCING_REMEMBERED,
     PROGRESS,
     STATUS_TRUTHFUL,
-    NO_INTERNAL_ERROR
+    NO_INTERNAL_ERROR,
+    REPLAY_EQUAL
   }
 
   final Guarantee guarantee;

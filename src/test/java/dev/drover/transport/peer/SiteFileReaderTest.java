@@ -186,7 +186,7 @@ class SiteFileReaderTest {
     assertProblems(
         "cluster: shop\nnode: alice\nrole: member\nmembers: {alice: a}\nheartbaet: {missed: 3}",
         """
-        site.yaml:5:1: found `heartbaet`, expected one of cluster, node, role, data, members, tls, heartbeat, election, grace-periods, resource-agents, reach, watchdog, agents, metrics in a site
+        site.yaml:5:1: found `heartbaet`, expected one of cluster, node, role, data, members, tls, heartbeat, election, grace-periods, resource-agents, reach, watchdog, agents, metrics, recordings in a site
         hint: did you mean `heartbeat`?""");
   }
 

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps an operator's open connections, and matches each response to its request. Thread-safe. */
 final class CommandClientConnections implements ConnectionListener {
+  static final String NO_MEMBER_RESPONDS = "no member responds: ";
+
   private record PendingRequest(
       Connection connection, CompletableFuture<ClusterMessage.CommandResponse> response) {}
 
@@ -37,7 +39,7 @@ final class CommandClientConnections implements ConnectionListener {
       long left = (end - System.nanoTime()) / 1_000_000;
       if (left <= 0) {
         throw new IOException(
-            "no member responds: "
+            NO_MEMBER_RESPONDS
                 + (connectProblems.isEmpty()
                     ? "none is reachable"
                     : String.join("; ", connectProblems.values()))

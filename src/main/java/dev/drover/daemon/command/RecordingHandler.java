@@ -1,0 +1,150 @@
+package dev.drover.daemon.command;
+
+import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.CommandArguments;
+import dev.drover.controller.protocol.OperatorRequest.ListRecordings;
+import dev.drover.controller.protocol.OperatorRequest.ShowRecordedRules;
+import dev.drover.controller.protocol.OperatorRequest.ShowRecording;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.recording.DecisionRecorder;
+import dev.drover.daemon.recording.Recording;
+import dev.drover.daemon.recording.RecordingFolder;
+import dev.drover.daemon.recording.RecordingFormat;
+import dev.drover.daemon.recording.RecordingList;
+import dev.drover.daemon.recording.RecordingMask;
+import dev.drover.format.InputException;
+import dev.drover.format.xml.PrivateParameters;
+import java.io.IOException;
+import java.util.Base64;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Sends this member's recordings to operators, compressed and in Base64. It needs no leader, and
+ * reads the disk on a thread of its own.
+ */
+final class RecordingHandler {
+  /** Leaves room in a frame for Base64 and the rest of the response. */
+  private static final int MAX_RESPONSE_BYTES = 5 << 20;
+
+  /** Reads from the directory of recordings. */
+  @FunctionalInterface
+  private interface Query {
+    CommandResponse run() throws IOException, InputException;
+  }
+
+  private final NodeContext context;
+  private final DecisionRecorder recorder;
+  private final RecordingFolder folder;
+  private final AgentParameterCheck parameterCheck;
+  private final QueryThread thread;
+
+  RecordingHandler(
+      NodeContext context, DecisionRecorder recorder, AgentParameterCheck parameterCheck) {
+    this.context = context;
+    this.recorder = recorder;
+    this.folder = new RecordingFolder(recorder.folder());
+    this.parameterCheck = parameterCheck;
+    this.thread = new QueryThread("recording-queries", context);
+  }
+
+  void list(CommandRequest request, Consumer<CommandResponse> respond) {
+    ListRecordings command = ListRecordings.read(new CommandArguments(request.arguments()));
+    answer(
+        command.member(),
+        request,
+        respond,
+        () -> {
+          RecordingList found = folder.list(command.since());
+          Stream<RecordingList.Gap> unreadable =
+              found.gaps().stream()
+                  .map(
+                      gap ->
+                          new RecordingList.Gap(
+                              gap.kind(), context.node(), context.node() + ": " + gap.text()));
+          return encode(
+              new RecordingList(
+                  found.recordings(),
+                  Stream.concat(recorder.findGaps().stream(), unreadable).toList()));
+        });
+  }
+
+  void show(CommandRequest request, Consumer<CommandResponse> respond) {
+    ShowRecording command = ShowRecording.read(new CommandArguments(request.arguments()));
+    answer(
+        command.member(),
+        request,
+        respond,
+        () -> encode(folder.read(context.node(), command.number())));
+  }
+
+  /** Reads a recording, asks the nodes which of its parameters are private, and masks it. */
+  void showMasked(CommandRequest request, Consumer<CommandResponse> respond) {
+    ShowRecording command = ShowRecording.read(new CommandArguments(request.arguments()));
+    Consumer<CommandResponse> respondIfFailed =
+        response -> {
+          if (!response.succeeded()) {
+            respond.accept(response);
+          }
+        };
+    answer(
+        command.member(),
+        request,
+        respondIfFailed,
+        () -> {
+          Recording recording = folder.read(context.node(), command.number());
+          context
+              .loop()
+              .execute(
+                  () ->
+                      parameterCheck.findPrivate(
+                          recording.state().configuration(),
+                          request.requester(),
+                          found -> {
+                            PrivateParameters isPrivate = found.copy();
+                            answer(
+                                command.member(),
+                                request,
+                                respond,
+                                () -> encode(RecordingMask.apply(recording, isPrivate)));
+                          }));
+          return CommandResponse.ok("");
+        });
+  }
+
+  void showRules(CommandRequest request, Consumer<CommandResponse> respond) {
+    ShowRecordedRules command = ShowRecordedRules.read(new CommandArguments(request.arguments()));
+    answer(command.member(), request, respond, () -> encode(folder.readRules(command.version())));
+  }
+
+  private void answer(
+      String member, CommandRequest request, Consumer<CommandResponse> respond, Query query) {
+    if (!member.equals(context.node())) {
+      // A member of an older release forwards the commands that it does not know to the leader.
+      respond.accept(CommandRouter.unknown(request.command()));
+      return;
+    }
+    thread.answer(
+        () -> {
+          try {
+            return query.run();
+          } catch (InputException invalid) {
+            return CommandResponse.invalid(member + ": " + invalid.getMessage());
+          } catch (IOException unreadable) {
+            return CommandResponse.unavailable(
+                "%s cannot send its recordings: %s".formatted(member, unreadable));
+          }
+        },
+        respond);
+  }
+
+  private CommandResponse encode(Record value) throws IOException {
+    byte[] compressed = RecordingFormat.compress(value);
+    return compressed.length <= MAX_RESPONSE_BYTES
+        ? CommandResponse.ok(Base64.getEncoder().encodeToString(compressed))
+        : CommandResponse.unavailable(
+            "the response is larger than 5 MB%nhint: use `--since`, or read `%s` on %s"
+                .formatted(recorder.folder(), context.node()));
+  }
+}

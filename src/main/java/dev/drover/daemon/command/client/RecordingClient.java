@@ -1,0 +1,182 @@
+package dev.drover.daemon.command.client;
+
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest.ListRecordings;
+import dev.drover.controller.protocol.OperatorRequest.ShowConfigurationIndex;
+import dev.drover.controller.protocol.OperatorRequest.ShowRecordedRules;
+import dev.drover.controller.protocol.OperatorRequest.ShowRecording;
+import dev.drover.daemon.command.client.CommandClient.CommandSession;
+import dev.drover.daemon.recording.RecordedRules;
+import dev.drover.daemon.recording.Recording;
+import dev.drover.daemon.recording.RecordingFormat;
+import dev.drover.daemon.recording.RecordingList;
+import dev.drover.daemon.recording.RecordingSource;
+import dev.drover.daemon.recording.RecordingSummary;
+import dev.drover.format.DaemonThreads;
+import dev.drover.format.InputException;
+import dev.drover.transport.peer.SiteConfiguration;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+
+/**
+ * Lists and fetches the recordings of all members of a running cluster. Each member is asked
+ * directly, so no leader is needed. The connections stay open. Thread-safe.
+ */
+public final class RecordingClient implements RecordingSource, AutoCloseable {
+  /** A member that needs longer for its list has a disk that hangs. */
+  private static final Duration LIST_TIMEOUT = Duration.ofSeconds(20);
+
+  private final Map<String, CommandSession> sessions = new LinkedHashMap<>();
+  private final boolean masksSecrets;
+
+  /**
+   * Starts to connect to all members.
+   *
+   * @param site the site file of an operator
+   * @param masksSecrets whether to ask for masked recordings; the role {@code read} gets no others
+   * @throws IOException if the certificate cannot be read
+   */
+  public RecordingClient(SiteConfiguration site, boolean masksSecrets) throws IOException {
+    this.masksSecrets = masksSecrets;
+    for (SiteConfiguration.Member member : site.members()) {
+      if (!member.isWitness()) {
+        sessions.put(member.name(), new CommandClient(site.withOnlyMember(member)).open());
+      }
+    }
+  }
+
+  /**
+   * Asks all members at the same time.
+   *
+   * @throws IOException if none of them answers
+   */
+  @Override
+  public RecordingList list(Instant since) throws IOException {
+    Map<String, FutureTask<RecordingList>> answers = new LinkedHashMap<>();
+    for (String member : sessions.keySet()) {
+      FutureTask<RecordingList> answer = new FutureTask<>(() -> list(member, since));
+      DaemonThreads.start("history", answer);
+      answers.put(member, answer);
+    }
+    long end = System.nanoTime() + LIST_TIMEOUT.toNanos();
+    List<RecordingList> lists = new ArrayList<>();
+    for (Map.Entry<String, FutureTask<RecordingList>> answer : answers.entrySet()) {
+      try {
+        lists.add(answer.getValue().get(end - System.nanoTime(), TimeUnit.NANOSECONDS));
+      } catch (ExecutionException failed) {
+        String reason =
+            String.valueOf(Objects.requireNonNullElse(failed.getCause(), failed).getMessage());
+        lists.add(noAnswer(answer.getKey(), reason));
+      } catch (TimeoutException late) {
+        answer.getValue().cancel(true);
+        lists.add(noAnswer(answer.getKey(), "no list within " + LIST_TIMEOUT.toSeconds() + " s"));
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new IOException("interrupted", e);
+      }
+    }
+    RecordingList all = RecordingList.merge(lists);
+    if (all.gaps().stream().filter(gap -> gap.kind() == RecordingList.Gap.Kind.NO_ANSWER).count()
+        == sessions.size()) {
+      throw new IOException(
+          all.gaps().stream()
+              .map(RecordingList.Gap::text)
+              .collect(
+                  Collectors.joining(
+                      "\n",
+                      "no member responds:\n",
+                      "\nhint: check that the daemons are running; without them, name a member's data directory instead")));
+    }
+    return all;
+  }
+
+  private static RecordingList noAnswer(String member, String reason) {
+    String cause =
+        reason
+            .lines()
+            .findFirst()
+            .orElse("")
+            .replace(CommandClientConnections.NO_MEMBER_RESPONDS, "");
+    return RecordingList.ofGap(
+        RecordingList.Gap.Kind.NO_ANSWER,
+        member,
+        "%s did not answer, so its decisions are missing (%s)".formatted(member, cause));
+  }
+
+  private RecordingList list(String member, Instant since) throws IOException {
+    CommandSession session = session(member);
+    CommandResponse response = session.send(new ListRecordings(member, since));
+    // An older member rejects unknown commands of anyone but an administrator.
+    if (response.result().isUnknownCommand()
+        || (response.exitCode() == CommandResponse.REJECTED
+            && session.send(new ShowConfigurationIndex()).succeeded())) {
+      return RecordingList.ofGap(
+          RecordingList.Gap.Kind.OLDER_RELEASE,
+          member,
+          member + " runs an older release, which records no decisions");
+    }
+    try {
+      return decode(response, "the history of " + member, RecordingList.class);
+    } catch (InputException invalid) {
+      return RecordingList.ofGap(
+          RecordingList.Gap.Kind.UNREADABLE, member, String.valueOf(invalid.getMessage()));
+    }
+  }
+
+  @Override
+  public Recording read(RecordingSummary summary) throws IOException, InputException {
+    return decode(
+        session(summary.node())
+            .send(new ShowRecording(summary.node(), summary.number(), masksSecrets)),
+        summary.id(),
+        Recording.class);
+  }
+
+  @Override
+  public RecordedRules readRules(Recording recording, String version)
+      throws IOException, InputException {
+    String member = recording.summary().node();
+    return decode(
+        session(member).send(new ShowRecordedRules(member, version)),
+        "the rules of " + recording.summary().id(),
+        RecordedRules.class);
+  }
+
+  private CommandSession session(String member) throws IOException {
+    CommandSession session = sessions.get(member);
+    if (session == null) {
+      throw new IOException("`%s` is not a member in the site file".formatted(member));
+    }
+    return session;
+  }
+
+  private static <T extends Record> T decode(CommandResponse response, String source, Class<T> type)
+      throws IOException, InputException {
+    if (!response.succeeded()) {
+      throw new IOException(response.text());
+    }
+    InputStream text =
+        new ByteArrayInputStream(response.text().getBytes(StandardCharsets.US_ASCII));
+    return RecordingFormat.decode(Base64.getDecoder().wrap(text), source, type);
+  }
+
+  @Override
+  public void close() {
+    sessions.values().forEach(CommandSession::close);
+  }
+}

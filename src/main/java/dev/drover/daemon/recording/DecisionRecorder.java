@@ -1,0 +1,263 @@
+package dev.drover.daemon.recording;
+
+import dev.drover.controller.TransitionPlanner;
+import dev.drover.controller.protocol.LeaderToken;
+import dev.drover.controller.state.ClusterStateSnapshot;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.plan.Decision.ExecutableDecision;
+import dev.drover.model.status.ClusterState;
+import dev.drover.rules.source.BuiltInRules;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records a member's decisions on a thread of its own. The caller never waits for the disk: if the
+ * queue is full or a write fails, the recording is lost, which is logged and counted.
+ */
+public final class DecisionRecorder implements AutoCloseable {
+  static final int MAX_QUEUED = 32;
+
+  /** An immediate sync would compete with that of the replicated log during a failover. */
+  private static final Duration SYNC_DELAY = Duration.ofSeconds(2);
+
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
+
+  /**
+   * A decision with its input.
+   *
+   * @param rules the policy or copy that has decided, as in {@link StoredRules}
+   * @param token null if the decision has none
+   */
+  record MadeDecision(
+      Decider decider,
+      ClusterState state,
+      Instant time,
+      Map<String, String> rules,
+      ExecutableDecision decision,
+      @Nullable LeaderToken token) {}
+
+  private final NodeContext context;
+  private final ScheduledExecutorService thread;
+  private final Semaphore capacity = new Semaphore(MAX_QUEUED);
+  private final AtomicBoolean isLosing = new AtomicBoolean();
+  private volatile String lastLoss = "";
+
+  // Only the recorder's thread uses these.
+  private @Nullable RecordingWriter writer;
+  private @Nullable RecordedRules builtInRules;
+  private @Nullable MadeDecision lastSaved;
+
+  public DecisionRecorder(NodeContext context) {
+    this.context = context;
+    this.thread = context.machine().newThread("recorder");
+    if (isEnabled()) {
+      thread.execute(this::prepare);
+    }
+  }
+
+  private boolean isEnabled() {
+    return context.site().recordingLimits().maxCount() > 0;
+  }
+
+  /** Returns the directory of this member's recordings. */
+  public Path folder() {
+    return context.site().dataFolder().resolve(RecordingFolder.NAME);
+  }
+
+  /** Reads the built-in rules before an upgrade replaces them, and loads the code that writes. */
+  private void prepare() {
+    try {
+      String version = builtInRules().version();
+      RecordingSummary summary =
+          new RecordingSummary(
+              context.node(),
+              0,
+              Instant.EPOCH,
+              Decider.LEADER,
+              null,
+              List.of(),
+              0,
+              List.of(),
+              0,
+              List.of());
+      ClusterState state =
+          new ClusterState(Configuration.EMPTY, ClusterStateSnapshot.empty().status());
+      RecordingFormat.compress(
+          new Recording(summary, state, 0, version, null, new RecordedPlan(List.of(), 0), false));
+      writer();
+    } catch (IOException | RuntimeException failure) {
+      // The first recording tries again, and reports the problem.
+    }
+  }
+
+  /**
+   * Returns a planner that records each decision that is adopted and has actions.
+   *
+   * @param usedRules returns the files of the rules that have made the planner's last decision
+   */
+  public TransitionPlanner record(
+      Decider decider, TransitionPlanner planner, Supplier<Map<String, String>> usedRules) {
+    return !isEnabled()
+        ? planner
+        : new TransitionPlanner() {
+          private @Nullable MadeDecision last;
+
+          @Override
+          public ExecutableDecision plan(ClusterState state, Instant now) {
+            ExecutableDecision decision = planner.plan(state, now);
+            last = new MadeDecision(decider, state, now, usedRules.get(), decision, null);
+            return decision;
+          }
+
+          @Override
+          public void adoptLastDecision(@Nullable LeaderToken token) {
+            MadeDecision made = last;
+            last = null;
+            if (made != null && RecordedPlan.hasActions(made.decision)) {
+              enqueue(
+                  new MadeDecision(
+                      decider, made.state, made.time, made.rules, made.decision, token));
+            }
+          }
+        };
+  }
+
+  private void enqueue(MadeDecision made) {
+    if (!capacity.tryAcquire()) {
+      countLoss(made, "%d recordings are waiting for the disk".formatted(MAX_QUEUED));
+    } else if (!thread.isShutdown()) {
+      thread.execute(
+          () -> {
+            try {
+              save(made);
+            } catch (IOException | RuntimeException | OutOfMemoryError failure) {
+              countLoss(
+                  made,
+                  failure.getClass() == IOException.class
+                      ? String.valueOf(failure.getMessage())
+                      : failure.toString());
+            } finally {
+              capacity.release();
+            }
+          });
+    }
+  }
+
+  private void save(MadeDecision made) throws IOException {
+    RecordedPlan plan = RecordedPlan.of(made.decision);
+    MadeDecision previous = lastSaved;
+    // The survivor of a pair repeats one decision for as long as fencing fails.
+    if (previous != null
+        && previous.state == made.state
+        && previous.rules.equals(made.rules)
+        && plan.matches(RecordedPlan.of(previous.decision))) {
+      return;
+    }
+    RecordingWriter files = writer();
+    Map<String, RecordedRules> rules = new LinkedHashMap<>();
+    String builtInVersion = builtInRules().version();
+    rules.put(builtInVersion, builtInRules());
+    String ownVersion = null;
+    if (!made.rules.isEmpty()) {
+      RecordedRules own = new RecordedRules(made.rules);
+      ownVersion = own.version();
+      rules.put(ownVersion, own);
+    }
+    List<Path> written =
+        files.write(
+            new Recording(
+                RecordingSummary.of(context.node(), files.nextNumber(), made, plan),
+                made.state,
+                context.site().timeouts().restart().toMillis(),
+                builtInVersion,
+                ownVersion,
+                plan,
+                false),
+            rules);
+    lastSaved = made;
+    if (isLosing.getAndSet(false)) {
+      context.logger().log("decisions are recorded again");
+    }
+    if (!thread.isShutdown()) {
+      var unused =
+          thread.schedule(() -> sync(files, written), SYNC_DELAY.toMillis(), TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void sync(RecordingWriter files, List<Path> written) {
+    try {
+      files.sync(written);
+    } catch (IOException failure) {
+      context.logger().warn("a recording may not survive a power failure: " + failure);
+    }
+  }
+
+  private RecordingWriter writer() throws IOException {
+    if (writer == null) {
+      writer = new RecordingWriter(folder(), context.site().recordingLimits());
+    }
+    return writer;
+  }
+
+  private RecordedRules builtInRules() {
+    if (builtInRules == null) {
+      builtInRules = new RecordedRules(BuiltInRules.read().textsByName());
+    }
+    return builtInRules;
+  }
+
+  private void countLoss(MadeDecision made, String reason) {
+    lastLoss = "the last at %s: %s".formatted(made.time.truncatedTo(ChronoUnit.SECONDS), reason);
+    context.statistics().recordingLost();
+    if (!isLosing.getAndSet(true)) {
+      context.logger().warn("decisions are not recorded in `%s`: %s".formatted(folder(), reason));
+    }
+  }
+
+  /** Returns why this member lacks recordings. Called on any thread. */
+  public List<RecordingList.Gap> findGaps() {
+    String node = context.node();
+    long lost = context.statistics().lostRecordingCount();
+    if (!isEnabled()) {
+      return List.of(
+          new RecordingList.Gap(
+              RecordingList.Gap.Kind.DISABLED,
+              node,
+              node + " records no decisions: its site file has `recordings: off`"));
+    }
+    return lost == 0
+        ? List.of()
+        : List.of(
+            new RecordingList.Gap(
+                RecordingList.Gap.Kind.LOST,
+                node,
+                "%s could not record %d %s since its daemon started, %s"
+                    .formatted(node, lost, lost == 1 ? "decision" : "decisions", lastLoss)));
+  }
+
+  /** Writes the recordings that are queued, unless the disk hangs. */
+  @Override
+  public void close() {
+    thread.shutdown();
+    try {
+      if (!thread.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+        context.logger().warn("the last decisions may not be recorded: the disk is too slow");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
