@@ -75,3 +75,12 @@
   silent:
     - without: AnyManagedResource
     - changed: {CanBeFenced: n1}
+
+"The resource that hosts a guest node is recovered if the guest's daemon was lost while it was connected":
+  fires:
+    given: [{WorkerSession: [vm, LOST]}, {RemoteConnection: [vm, vm]}, {RunsInside: [vm, machine]}]
+    concludes: [{RecoverForGuestNode: [machine, vm]}]
+  silent:
+    - changed: {WorkerSession: [vm, ABSENT]}
+    - with: {Failed: [machine, n1]}
+    - with: {ManagementSuspended: machine}

@@ -78,3 +78,12 @@
     - with: {RemoteConnection: [far, far]}
     - with: {Unmanaged: [web, web]}
     - changed: {Node: {kind: MEMBER}}
+
+"A remote node whose daemon was lost while it was connected is unclean":
+  fires:
+    given: [{ClusterOption: [fencing-enabled, "true"]}, {WorkerSession: [far, LOST]}, {Node: {id: far, kind: REMOTE}}]
+    concludes: [{Unclean: [far, its daemon does not answer, 0, false]}]
+  silent:
+    - changed: {WorkerSession: [far, ABSENT]}
+    - changed: {Node: {kind: GUEST}}
+    - changed: {ClusterOption: [fencing-enabled, "false"]}

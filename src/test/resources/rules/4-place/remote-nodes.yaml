@@ -22,3 +22,11 @@
   silent:
     - changed: {RemoteConnection: [far, far, 0]}
     - changed: {HistorySummary: [far, n1, far, STARTED, RESTART]}
+
+"A connection stays stopped until the daemon of its node is back, unless the node is a guest that may be booting":
+  fires:
+    given: [{RemoteConnection: [far, far]}, {WorkerSession: [far, ABSENT]}, {Node: {id: far, kind: REMOTE}}]
+    concludes: [{RoleLimit: [far, STOPPED, the daemon of its node is not connected]}]
+  silent:
+    - changed: {WorkerSession: [far, READY]}
+    - changed: {Node: {kind: GUEST}}

@@ -5,6 +5,7 @@
   silent:
     - changed: {Unclean: n2}
     - with: {ConnectionPlaced: far}
+    - with: {WorkerSession: [far, CONNECTED]}
     - changed: {Node: {kind: GUEST}}
 
 "A connection that is placed nowhere and did not fail is stopped":

@@ -56,3 +56,15 @@
     - changed: {ClusterOption: [stop-removed-resources, false]}
     - changed: {CurrentFailCount: {resource: other}}
     - changed: {Online: n2}
+
+"A remote or guest node that asked to leave is shut down although the cluster does not manage its connection":
+  fires:
+    given:
+      - WorkerSession: [far, CONNECTED]
+      - NodeAttribute: [far, shutdown, "1767225600"]
+      - RemoteConnection: [far, far]
+      - ManagementSuspended: far
+    concludes: [{ShutDownNode: far}]
+  silent:
+    - changed: {WorkerSession: [far, LOST]}
+    - with: {Fence: far}

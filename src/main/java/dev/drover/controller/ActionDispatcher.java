@@ -49,4 +49,12 @@ public interface ActionDispatcher {
 
   /** Runs a task after a delay, with the time then, unless this leader has stopped deciding. */
   default void schedule(Duration delay, Consumer<Instant> task) {}
+
+  /**
+   * Whether remote and guest nodes are worker nodes that report to the leader. The controller then
+   * runs the operations of their connections itself.
+   */
+  default boolean hasWorkerSessions() {
+    return false;
+  }
 }

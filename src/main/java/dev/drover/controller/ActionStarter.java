@@ -23,26 +23,32 @@ final class ActionStarter {
   private final OperationTracker operationTracker;
   private final ActionDispatcher dispatcher;
   private final TransitionListener listener;
+  private final WorkerSessions sessions;
+  private final ConnectionAgent connectionAgent;
 
   ActionStarter(
       WorkingState current,
       OperationTracker operationTracker,
       ActionDispatcher dispatcher,
-      TransitionListener listener) {
+      TransitionListener listener,
+      WorkerSessions sessions,
+      ConnectionAgent connectionAgent) {
     this.current = current;
     this.operationTracker = operationTracker;
     this.dispatcher = dispatcher;
     this.listener = listener;
+    this.sessions = sessions;
+    this.connectionAgent = connectionAgent;
   }
 
   /** Starts all actions of a transition that may start now. */
   void startReadyActions(ActiveTransition transition, Instant now) {
-    for (Optional<Action> next = transition.startNextAction(operationTracker);
+    for (Optional<Action> next = transition.startNextAction(operationTracker, this::mayPerform);
         next.isPresent();
-        next = transition.startNextAction(operationTracker)) {
+        next = transition.startNextAction(operationTracker, this::mayPerform)) {
       Action action = next.get();
       switch (action.kind()) {
-        case PSEUDO -> performPseudoAction(transition, action);
+        case PSEUDO -> performPseudoAction(transition, action, now);
         case CLUSTER -> {
           current.edit(
               status -> ClusterActionEffects.record(status, transition.recorder.names(), action));
@@ -66,10 +72,16 @@ final class ActionStarter {
     }
   }
 
-  private void performPseudoAction(ActiveTransition transition, Action action) {
+  /** Holds the fencing of a guest node back until all stops of its machine have succeeded. */
+  private boolean mayPerform(Action pseudoAction) {
+    String node = pseudoAction.node();
+    return pseudoAction.task() != Task.FENCE || node == null || !sessions.isGuestRunning(node);
+  }
+
+  private void performPseudoAction(ActiveTransition transition, Action action, Instant now) {
     String node = action.node();
     if (action.task() == Task.FENCE && node != null) {
-      recordGuestFencing(transition, node);
+      recordGuestFencing(transition, node, now);
     } else if (action.task() == Task.UPDATE_MAINTENANCE) {
       current.edit(status -> ClusterActionEffects.recordMaintenance(status, action));
     }
@@ -78,7 +90,8 @@ final class ActionStarter {
   }
 
   /** Records that a guest node was fenced by stopping its container. */
-  void recordGuestFencing(ActiveTransition transition, String guest) {
+  void recordGuestFencing(ActiveTransition transition, String guest, Instant now) {
+    sessions.guestFenced(guest, now);
     current.edit(
         status -> {
           status.node(guest, true).clear();
@@ -115,7 +128,11 @@ final class ActionStarter {
       current.set(status.toState());
       current.messageQueued();
       listener.operationAssigned(action, assignment.get());
-      dispatcher.startOperation(assignment.get());
+      if (dispatcher.hasWorkerSessions() && operation.isRemoteConnection()) {
+        connectionAgent.start(assignment.get());
+      } else {
+        dispatcher.startOperation(assignment.get());
+      }
     }
   }
 

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -215,12 +216,14 @@ final class ActiveTransition {
    * Starts the next action whose dependencies have finished, unless fencing or a concurrency limit
    * prevents it.
    */
-  Optional<Action> startNextAction(OperationTracker operationTracker) {
+  Optional<Action> startNextAction(
+      OperationTracker operationTracker, Predicate<Action> mayPerformPseudo) {
     return transition.startNext(
         action ->
             operationTracker.mayStart(action)
                 && (operationTracker.isRunning(action)
-                    || limits.allows(action, operationTracker.runningOperations())));
+                    || limits.allows(action, operationTracker.runningOperations())),
+        mayPerformPseudo);
   }
 
   void finish(Action action, boolean asExpected) {

@@ -16,6 +16,7 @@ import dev.drover.controller.transition.RunningProbes;
 import dev.drover.controller.transition.Transition;
 import dev.drover.controller.transition.UnfinishedOperation;
 import dev.drover.controller.transition.UnmanagedResourceRecorder;
+import dev.drover.model.SessionState;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
@@ -65,6 +66,8 @@ public final class ClusterController {
   private final ActionStarter actionStarter;
   private final MemoryRecorder memoryRecorder;
   private final WaitTimer waitTimer;
+  private final WorkerSessions sessions;
+  private final ConnectionAgent connectionAgent;
   private TransitionPlanner transitionPlanner;
   private LeaderToken token;
   private @Nullable ActiveTransition activeTransition;
@@ -109,7 +112,12 @@ public final class ClusterController {
     this.listener = listener;
     this.token = token;
     this.current = new WorkingState(state);
-    this.actionStarter = new ActionStarter(current, operationTracker, dispatcher, listener);
+    this.sessions = new WorkerSessions(current, operationTracker, dispatcher);
+    this.connectionAgent =
+        new ConnectionAgent(current, operationTracker, dispatcher, this::operationUnanswered);
+    this.actionStarter =
+        new ActionStarter(
+            current, operationTracker, dispatcher, listener, sessions, connectionAgent);
     this.memoryRecorder = new MemoryRecorder(current);
     this.waitTimer = new WaitTimer(dispatcher, this::replan);
   }
@@ -366,7 +374,10 @@ public final class ClusterController {
       current.edit(status -> status.node(node).attributes().remove("shutdown"));
     }
     operationTracker.removeOperationsOf(node);
-    current.addEvent(EventLine.problem(node + ": lost (does not answer)"));
+    current.addEvent(
+        recorded.session() == SessionState.READY && recorded.activeResources().isEmpty()
+            ? EventLine.info(node + ": left (its connection is stopped)")
+            : EventLine.problem(node + ": lost (does not answer)"));
     current.edit(status -> status.node(node).markLost());
     needsPlan = true;
     planAndDispatch(now);
@@ -511,9 +522,9 @@ public final class ClusterController {
         && operation.entry().task() == Task.STOP
         && operation.isExpectedResult(result)) {
       // The next plan may come before the pseudo action that records this.
-      latest
-          .guestsFencedByStopOf(operation.entry().resource())
-          .forEach(guest -> actionStarter.recordGuestFencing(latest, guest));
+      latest.guestsFencedByStopOf(operation.entry().resource()).stream()
+          .filter(guest -> !sessions.isGuestRunning(guest))
+          .forEach(guest -> actionStarter.recordGuestFencing(latest, guest, now));
     }
     // As in Pacemaker, an agent cannot stop a transition by failing a notification.
     boolean isAsExpected =
@@ -537,6 +548,7 @@ public final class ClusterController {
    * Plans transitions and dispatches their actions until all that is left is to wait for results.
    */
   private void planAndDispatch(Instant now) {
+    updateSessions(now);
     memoryRecorder.recordAttributes(now);
     if (isBatching) {
       return;
@@ -558,7 +570,9 @@ public final class ClusterController {
       if (transition == null) {
         break;
       }
-      actionStarter.startReadyActions(transition, now);
+      do {
+        actionStarter.startReadyActions(transition, now);
+      } while (updateSessions(now) && !needsPlan);
       if (operationTracker.cancelUnwantedFencing(transition::includesFencing, dispatcher)) {
         current.messageQueued();
       }
@@ -594,6 +608,31 @@ public final class ClusterController {
     }
     memoryRecorder.recordAttributes(now);
     current.replicate(dispatcher);
+  }
+
+  /**
+   * Brings remote and guest nodes and their connections into line with their sessions.
+   *
+   * @return whether an operation of a connection has ended
+   */
+  private boolean updateSessions(Instant now) {
+    needsPlan |= sessions.update(now);
+    boolean hasAnyEnded = false;
+    for (OperationAssignment assignment : operationTracker.assignmentsOfLeader()) {
+      OperationResult result = connectionAgent.resultOf(assignment);
+      if (result != null) {
+        finishOperation(
+            operationTracker.remove(assignment),
+            assignment,
+            ConnectionAgent.toRecord(assignment),
+            result,
+            now);
+        connectionAgent.operationEnded(assignment.operation(), result);
+        hasAnyEnded = true;
+      }
+    }
+    needsPlan |= sessions.update(now);
+    return hasAnyEnded;
   }
 
   private boolean isPlanDue() {

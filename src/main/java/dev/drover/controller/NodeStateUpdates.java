@@ -199,8 +199,9 @@ final class NodeStateUpdates {
    * @return null if the result is already recorded, or if its node was fenced since then
    */
   static @Nullable ClusterState recordSerial(ClusterState state, OperationReport operationReport) {
-    if (operationReport.assignment().operation().remoteNode()) {
-      return state; // no member of the cluster, and its results have no serial numbers
+    if (operationReport.assignment().operation().remoteNode()
+        && operationReport.serial() == OperationReport.NO_SERIAL) {
+      return state; // a simulated remote node, which has no membership
     }
     NodeState reporter = findNode(state, operationReport.assignment().operation().node());
     if (reporter == null || !reporter.belongsToCluster()) {

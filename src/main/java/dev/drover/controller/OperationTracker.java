@@ -23,6 +23,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -64,6 +65,19 @@ final class OperationTracker {
   /** Returns the assignments of all operations that have no result yet. */
   List<OperationAssignment> assignments() {
     return pending.values().stream().flatMap(entry -> Stream.ofNullable(entry.assignment)).toList();
+  }
+
+  /** Notes that the leader runs an operation itself, so that no report of a node contains it. */
+  void keepOnLeader(OperationAssignment assignment) {
+    Objects.requireNonNull(pending.get(assignment.number())).isOnLeader = true;
+  }
+
+  /** Returns the operations that the leader runs itself, oldest first. */
+  List<OperationAssignment> assignmentsOfLeader() {
+    return pending.values().stream()
+        .filter(entry -> entry.isOnLeader)
+        .flatMap(entry -> Stream.ofNullable(entry.assignment))
+        .toList();
   }
 
   /** Removes the fencing that a result belongs to; returns null if it is not pending. */
@@ -329,6 +343,7 @@ final class OperationTracker {
       PendingOperation entry = entries.next();
       OperationAssignment own = entry.assignment;
       if (own == null
+          || entry.isOnLeader
           || !own.operation().node().equals(report.node())
           || unknown.removeIf(own::isSameAssignment)) {
         continue;
@@ -375,6 +390,9 @@ final class OperationTracker {
 
     /** Whether a later stop cancels this operation. */
     boolean isSuperseded;
+
+    /** Whether the leader runs this operation itself. */
+    boolean isOnLeader;
 
     /** Whether fencing was cancelled. */
     boolean cancelled;

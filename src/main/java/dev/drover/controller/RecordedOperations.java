@@ -36,7 +36,8 @@ final class RecordedOperations {
   List<UnfinishedOperation> ofUnreportedNodes(ClusterState state) {
     List<UnfinishedOperation> operations = new ArrayList<>();
     for (NodeState node : state.status().nodes()) {
-      if (reportedNodes.contains(node.name()) || node.remote() || !node.belongsToCluster()) {
+      boolean sendsReports = !node.remote() || node.session() != null;
+      if (reportedNodes.contains(node.name()) || !sendsReports || !node.belongsToCluster()) {
         continue;
       }
       node.history().stream()

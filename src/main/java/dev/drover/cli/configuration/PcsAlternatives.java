@@ -11,6 +11,10 @@ public final class PcsAlternatives {
       "`drover config show`, edit the file, and run `drover config apply`";
   private static final String CERTIFICATES =
       "`drover cluster init`, which creates all certificates";
+  private static final String AFTER_ADDING_WORKER =
+      ", once the node is a worker node of the cluster";
+  private static final String DRAIN =
+      "`drover node standby` until nothing runs on the node, and then ";
   private static final String FILTER =
       "`drover constraint ref` with a resource, or `drover constraint list`";
 
@@ -22,6 +26,21 @@ public final class PcsAlternatives {
           Map.entry("cluster disable", "`systemctl disable drover` on each node"),
           Map.entry("cluster edit", EDIT_FILE),
           Map.entry("cluster enable", "`systemctl enable drover` on each node"),
+          Map.entry(
+              "cluster node add-guest",
+              "`drover resource meta` to set `remote-node=NAME` on the virtual machine"
+                  + AFTER_ADDING_WORKER),
+          Map.entry(
+              "cluster node add-remote",
+              "`drover resource create` with the node's name and `ocf:pacemaker:remote`"
+                  + AFTER_ADDING_WORKER),
+          Map.entry(
+              "cluster node remove-guest",
+              DRAIN
+                  + "`drover resource meta` to set an empty `remote-node=` on the virtual machine"),
+          Map.entry(
+              "cluster node remove-remote",
+              DRAIN + "`drover resource delete` with the node's name"),
           Map.entry("cluster setup", "`drover cluster init`"),
           Map.entry("constraint location config", FILTER),
           Map.entry("constraint location list", FILTER),

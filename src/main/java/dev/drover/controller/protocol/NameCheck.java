@@ -2,6 +2,7 @@ package dev.drover.controller.protocol;
 
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.ResourceAssessment;
@@ -21,7 +22,10 @@ public final class NameCheck {
    * @throws IllegalArgumentException if there is no such node
    */
   public static void checkNode(Configuration configuration, String name) {
-    check("node", name, configuration.nodes().stream().map(node -> node.name()).toList());
+    check(
+        "node",
+        name,
+        RemoteNodes.declaredIn(configuration).nodes().stream().map(node -> node.name()).toList());
   }
 
   /**

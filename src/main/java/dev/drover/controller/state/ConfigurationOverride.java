@@ -7,6 +7,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.ConfigurationSettings.Section;
 import dev.drover.model.config.LocationConstraint;
+import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.config.SettingSet;
 import java.time.Instant;
@@ -216,8 +217,9 @@ public record ConfigurationOverride(
       return List.copyOf(changed);
     }
 
-    /** Returns the configuration with all overrides applied. */
-    public Configuration apply(Configuration configuration) {
+    /** Returns the configuration with its remote and guest nodes, and all overrides applied. */
+    public Configuration apply(Configuration file) {
+      Configuration configuration = RemoteNodes.declaredIn(file);
       if (overrides.isEmpty()) {
         return configuration;
       }

@@ -1,6 +1,7 @@
 package dev.drover.controller.state;
 
 import dev.drover.model.AgentId;
+import dev.drover.model.SessionState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ReportedMembership;
@@ -8,6 +9,7 @@ import dev.drover.model.status.ResourceHistory;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -29,6 +31,8 @@ public final class NodeDraft {
   /** The node with its current membership; its other parts are outdated. */
   private NodeState node;
 
+  private boolean isRemote;
+
   private final Map<String, String> flags;
   private final Map<String, String> attributes;
   private final Map<String, String> privateAttributes;
@@ -37,6 +41,7 @@ public final class NodeDraft {
 
   public NodeDraft(NodeState state) {
     node = state;
+    isRemote = state.remote();
     flags = new LinkedHashMap<>(state.flags());
     attributes = new LinkedHashMap<>(state.attributes());
     privateAttributes = new LinkedHashMap<>(state.privateAttributes());
@@ -58,7 +63,7 @@ public final class NodeDraft {
     return new NodeState(
         node.id(),
         node.name(),
-        node.remote(),
+        isRemote,
         node.membershipStatus(),
         node.daemonStatus(),
         node.join(),
@@ -91,6 +96,14 @@ public final class NodeDraft {
   /** Marks the node as lost: it left the cluster without shutting down. */
   public void markLost() {
     node = node.withMembership(ReportedMembership.LOST);
+  }
+
+  /** Sets the session of a remote or guest node; null makes it an ordinary node. */
+  public void setSession(@Nullable SessionState session) {
+    isRemote = session != null;
+    flags.compute(
+        NodeState.SESSION,
+        (name, old) -> session == null ? null : session.name().toLowerCase(Locale.ROOT));
   }
 
   /** Returns the transient node attributes, which the caller may change. */

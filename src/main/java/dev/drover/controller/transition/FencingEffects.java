@@ -3,13 +3,12 @@ package dev.drover.controller.transition;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.plan.Action;
+import dev.drover.model.status.NodeState;
 import java.time.Instant;
 import java.util.Map;
 
 /** Records in the cluster status that a node was fenced or unfenced. */
 public final class FencingEffects {
-  /** The flag of a remote node that was fenced and has not been connected since. */
-  static final String NODE_FENCED = "node_fenced";
 
   private FencingEffects() {}
 
@@ -40,7 +39,7 @@ public final class FencingEffects {
     }
     markDown(node);
     if (remote) {
-      node.flags().put(NODE_FENCED, "1");
+      node.flags().put(NodeState.FENCED, "1");
     }
   }
 

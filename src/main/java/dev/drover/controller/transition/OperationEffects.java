@@ -2,7 +2,9 @@ package dev.drover.controller.transition;
 
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
+import dev.drover.model.SessionState;
 import dev.drover.model.status.FailureTimes;
+import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
@@ -49,9 +51,9 @@ public final class OperationEffects {
     if (wasProbeRequested
         && asExpected
         && entry.task() == Task.MONITOR
-        && entry.expectedRc() != OcfExitCode.NOT_RUNNING) {
-      // The service keeps running as it was started; only the record of its start has the
-      // parameters.
+        && (entry.expectedRc() != OcfExitCode.NOT_RUNNING || endsWithStop(node, entry))) {
+      // Nothing has changed. Only the record of a start has the parameters, and only that of a stop
+      // shows that earlier failures and migrations are over.
       return;
     }
     switch (entry.task().known()) {
@@ -66,12 +68,26 @@ public final class OperationEffects {
     }
     boolean started = entry.task() == Task.START && asExpected;
     if (started && plannedOperation.isRemoteConnection()) {
-      status.node(entry.resource(), true).flags().remove(FencingEffects.NODE_FENCED);
+      NodeDraft connected = status.node(entry.resource(), true);
+      connected.flags().remove(NodeState.FENCED);
+      if (connected.flags().containsKey(NodeState.SESSION)) {
+        connected.markOnline();
+        connected.setSession(SessionState.CONNECTED);
+      }
     }
     updateShutdownLock(node, plannedOperation, result, asExpected);
     if (entry.task() == Task.STOP && asExpected) {
       node.removeOperations(entry.historyName(), OperationEffects::isRecurring);
     }
+  }
+
+  private static boolean endsWithStop(NodeDraft node, OperationHistoryWriter.HistoryEntry entry) {
+    return node.operations(entry.historyName()).stream()
+        .anyMatch(
+            last ->
+                last.id().equals(entry.resource() + "_last_0")
+                    && last.operation() == Task.STOP
+                    && !last.hasFailed());
   }
 
   /**

@@ -2,10 +2,16 @@ package dev.drover.controller.transition;
 
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
+import dev.drover.model.SessionState;
 import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.status.OperationRecord;
+import dev.drover.model.status.ResourceHistory;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -26,7 +32,11 @@ public final class ResourceCleanup {
     // On these nodes only the history shows which resources still run.
     Set<String> absentNodes =
         state.status().nodes().stream()
-            .filter(node -> node.hasLeftWithRunningResources() || node.wasLost())
+            .filter(
+                node ->
+                    node.hasLeftWithRunningResources()
+                        || node.wasLost()
+                        || isDisconnectedButActive(node))
             .map(NodeState::name)
             .collect(Collectors.toSet());
     List<String> nodes =
@@ -35,13 +45,45 @@ public final class ResourceCleanup {
             .filter(node -> onlyNode == null || node.equals(onlyNode))
             .filter(node -> !absentNodes.contains(node))
             .toList();
-    return status -> nodes.forEach(node -> forget(status.node(node), historyNames));
+    Set<String> guests = RemoteNodes.of(state.configuration()).machines().keySet();
+    Map<String, NodeState> connectedGuests =
+        state.status().nodes().stream()
+            .filter(
+                node -> guests.contains(node.name()) && node.session() == SessionState.CONNECTED)
+            .collect(Collectors.toMap(NodeState::name, node -> node));
+    return status ->
+        nodes.forEach(node -> forget(status.node(node), historyNames, connectedGuests.get(node)));
   }
 
-  private static void forget(NodeDraft node, Set<String> historyNames) {
+  /** Whether services stay on a remote node whose connection is stopped, so that none is probed. */
+  private static boolean isDisconnectedButActive(NodeState node) {
+    return node.session() == SessionState.READY && !node.activeResources().isEmpty();
+  }
+
+  /**
+   * Cleans up one node. A guest node is not probed if its machine is about to stop, so it keeps the
+   * history of a service that works; else that service would not be stopped in order.
+   *
+   * @param guest the node's state if it is a connected guest node
+   */
+  private static void forget(NodeDraft node, Set<String> historyNames, @Nullable NodeState guest) {
     for (String name : historyNames) {
       ClusterActionEffects.clearFailures(node, name);
-      node.removeHistory(name);
+      if (guest != null && guest.findHistory(name).filter(ResourceCleanup::isWorking).isPresent()) {
+        node.removeOperations(name, OperationRecord::recordsLastFailure);
+        node.requestProbe(name);
+      } else {
+        node.removeHistory(name);
+      }
     }
+  }
+
+  private static boolean isWorking(ResourceHistory history) {
+    // A probe that finds a service running is recorded as a failure, too.
+    return history.mayBeActive()
+        && history
+            .latestOperation()
+            .filter(last -> last.awaitsResult() || OcfExitCode.isRunning(last.exitCode()))
+            .isPresent();
   }
 }

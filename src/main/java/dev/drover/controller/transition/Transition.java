@@ -118,9 +118,18 @@ public final class Transition {
    * @return empty if no action may start now
    */
   public Optional<Action> startNext(Predicate<Action> hasCapacity) {
-    Optional<Action> next = firstReady(ready.tailSet(nextPosition, true), hasCapacity);
+    return startNext(hasCapacity, pseudoAction -> true);
+  }
+
+  /** Starts the next action as {@link #startNext(Predicate)} does; pseudo actions may wait, too. */
+  public Optional<Action> startNext(
+      Predicate<Action> hasCapacity, Predicate<Action> mayPerformPseudo) {
+    Predicate<Action> isAllowed =
+        action ->
+            (action.kind() == ExecutorKind.PSEUDO ? mayPerformPseudo : hasCapacity).test(action);
+    Optional<Action> next = firstReady(ready.tailSet(nextPosition, true), isAllowed);
     if (next.isEmpty()) {
-      next = firstReady(ready.headSet(nextPosition, false), hasCapacity);
+      next = firstReady(ready.headSet(nextPosition, false), isAllowed);
     }
     next.ifPresent(
         action -> {
@@ -132,12 +141,8 @@ public final class Transition {
     return next;
   }
 
-  private Optional<Action> firstReady(Set<Integer> positions, Predicate<Action> hasCapacity) {
-    return positions.stream()
-        .map(order::get)
-        .filter(this::mayStart)
-        .filter(action -> action.kind() == ExecutorKind.PSEUDO || hasCapacity.test(action))
-        .findFirst();
+  private Optional<Action> firstReady(Set<Integer> positions, Predicate<Action> isAllowed) {
+    return positions.stream().map(order::get).filter(this::mayStart).filter(isAllowed).findFirst();
   }
 
   private boolean mayStart(Action action) {

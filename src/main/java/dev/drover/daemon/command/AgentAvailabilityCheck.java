@@ -7,6 +7,7 @@ import dev.drover.daemon.execution.InstalledAgentInventory;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.RemoteNodes;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -53,7 +54,8 @@ final class AgentAvailabilityCheck {
   private void findMissing(
       Configuration before, Configuration after, String by, Consumer<MissingAgents> onFound) {
     Map<String, List<String>> newAgents = newAgents(before, after);
-    List<String> nodes = after.nodes().stream().map(NodeConfig::name).toList();
+    List<String> nodes =
+        RemoteNodes.declaredIn(after).nodes().stream().map(NodeConfig::name).toList();
     Map<String, String> agentNames = new TreeMap<>();
     newAgents.keySet().forEach(agent -> agentNames.put(agent, ""));
     List<Question> questions =
@@ -98,7 +100,7 @@ final class AgentAvailabilityCheck {
         .forEach(
             resource -> {
               AgentId agent = resource.agent();
-              if (agent != null) {
+              if (agent != null && !agent.isRemoteConnection()) {
                 agents.put(resource.id(), agent);
               }
             });

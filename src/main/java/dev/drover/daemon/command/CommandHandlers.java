@@ -76,6 +76,7 @@ final class CommandHandlers {
             new ClusterFileCompatibilityCheck(
                 context.site().members().stream().map(SiteConfiguration.Member::name).toList(),
                 versions),
+            versions,
             new AgentAvailabilityCheck(survey),
             parameterCheck,
             observer.autostartCollector(),

@@ -20,23 +20,20 @@ import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
 import dev.drover.daemon.command.check.NewSettingsCheck;
 import dev.drover.daemon.command.check.OperatingSettings;
+import dev.drover.daemon.command.check.RemoteNodeCheck;
 import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.format.yaml.ClusterFileWriter;
-import dev.drover.model.AgentId;
-import dev.drover.model.NodeKind;
-import dev.drover.model.ResourceKind;
 import dev.drover.model.config.Configuration;
-import dev.drover.model.config.NodeConfig;
-import dev.drover.model.config.ResourceConfig.GuestNodeConfig;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.transport.peer.OperatorRole;
-import java.util.ArrayList;
+import dev.drover.transport.peer.SiteConfiguration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -54,6 +51,7 @@ final class ConfigurationCommandHandler {
   private final ClusterRules rules;
   private final ClusterStateMachine.ConfigurationReader configurationReader;
   private final ClusterFileCompatibilityCheck compatibilityCheck;
+  private final NodeProtocolVersions versions;
   private final AgentAvailabilityCheck agentCheck;
   private final AgentParameterCheck parameterCheck;
   private final AutostartCollector autostartCollector;
@@ -67,6 +65,7 @@ final class ConfigurationCommandHandler {
       ClusterRules rules,
       ClusterStateMachine.ConfigurationReader configurationReader,
       ClusterFileCompatibilityCheck compatibilityCheck,
+      NodeProtocolVersions versions,
       AgentAvailabilityCheck agentCheck,
       AgentParameterCheck parameterCheck,
       AutostartCollector autostartCollector,
@@ -78,6 +77,7 @@ final class ConfigurationCommandHandler {
     this.rules = rules;
     this.configurationReader = configurationReader;
     this.compatibilityCheck = compatibilityCheck;
+    this.versions = versions;
     this.agentCheck = agentCheck;
     this.parameterCheck = parameterCheck;
     this.autostartCollector = autostartCollector;
@@ -252,9 +252,13 @@ final class ConfigurationCommandHandler {
 
   private Configuration read(ConfigurationFile file) {
     Configuration configuration = configurationReader.read(file.name(), file.text());
-    rejectRemoteNodes(configuration);
     compatibilityCheck.check(file.name(), file.text(), configuration);
     ReplicatedState.View present = replicatedState.current();
+    new RemoteNodeCheck(
+            context.site().members().stream().map(SiteConfiguration.Member::name).toList(),
+            context.site().workerNodes(),
+            versions)
+        .check(configuration, present.state(), file.isForced() || file.isRestored());
     if (!file.isRestored()) {
       NewSettingsCheck.check(file.name(), configuration, present.state().configuration());
     }
@@ -331,43 +335,5 @@ final class ConfigurationCommandHandler {
     String all = lines.stream().map(line -> "\n  " + line).collect(Collectors.joining());
     // XML comments must not contain two hyphens in a row.
     return "<!-- " + heading + all.replaceAll("-(?=-|$)", "- ") + "\n-->";
-  }
-
-  /**
-   * Checks that each node of a configuration runs Drover.
-   *
-   * @throws IllegalArgumentException if a node is reached through a resource
-   */
-  static void rejectRemoteNodes(Configuration configuration) {
-    List<String> remoteNodes = new ArrayList<>();
-    configuration.nodes().stream()
-        .filter(node -> node.kind() != NodeKind.MEMBER)
-        .map(NodeConfig::name)
-        .forEach(name -> remoteNodes.add("`%s` is a remote node".formatted(name)));
-    configuration
-        .allResources()
-        .forEach(
-            resource -> {
-              AgentId agent = resource.agent();
-              if (agent != null && agent.isRemoteConnection()) {
-                remoteNodes.add("`%s` is a connection to a remote node".formatted(resource.id()));
-              }
-              GuestNodeConfig.of(resource)
-                  .ifPresent(
-                      guest ->
-                          remoteNodes.add(
-                              "`%s` of `%s` is a guest node"
-                                  .formatted(guest.node(), resource.id())));
-              if (resource.kind() == ResourceKind.BUNDLE && !resource.members().isEmpty()) {
-                remoteNodes.add(
-                    "the resource in the bundle `%s` runs on a guest node"
-                        .formatted(resource.id()));
-              }
-            });
-    if (!remoteNodes.isEmpty()) {
-      throw new IllegalArgumentException(
-          "%s: only `drover simulate` supports remote and guest nodes%nhint: run `drover agent` on that machine to make it a worker node"
-              .formatted(String.join(", ", remoteNodes)));
-    }
   }
 }

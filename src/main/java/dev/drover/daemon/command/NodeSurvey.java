@@ -8,6 +8,7 @@ import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.messaging.PendingRequests;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.RemoteNodes;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -52,7 +53,8 @@ final class NodeSurvey {
 
   /** Returns the nodes of a configuration that can answer now. */
   List<String> answeringNodes(Configuration configuration) {
-    List<String> configured = configuration.nodes().stream().map(NodeConfig::name).toList();
+    List<String> configured =
+        RemoteNodes.declaredIn(configuration).nodes().stream().map(NodeConfig::name).toList();
     return answeringNodes().stream().filter(configured::contains).toList();
   }
 

@@ -7,6 +7,7 @@ import dev.drover.format.ShellCommand;
 import dev.drover.format.report.AssessmentReport;
 import dev.drover.format.report.FailedOperation;
 import dev.drover.model.AgentId;
+import dev.drover.model.NodeKind;
 import dev.drover.model.Role;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.ClusterAssessment.ManagementMode;
@@ -55,6 +56,7 @@ final class ResourceProblems {
 
   List<ClusterProblem> find() {
     FailedOperation.of(observation.state().status()).stream()
+        .filter(failed -> !waitsForItsNode(failed.resource()))
         .collect(
             Collectors.groupingBy(
                 ResourceProblems::failureKey, LinkedHashMap::new, Collectors.toList()))
@@ -67,11 +69,31 @@ final class ResourceProblems {
       if (isManaged) {
         addUnmanaged(root);
       }
-      if (isManaged && decision.assessment().quorate()) {
+      if (isManaged
+          && decision.assessment().quorate()
+          && !isGuest(root.id())
+          && !waitsForItsNode(root.id())) {
         addStopped(root);
       }
     }
     return problems;
+  }
+
+  /** Whether a resource is the connection to a remote node that is reported as missing. */
+  private boolean waitsForItsNode(String resource) {
+    return observation.state().status().nodes().stream()
+        .filter(node -> node.name().equals(resource))
+        .flatMap(node -> Stream.ofNullable(node.session()))
+        .anyMatch(session -> !session.isUp() && !isGuest(resource));
+  }
+
+  /** Whether a name is that of a guest node, whose connection stops with its machine. */
+  private boolean isGuest(String name) {
+    return decision
+        .assessment()
+        .findNode(name)
+        .filter(node -> node.kind() == NodeKind.GUEST)
+        .isPresent();
   }
 
   private void addOverdue(OperationAssignment assignment) {

@@ -509,6 +509,11 @@ public final class ActiveLeader
   }
 
   @Override
+  public boolean hasWorkerSessions() {
+    return true;
+  }
+
+  @Override
   public void notifyFencedNode(String node) {
     stateReplicator.sendAfterCommit(
         () ->

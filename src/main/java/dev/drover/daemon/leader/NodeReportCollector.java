@@ -1,5 +1,7 @@
 package dev.drover.daemon.leader;
 
+import dev.drover.model.SessionState;
+import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import java.time.Duration;
@@ -58,12 +60,18 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
     return !node.belongsToCluster() && !node.hadDaemonOnline();
   }
 
-  /** Expects reports of configured nodes that have never reported, because they may be booting. */
+  /**
+   * Expects reports of configured nodes that have never reported, because they may be booting. A
+   * guest node boots only after a decision.
+   */
   void expectNewNodes() {
     ClusterState state = leader.state();
     Set<String> unknown = new TreeSet<>();
     state.configuration().nodes().forEach(node -> unknown.add(node.name()));
-    state.status().nodes().forEach(node -> unknown.remove(node.name()));
+    unknown.removeAll(RemoteNodes.of(state.configuration()).machines().keySet());
+    state.status().nodes().stream()
+        .filter(node -> node.session() != SessionState.UNSEEN)
+        .forEach(node -> unknown.remove(node.name()));
     unknown.forEach(node -> deadlines.expectBoot(node, now()));
     scheduleCheck();
   }

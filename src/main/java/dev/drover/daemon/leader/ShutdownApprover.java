@@ -86,7 +86,11 @@ final class ShutdownApprover {
       // Its vote is needed until the removal ends.
       return;
     }
-    if (node.equals(dependencies.node())) {
+    if (currentState.get().status().nodes().stream()
+        .anyMatch(each -> each.remote() && each.name().equals(node))) {
+      // It has no vote, and the stop of a guest's machine on the leader may wait for its daemon.
+      dependencies.messageSender().send(node, new ClusterMessage.ShutdownConfirmation(node, false));
+    } else if (node.equals(dependencies.node())) {
       isLeaderStopped = true;
       stopLeaderLast();
     } else if (isLeaderStopped

@@ -37,4 +37,9 @@ public final class NodeProtocolVersions {
         ? version <= MessageCodec.VERSION
         : version <= versions.getOrDefault(node, 0);
   }
+
+  /** Returns whether a node has reported a version before the given one. */
+  public boolean hasReportedOlder(String node, int version) {
+    return versions.getOrDefault(node, version) < version;
+  }
 }

@@ -15,12 +15,14 @@ import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.execution.NodeWorker;
+import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -78,8 +80,11 @@ public final class LocalController implements ActionDispatcher {
   static ClusterState withoutQuorum(ClusterState state, String node) {
     StatusDraft draft = new StatusDraft(state);
     draft.setQuorum(false);
+    // A guest node is lost with its host. One that runs here ends only if the rules stop it.
+    Set<String> guests = RemoteNodes.of(state.configuration()).machines().keySet();
     state.status().nodes().stream()
         .filter(other -> !other.name().equals(node) && other.belongsToCluster())
+        .filter(other -> !guests.contains(other.name()))
         .forEach(other -> draft.node(other.name()).markLost());
     return draft.toState();
   }
@@ -217,6 +222,11 @@ public final class LocalController implements ActionDispatcher {
   @Override
   public void cancelFencing(FencingAssignment assignment) {
     // No fencing is started here.
+  }
+
+  @Override
+  public boolean hasWorkerSessions() {
+    return true;
   }
 
   @Override

@@ -121,4 +121,21 @@ public record Configuration(
       @Nullable String targetValue,
       int index,
       List<String> devices) {}
+
+  /** Returns a copy with other nodes. */
+  public Configuration withNodes(List<NodeConfig> newNodes) {
+    return new Configuration(
+        options,
+        newNodes,
+        resources,
+        locations,
+        colocations,
+        orders,
+        tickets,
+        resourceDefaults,
+        operationDefaults,
+        fencingLevels,
+        tags,
+        alerts);
+  }
 }

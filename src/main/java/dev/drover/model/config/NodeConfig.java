@@ -31,4 +31,9 @@ public record NodeConfig(
       List<SettingSet> utilization) {
     this(id, name, kind, attributes, utilization, Score.ZERO);
   }
+
+  /** Returns a copy of another kind. */
+  public NodeConfig withKind(NodeKind newKind) {
+    return new NodeConfig(id, name, newKind, attributes, utilization, score);
+  }
 }

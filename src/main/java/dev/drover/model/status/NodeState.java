@@ -1,10 +1,16 @@
 package dev.drover.model.status;
 
+import dev.drover.model.SessionState;
 import dev.drover.model.StoredName;
 import dev.drover.model.fact.ValueParser;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +73,12 @@ public record NodeState(
    * instance number; {@code *} for all.
    */
   public static final String UNMANAGED_RESOURCES = "unattended";
+
+  /** The flag with the {@link SessionState} of a remote or guest node in a running cluster. */
+  public static final String SESSION = "session";
+
+  /** The flag that is {@code 1} if a remote node was fenced, and has not been connected since. */
+  public static final String FENCED = "node_fenced";
 
   /** Makes a missing map of private attributes equal to an empty one. */
   public NodeState {
@@ -191,6 +203,30 @@ public record NodeState(
   /** Returns whether the node was shut down or fenced. */
   public boolean wentOffline() {
     return ReportedMembership.OFFLINE.expected.equals(expected) && !belongsToCluster();
+  }
+
+  /** Returns the state of a remote or guest node's session; null for any other node. */
+  public @Nullable SessionState session() {
+    String recorded = flags.get(SESSION);
+    return recorded == null
+        ? null
+        : Stream.of(SessionState.values())
+            .filter(state -> state.name().equalsIgnoreCase(recorded))
+            .findFirst()
+            .orElse(null);
+  }
+
+  /** Returns the names of the histories whose resources may be active. */
+  public Set<String> activeResources() {
+    return history.stream()
+        .filter(ResourceHistory::mayBeActive)
+        .map(ResourceHistory::resource)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Finds the history of a resource. */
+  public Optional<ResourceHistory> findHistory(String resource) {
+    return history.stream().filter(each -> each.resource().equals(resource)).findFirst();
   }
 
   /** Returns whether the node left the cluster while services kept running. */

@@ -1,8 +1,11 @@
 package dev.drover.model.status;
 
 import dev.drover.model.AgentId;
+import dev.drover.model.task.Task;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,5 +39,35 @@ public record ResourceHistory(
     return name.chars().skip(colon + 1L).allMatch(Character::isDigit)
         ? name.substring(0, colon)
         : name;
+  }
+
+  /** Returns the running operation, or else the last one whose agent ran. */
+  public Optional<OperationRecord> latestOperation() {
+    return operations.stream()
+        .filter(each -> each.operation() != Task.NOTIFY)
+        .filter(each -> each.status() != OperationResult.NOT_INSTALLED)
+        .max(
+            Comparator.comparing((OperationRecord each) -> each.runningTask() != null)
+                .thenComparingInt(OperationRecord::callId));
+  }
+
+  /** Returns false if the resource was last stopped, or was found stopped without a failure. */
+  public boolean mayBeActive() {
+    return latestOperation().filter(latest -> !showsStopped(latest)).isPresent();
+  }
+
+  private static boolean showsStopped(OperationRecord record) {
+    if (record.runningTask() != null || record.status() != OperationResult.DONE) {
+      return false;
+    }
+    boolean isProbe = record.intervalMs() == 0;
+    return switch (record.exitCode()) {
+      case OcfExitCode.OK -> record.operation() == Task.STOP;
+      case OcfExitCode.NOT_RUNNING ->
+          record.operation() == Task.MONITOR && (isProbe || !record.hasFailed());
+      case OcfExitCode.NOT_INSTALLED, OcfExitCode.INVALID_ARGUMENTS ->
+          record.operation() == Task.MONITOR && isProbe;
+      default -> false;
+    };
   }
 }

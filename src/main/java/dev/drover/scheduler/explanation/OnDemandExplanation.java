@@ -1,5 +1,6 @@
 package dev.drover.scheduler.explanation;
 
+import dev.drover.model.NodeKind;
 import dev.drover.model.Score;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.DecisionExplanation;
@@ -123,13 +124,30 @@ public final class OnDemandExplanation implements DecisionExplanation {
   private Optional<SubjectExplanation> explain(String name, boolean withTrials) {
     ExplanationContext known = context();
     List<ResourceAssessment> primitives = known.primitivesNamed(name);
-    if (!primitives.isEmpty()) {
+    if (!primitives.isEmpty() && !(withTrials && meansNode(name, known))) {
       return Optional.of(new ResourceExplainer(known).explain(name, primitives, withTrials));
     }
     return decision
         .assessment()
         .findNode(name)
         .map(node -> new NodeExplainer(known).explain(node, withTrials));
+  }
+
+  /**
+   * Whether a name stands for a remote or guest node rather than for its connection. The connection
+   * explains only a node that is offline without fencing.
+   */
+  private boolean meansNode(String name, ExplanationContext known) {
+    return decision
+        .assessment()
+        .findNode(name)
+        .filter(node -> node.kind() != NodeKind.MEMBER)
+        .filter(
+            node ->
+                node.online()
+                    || node.uncleanReason() != null
+                    || new PastEventWording(known).describeAbsence(name).isPresent())
+        .isPresent();
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.drover.scheduler.facts;
 
 import dev.drover.model.NodeKind;
+import dev.drover.model.SessionState;
 import dev.drover.model.config.FencingTargetOptions.FencingCoverage;
 import dev.drover.model.fact.ClusterOption;
 import dev.drover.model.fact.CurrentTime;
@@ -17,6 +18,7 @@ import dev.drover.model.fact.RemoteNodeReported;
 import dev.drover.model.fact.SelfFencingNode;
 import dev.drover.model.fact.Ticket;
 import dev.drover.model.fact.ValueParser;
+import dev.drover.model.fact.WorkerSession;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus;
@@ -63,11 +65,19 @@ final class ClusterFacts {
       if (report != null && report.hasLeftWithRunningResources()) {
         facts.add(new LeftWithRunningServices(node.id()));
       }
+      SessionState session =
+          report == null || node.kind() == NodeKind.MEMBER ? null : sessionOf(report);
+      if (session != null) {
+        facts.add(new WorkerSession(node.id(), session));
+      }
+      if (session == SessionState.UNSEEN) {
+        continue;
+      }
       if (report != null && node.kind() != NodeKind.MEMBER) {
         facts.add(
             new RemoteNodeReported(
                 node.id(),
-                ValueParser.parseLong(report.flags().getOrDefault("node_fenced", "0"), 0) > 0));
+                ValueParser.parseLong(report.flags().getOrDefault(NodeState.FENCED, "0"), 0) > 0));
         String maintenanceFlag = report.flags().getOrDefault(NodeState.IN_MAINTENANCE, "0");
         if (ValueParser.parseLong(maintenanceFlag, 0) != 0) {
           facts.add(new NotifiedOfMaintenance(node.id()));
@@ -89,6 +99,17 @@ final class ClusterFacts {
       facts.add(new Ticket(ticket.id(), ticket.granted(), ticket.standby()));
     }
     return facts;
+  }
+
+  /** Previews and simulations change only the membership of a node, which its session follows. */
+  private static @Nullable SessionState sessionOf(NodeState report) {
+    SessionState recorded = report.session();
+    if (recorded == null || !recorded.isInUse()) {
+      return recorded;
+    }
+    return report.wentOffline()
+        ? SessionState.ABSENT
+        : report.wasLost() ? SessionState.LOST : recorded;
   }
 
   /** Returns the value of each cluster option, defaults included. */

@@ -76,9 +76,7 @@ final class ImpliedResources {
       ImpliedNode impliedNode = impliedNodes.get(node.name());
       configuredNames.add(node.name());
       NodeKind kind = impliedNode == null ? node.kind() : impliedNode.kind();
-      nodes.add(
-          new NodeConfig(
-              node.id(), node.name(), kind, node.attributes(), node.utilization(), node.score()));
+      nodes.add(node.withKind(kind));
     }
     for (ImpliedNode impliedNode : impliedNodes.values()) {
       if (!configuredNames.contains(impliedNode.name())) {

@@ -56,7 +56,7 @@ class FencingEffectsTest {
 
   @Test
   void fencedRemoteNodeIsMarked() throws Exception {
-    assertEquals("1", stateAfter(fence(Map.of()), true).flags().get(FencingEffects.NODE_FENCED));
+    assertEquals("1", stateAfter(fence(Map.of()), true).flags().get(NodeState.FENCED));
   }
 
   @Test

@@ -115,6 +115,7 @@ final class FaultInjector {
           case Step.SUBJECT -> subject;
           case Step.LEADER -> cluster.lastLeader();
           case Step.HOST -> cluster.lastHost();
+          case Step.HYPERVISOR -> cluster.hypervisor.lastHost();
           default -> step.node();
         };
     cluster.log("story", step + (node.equals(step.node()) ? "" : " (" + node + ")"));
@@ -143,7 +144,10 @@ final class FaultInjector {
     return switch (step.kind()) {
       case POWER_LOSS -> {
         machine.powerOff();
-        yield both(add(withoutPowerSupply, node), () -> powerOn(machine));
+        // The kernel of a guest crashes, and its virtual machine keeps running.
+        yield cluster.setup.isGuest(node)
+            ? () -> powerOn(machine)
+            : both(add(withoutPowerSupply, node), () -> powerOn(machine));
       }
       case POWER_ON -> once(() -> powerOn(machine));
       case KILL_DAEMON -> once(machine::killDaemon);

@@ -44,6 +44,7 @@ final class FencingCheck {
   private final Map<String, Long> lastDisturbances = new HashMap<>();
   private final Map<String, List<Absence>> absences = new HashMap<>();
   private final Set<String> runningMachines = new HashSet<>();
+  private final Set<String> startedMachines = new HashSet<>();
   private final Set<String> startedDaemons = new HashSet<>();
   private final Map<List<String>, Long> lastRequests = new HashMap<>();
 
@@ -74,6 +75,10 @@ final class FencingCheck {
       }
       if (isBroken || (!machine.isRunning() && !isExcused(machine))) {
         lastCauses.put(machine.name, time.millis());
+        if (startedMachines.contains(machine.name)) {
+          // The connection to a remote or guest node has its name.
+          cluster.failedServices.add(machine.name);
+        }
       }
     }
   }
@@ -109,6 +114,7 @@ final class FencingCheck {
    */
   void daemonStarted(String name) {
     startedDaemons.add(name);
+    startedMachines.add(name);
   }
 
   private boolean isExcused(SimulatedMachine machine, Absence absence) {

@@ -36,6 +36,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Sends commands to members, and checks that each acknowledged change was committed and stays. */
 final class Operator {
@@ -192,7 +193,8 @@ final class Operator {
     Optional<ClusterState> state = cluster.activeLeader().map(ActiveLeader::state);
     state.ifPresent(
         known ->
-            cluster.setup.services().stream()
+            Stream.of(cluster.setup.services(), List.of(Setup.VM), cluster.setup.connections())
+                .flatMap(List::stream)
                 .filter(cluster.failedServices::contains)
                 .filter(
                     service ->

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Checks that the cluster recovers when the faults have ended, even if a link or a minority stays
@@ -210,7 +211,7 @@ final class ProgressCheck {
                         .orElse(false))
             .flatMap(
                 machine ->
-                    setup.services().stream()
+                    Stream.concat(setup.services().stream(), Stream.of(Setup.VM))
                         .filter(service -> machine.services.state(service).isActive())
                         .map(service -> service + " runs on " + machine.name + " without quorum"))
             .findFirst();
@@ -284,8 +285,20 @@ final class ProgressCheck {
         return Optional.of(machine.name + " has no vote");
       }
     }
+    // Remote and guest nodes run services only while another node can host their connections.
+    boolean hasHost =
+        group.stream()
+            .anyMatch(
+                machine ->
+                    machine.site.role() != PeerRole.WITNESS
+                        && !setup.connections().contains(machine.name)
+                        && !Operator.isInStandby(state, machine.name));
+    if (hasHost && isGuestMissing(group)) {
+      return Optional.of("the machine of the guest node does not run");
+    }
     List<SimulatedServices> nodes =
         group.stream()
+            .filter(machine -> hasHost)
             .filter(
                 machine ->
                     machine.site.role() != PeerRole.WITNESS
@@ -313,6 +326,17 @@ final class ProgressCheck {
       }
     }
     return controller.isBusy() ? Optional.of("an action stays pending") : Optional.empty();
+  }
+
+  /** Whether the guest's machine is off, although it could connect to the group. */
+  private boolean isGuestMissing(List<SimulatedMachine> group) {
+    return cluster.machines().stream()
+        .anyMatch(
+            guest ->
+                setup.isGuest(guest.name)
+                    && !cluster.hypervisor.supplies(guest.name)
+                    && group.stream()
+                        .allMatch(other -> cluster.network.isConnected(other.name, guest.name)));
   }
 
   private void checkFailuresAreReal(ClusterState state) {

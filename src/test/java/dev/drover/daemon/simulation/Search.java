@@ -5,7 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -44,6 +46,14 @@ final class Search implements Callable<Integer> {
       fallbackValue = "true",
       description = "Print a short story for each violation (default).")
   boolean shrinks;
+
+  @Option(
+      names = "--mix",
+      split = ",",
+      paramLabel = "NAME",
+      converter = MixConverter.class,
+      description = "Add to the stories: `remote` for remote and guest nodes.")
+  Set<Mix> mixes = EnumSet.noneOf(Mix.class);
 
   @Option(names = "--trace", description = "Print the log of all machines.")
   boolean isTraced;
@@ -87,7 +97,7 @@ final class Search implements Callable<Integer> {
           for (long seed = nextSeed.getAndIncrement();
               seed < firstSeed + seedCount && violations.get() < maxViolations;
               seed = nextSeed.getAndIncrement()) {
-            run("seed " + seed, StoryGenerator.generate(seed), StoryGenerator.LENGTH);
+            run("seed " + seed, StoryGenerator.generate(seed, mixes), StoryGenerator.LENGTH);
           }
           return null;
         };
@@ -145,5 +155,12 @@ final class Search implements Callable<Integer> {
 
   private void print(String line) {
     spec.commandLine().getOut().println(line);
+  }
+
+  static final class MixConverter implements CommandLine.ITypeConverter<Mix> {
+    @Override
+    public Mix convert(String word) {
+      return Step.constant(Mix.class, word);
+    }
   }
 }

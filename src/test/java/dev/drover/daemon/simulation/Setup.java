@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -49,11 +50,20 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
     /** Each sync of the log takes up to 200 ms. */
     SLOW_DISKS,
     /** Members record their decisions, and each recording is replayed. No seed draws this. */
-    RECORDINGS
+    RECORDINGS,
+    /** The first worker node is a remote node. */
+    REMOTE_NODE,
+    /** A lost connection to the remote node stays stopped for 30 s. */
+    RECONNECT_INTERVAL,
+    /** The last worker node is a guest node in the resource {@code vm}. */
+    GUEST_NODE,
+    /** The resource {@code vm} moves by live migration. */
+    LIVE_MIGRATION
   }
 
   static final String WITNESS = "q";
   static final String PASSWORD = "hunter22";
+  static final String VM = "vm";
   static final Address POWER_SWITCH = new Address("10.9.0.1", 623);
 
   Setup {
@@ -100,6 +110,17 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
 
   List<String> machineNames() {
     return Stream.concat(voterNames().stream(), numbered("w", workers)).toList();
+  }
+
+  boolean isGuest(String machine) {
+    return has(Feature.GUEST_NODE) && machine.equals("w" + workers);
+  }
+
+  /** Returns the remote and guest nodes, which are also the names of their connections. */
+  List<String> connections() {
+    return numbered("w", workers)
+        .filter(name -> isGuest(name) || (has(Feature.REMOTE_NODE) && name.equals("w1")))
+        .toList();
   }
 
   private static Stream<String> numbered(String prefix, int count) {
@@ -199,9 +220,10 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
       resources.add(
           "{primitive: power, agent: \"stonith:fence_simulated\", parameters: {pcmk_host_list: \"%s\"%s}}"
               .formatted(
-                  String.join(",", nodes),
+                  nodes.stream().filter(node -> !isGuest(node)).collect(Collectors.joining(",")),
                   has(Feature.DEVICE_DELAY) ? ", pcmk_delay_base: 25s" : ""));
     }
+    connections().forEach(node -> resources.add(resourceBehind(node)));
     if (has(Feature.GROUP)) {
       resources.add(
           "{group: stack, members: [%s, %s]}"
@@ -233,9 +255,24 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
         """
         .formatted(
             String.join(", ", options),
-            String.join(", ", nodes),
+            nodes.stream()
+                .filter(node -> !connections().contains(node))
+                .collect(Collectors.joining(", ")),
             String.join("\n  - ", resources),
             String.join("\n  - ", constraints));
+  }
+
+  /** Returns the resource that makes a worker node a remote or guest node. */
+  private String resourceBehind(String node) {
+    return isGuest(node)
+        ? primitive(
+            VM,
+            ", options: {remote-node: %s, remote-connect-timeout: 20s, allow-migrate: %s}"
+                .formatted(node, has(Feature.LIVE_MIGRATION)))
+        : "{primitive: %s, agent: \"ocf:pacemaker:remote\", operations: {monitor: 30s}%s}"
+            .formatted(
+                node,
+                has(Feature.RECONNECT_INTERVAL) ? ", parameters: {reconnect_interval: 30s}" : "");
   }
 
   private static String primitive(String name, String more) {

@@ -50,6 +50,7 @@ final class SimulatedCluster implements AutoCloseable {
   final SafetyCheck safety;
   final FencingCheck fencingCheck;
   final ProgressCheck progress;
+  final Hypervisor hypervisor = new Hypervisor(this);
   private final MemoryCheck memoryCheck = new MemoryCheck(this);
 
   /** Decides for daemons that start from now on, unless the cluster has rules of its own. */

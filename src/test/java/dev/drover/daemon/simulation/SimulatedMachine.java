@@ -109,7 +109,7 @@ final class SimulatedMachine implements Closeable {
   }
 
   void powerOn(Duration bootTime) {
-    if (!isOn) {
+    if (!isOn && cluster.hypervisor.supplies(name)) {
       cluster.log(name, "power on");
       isOn = true;
       isUnitActive = true;

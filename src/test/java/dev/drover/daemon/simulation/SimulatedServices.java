@@ -73,6 +73,13 @@ final class SimulatedServices {
     return states.getOrDefault(service, State.STOPPED);
   }
 
+  private void setState(String service, State state) {
+    states.put(service, state);
+    if (service.equals(Setup.VM)) {
+      cluster.hypervisor.update(machine);
+    }
+  }
+
   boolean isMonitored(String service) {
     return time.millis() - lastMonitors.getOrDefault(service, 0L) < 30_000;
   }
@@ -82,13 +89,14 @@ final class SimulatedServices {
     if (state(service) == State.STARTED || state(service) == State.PROMOTED) {
       cluster.log(machine.name, service + " dies");
       cluster.failedServices.add(service);
-      states.put(service, State.DEAD);
+      setState(service, State.DEAD);
     }
   }
 
   void powerLost() {
     agents.clear();
     states.clear();
+    cluster.hypervisor.update(machine);
     hasFailedToStop = false;
   }
 
@@ -139,7 +147,7 @@ final class SimulatedServices {
       if (during != null) {
         cluster.agentCalled(machine.name, call.task().text(), service);
         cluster.safety.check(machine, service, during);
-        states.put(service, during);
+        setState(service, during);
         cluster.faults.triggered(Step.Trigger.OPERATION, machine.name);
       }
       boolean isSlow = during != null && cluster.setup.has(Setup.Feature.SLOW_AGENTS);
@@ -187,7 +195,7 @@ final class SimulatedServices {
       cluster.failedServices.add(service);
       hasFailedToStop |= call.task() == Task.STOP;
       if (during != null) {
-        states.put(service, State.BROKEN);
+        setState(service, State.BROKEN);
       }
       return OcfExitCode.GENERIC_ERROR;
     }
@@ -203,6 +211,9 @@ final class SimulatedServices {
           case BROKEN -> OcfExitCode.GENERIC_ERROR;
         };
       }
+      if (call.task().isMigration()) {
+        return migrate();
+      }
       State after =
           switch (call.task().text()) {
             case "start", "demote" -> during == null ? now : State.STARTED;
@@ -214,11 +225,28 @@ final class SimulatedServices {
         // Another agent has stopped the service meanwhile.
         cluster.safety.check(machine, service, State.STARTING);
       }
-      states.put(service, after);
+      setState(service, after);
       boolean needsService = call.task() == Task.PROMOTE || call.task() == Task.DEMOTE;
       return !needsService || after == State.STARTED || after == State.PROMOTED
           ? OcfExitCode.OK
           : after.isActive() ? OcfExitCode.GENERIC_ERROR : OcfExitCode.NOT_RUNNING;
+    }
+
+    /** Moves the service at once, so that it never runs on both machines or on none. */
+    private int migrate() {
+      if (state(service) != State.STARTED) {
+        return fail();
+      }
+      if (call.task() == Task.MIGRATE_TO) {
+        SimulatedMachine target = cluster.machine(call.metaAttributes().get("migrate_target"));
+        if (!target.isOn() || !cluster.network.isConnected(machine.name, target.name)) {
+          return fail();
+        }
+        cluster.agentCalled(machine.name, "migrate", service);
+        target.services.setState(service, State.STARTED);
+        setState(service, State.STOPPED);
+      }
+      return OcfExitCode.OK;
     }
 
     private void setPromotionScore(Runnable then) {
@@ -242,7 +270,7 @@ final class SimulatedServices {
       if (agents.contains(this)) {
         if (during != null) {
           cluster.failedServices.add(service);
-          states.put(service, State.BROKEN);
+          setState(service, State.BROKEN);
         }
         end(AgentResult.cancelled(call, Duration.ZERO));
       }

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,14 @@ class SimulationTest {
         Optional.empty(),
         StoryGenerator.generate(seed).run(StoryGenerator.LENGTH, line -> {}),
         "src/test/simulation/run --from " + seed);
+  }
+
+  @Test
+  void seedWithRemoteNodesKeepsAllGuarantees() {
+    assertEquals(
+        Optional.empty(),
+        StoryGenerator.generate(1, Set.of(Mix.REMOTE)).run(StoryGenerator.LENGTH, line -> {}),
+        "src/test/simulation/run --mix remote --from 1");
   }
 
   @Test

@@ -25,6 +25,9 @@ record Step(
   /** The node on which {@code web} started last. */
   static final String HOST = "host";
 
+  /** The node on which the machine of the guest node ran last. */
+  static final String HYPERVISOR = "hypervisor";
+
   /** The node that the trigger concerns. */
   static final String SUBJECT = "subject";
 

@@ -10,6 +10,7 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Draws a story from a seed: a cluster, a mix of faults, and three bursts of them with time to
@@ -30,8 +31,10 @@ final class StoryGenerator {
 
   private final RandomGenerator random;
   private final Setup setup;
+  private final @Nullable RemoteMix remoteMix;
 
-  private StoryGenerator(long seed) {
+  private StoryGenerator(long seed, Set<Mix> mixes) {
+    remoteMix = mixes.contains(Mix.REMOTE) ? new RemoteMix(seed) : null;
     random = new SplittableRandom(seed).split();
     int members = pick(MEMBER_COUNTS);
     Set<Setup.Feature> features = EnumSet.noneOf(Setup.Feature.class);
@@ -43,15 +46,20 @@ final class StoryGenerator {
             case WATCHDOGS -> members >= 3 || features.contains(Setup.Feature.WITNESS) ? 0.15 : 0;
             default -> 0.3;
           };
-      if (chance(probability)) {
+      if (!Mix.isOptional(feature) && chance(probability)) {
         features.add(feature);
       }
     }
-    setup = new Setup(seed, members, chance(0.3) ? 1 + random.nextInt(2) : 0, features);
+    Setup plain = new Setup(seed, members, chance(0.3) ? 1 + random.nextInt(2) : 0, features);
+    setup = remoteMix == null ? plain : remoteMix.addNodes(plain);
   }
 
   static Story generate(long seed) {
-    return new StoryGenerator(seed).generate();
+    return generate(seed, Set.of());
+  }
+
+  static Story generate(long seed, Set<Mix> mixes) {
+    return new StoryGenerator(seed, mixes).generate();
   }
 
   private Story generate() {
@@ -94,6 +102,9 @@ final class StoryGenerator {
       if (chance(0.5)) {
         steps.add(step(start, Step.Trigger.FENCING, pick(Episode.HASTY_REACTIONS), Step.LEADER));
       }
+    }
+    if (remoteMix != null) {
+      BURST_STARTS.forEach(start -> steps.addAll(remoteMix.steps(setup, start)));
     }
     steps.sort(Comparator.comparingLong(Step::atMillis));
     return new Story(setup, steps);

@@ -1,0 +1,304 @@
+package dev.drover.controller;
+
+import dev.drover.controller.protocol.NodeReport;
+import dev.drover.controller.state.NodeDraft;
+import dev.drover.controller.transition.FencingEffects;
+import dev.drover.model.NodeKind;
+import dev.drover.model.SessionState;
+import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.RemoteNodes;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the sessions of remote and guest nodes, and the histories of their connections, in line
+ * with the reports and losses of their daemons. The rules know these nodes by their connections, so
+ * this runs after every event and before every plan. It maintains the following:
+ *
+ * <ul>
+ *   <li>The connection of a connected node is recorded as started on some node, even after a
+ *       cleanup or the loss of its host. So is the machine of a guest node that is in use.
+ *   <li>The connection of a lost node has failed. That of a node that is down is stopped.
+ *   <li>A guest node is down when its machine has stopped. Its operations end, and later reports of
+ *       the same daemon are rejected.
+ * </ul>
+ */
+final class WorkerSessions {
+  private final WorkingState current;
+  private final OperationTracker operationTracker;
+  private final ActionDispatcher dispatcher;
+
+  /** The state after the last update. */
+  private ClusterState previous;
+
+  private RemoteNodes remoteNodes;
+
+  /** Whether a guest node was fenced since the last update. */
+  private boolean hasFencedGuest;
+
+  WorkerSessions(
+      WorkingState current, OperationTracker operationTracker, ActionDispatcher dispatcher) {
+    this.current = current;
+    this.operationTracker = operationTracker;
+    this.dispatcher = dispatcher;
+    this.previous = current.state();
+    this.remoteNodes = RemoteNodes.of(previous.configuration());
+  }
+
+  /** Updates all remote and guest nodes, and returns whether a new plan is needed. */
+  boolean update(Instant now) {
+    if (!dispatcher.hasWorkerSessions()) {
+      return false;
+    }
+    ClusterState before = current.state();
+    if (before.configuration() != previous.configuration()) {
+      remoteNodes = RemoteNodes.of(before.configuration());
+    }
+    Set<String> names = new LinkedHashSet<>(remoteNodes.kinds().keySet());
+    before.status().nodes().stream()
+        .filter(node -> node.session() != null)
+        .forEach(node -> names.add(node.name()));
+    for (String name : names) {
+      String machine = remoteNodes.machines().get(name);
+      if (machine != null) {
+        followMachine(name, machine, now);
+      }
+      updateSession(name, now);
+    }
+    previous = current.state();
+    boolean hasChanged = hasFencedGuest || (previous != before && !previous.equals(before));
+    hasFencedGuest = false;
+    return hasChanged;
+  }
+
+  /** Whether resources may be active on a guest node, because its machine has not stopped. */
+  boolean isGuestRunning(String guest) {
+    String machine = remoteNodes.machines().get(guest);
+    return dispatcher.hasWorkerSessions()
+        && machine != null
+        && isInUse(guest)
+        && records(machine).hosts().stream().anyMatch(host -> !host.wasLost());
+  }
+
+  /** Records that the machine of a guest node has stopped. */
+  void guestFenced(String guest, Instant now) {
+    NodeState node = NodeStateUpdates.findNode(current.state(), guest);
+    if (node == null
+        || node.session() == null
+        || (node.session() == SessionState.ABSENT && node.history().isEmpty())) {
+      return;
+    }
+    boolean wasInUse = isInUse(guest);
+    hasFencedGuest = true;
+    operationTracker.removeOperationsOf(guest);
+    current.addEvent(EventLine.info(guest + ": down (its machine has stopped)"));
+    current.edit(
+        status -> {
+          NodeDraft draft = status.node(guest);
+          FencingEffects.markDown(draft);
+          draft.setSession(SessionState.ABSENT);
+          draft
+              .flags()
+              .compute(
+                  NodeReport.FENCED_START_ID,
+                  (flag, old) -> node.flags().get(NodeReport.DAEMON_START_ID));
+          if (wasInUse) {
+            records(guest).recordStop(status, now);
+          }
+        });
+  }
+
+  /** Handles that the machine of a guest node is no longer recorded as active anywhere. */
+  private void followMachine(String guest, String machine, Instant now) {
+    if (!records(machine).hosts().isEmpty()) {
+      return;
+    }
+    ResourceRecords earlier = new ResourceRecords(previous, machine);
+    List<NodeState> hosts = earlier.hosts();
+    List<NodeState> unproven = hosts.stream().filter(host -> !hasEndedOn(host, machine)).toList();
+    // After an interrupted migration, only the rules know where else the machine may run.
+    boolean mayHaveMigrated =
+        hosts.stream()
+            .flatMap(host -> earlier.latestOn(host).stream())
+            .anyMatch(latest -> latest.operation().isMigration());
+    if (!hosts.isEmpty() && unproven.isEmpty() && !mayHaveMigrated) {
+      guestFenced(guest, now);
+    } else if (isInUse(guest)) {
+      // Without this record, the rules would take the guest's resources for stopped.
+      for (NodeState host : unproven) {
+        current.edit(
+            status -> {
+              earlier.recordStart(status, host.name(), now);
+              status.node(host.name()).requestProbe(machine);
+            });
+      }
+    }
+  }
+
+  /** Whether a resource has stopped on its former host, whose history may only be deleted. */
+  private boolean hasEndedOn(NodeState formerHost, String resource) {
+    NodeState host =
+        Objects.requireNonNull(NodeStateUpdates.findNode(current.state(), formerHost.name()));
+    String boot = host.flags().get(NodeReport.MACHINE_START_ID);
+    String formerBoot = formerHost.flags().get(NodeReport.MACHINE_START_ID);
+    return host.findHistory(resource).isPresent()
+        || host.wentOffline()
+        || (boot != null && formerBoot != null && !boot.equals(formerBoot));
+  }
+
+  private void updateSession(String name, Instant now) {
+    NodeState node = NodeStateUpdates.findNode(current.state(), name);
+    SessionState recorded = node == null ? null : node.session();
+    if (node == null || node.membershipStatus() == null) {
+      setSession(name, recorded, isGuest(name) ? SessionState.ABSENT : SessionState.UNSEEN);
+    } else if (isOrdinaryAgain(name)) {
+      setSession(name, recorded, null);
+    } else if (node.belongsToCluster()) {
+      updateReachable(node, now);
+    } else if (!node.wasLost()) {
+      updateDown(node, now);
+    } else if (!isInUse(name)) {
+      current.edit(status -> status.node(name).markOffline());
+      setSession(name, recorded, SessionState.ABSENT);
+    } else if (recorded != SessionState.LOST) {
+      current.edit(
+          status -> records(name).recordMonitorFailure(status, name + " does not answer", now));
+      setSession(name, recorded, SessionState.LOST);
+    }
+  }
+
+  /** Whether a node is configured without a connection, and no history of one is left. */
+  private boolean isOrdinaryAgain(String name) {
+    ClusterState state = current.state();
+    return !remoteNodes.kinds().containsKey(name)
+        && state.configuration().nodes().stream()
+            .anyMatch(node -> node.name().equals(name) && node.kind() == NodeKind.MEMBER)
+        && state.status().nodes().stream().allMatch(node -> node.findHistory(name).isEmpty());
+  }
+
+  private void updateReachable(NodeState node, Instant now) {
+    String name = node.name();
+    SessionState recorded = node.session();
+    NodeState before = NodeStateUpdates.findNode(previous, name);
+    // The report of a returning node has deleted its history, so it must be probed.
+    boolean hasReturnedToServices = before != null && before.hasLeftWithRunningResources();
+    if (recorded == SessionState.LOST && isMachineChanging(name)) {
+      return;
+    }
+    if (hasReturnedToServices || (recorded != null && recorded.isInUse())) {
+      if (recorded == SessionState.LOST) {
+        current.edit(status -> records(name).forgetFailures(status));
+      }
+      setSession(
+          name, recorded, keepConnected(name, now) ? SessionState.CONNECTED : SessionState.READY);
+    } else if (!node.attributes().containsKey("shutdown")) {
+      setSession(name, recorded, SessionState.READY);
+    } else if (!operationTracker.hasOperationsOn(name)) {
+      // Without a connection the rules do not see the node. Its machine may be stopping.
+      current.edit(status -> status.node(name).markShutDown(node.activeResources()));
+      setSession(
+          name, recorded, recorded == SessionState.SHUT_DOWN ? recorded : SessionState.ABSENT);
+      current.addEvent(EventLine.info(name + ": shutdown allowed (its connection is stopped)"));
+      current.messageQueued();
+      dispatcher.confirmShutdown(name);
+    }
+  }
+
+  private boolean isMachineChanging(String guest) {
+    String machine = remoteNodes.machines().get(guest);
+    return machine != null
+        && operationTracker.unfinishedOperations().stream()
+            .anyMatch(operation -> operation.instance().resource().equals(machine));
+  }
+
+  /**
+   * Records the connection of a connected node as started if it has lost its history or its host.
+   *
+   * @return false if the node has no connection any more
+   */
+  private boolean keepConnected(String name, Instant now) {
+    ResourceRecords connection = records(name);
+    List<NodeState> hosts = connection.hosts();
+    String machine = remoteNodes.machines().get(name);
+    if (!remoteNodes.kinds().containsKey(name)) {
+      return !hosts.isEmpty();
+    }
+    if (hosts.stream().anyMatch(host -> machine != null || host.belongsToCluster())) {
+      return true;
+    }
+    ResourceRecords earlier = new ResourceRecords(previous, name);
+    Stream<NodeState> candidates =
+        machine != null ? records(machine).hosts().stream() : possibleHosts(earlier.hosts());
+    candidates
+        .findFirst()
+        .ifPresent(
+            host ->
+                current.edit(
+                    status -> {
+                      connection.recordStop(status, now);
+                      if (!earlier.recordStart(status, host.name(), now)) {
+                        connection.recordStart(status, host.name(), now);
+                      }
+                      status.node(name).flags().remove(NodeState.FENCED);
+                    }));
+    return true;
+  }
+
+  /** Returns the nodes that can hold a connection until the rules place it, its last host first. */
+  private Stream<NodeState> possibleHosts(List<NodeState> lastHosts) {
+    ClusterState state = current.state();
+    return Stream.concat(
+            lastHosts.stream().map(NodeState::name),
+            state.configuration().nodes().stream()
+                .filter(node -> node.kind() == NodeKind.MEMBER)
+                .map(NodeConfig::name))
+        .flatMap(host -> Stream.ofNullable(NodeStateUpdates.findNode(state, host)))
+        .filter(NodeState::belongsToCluster);
+  }
+
+  /** Updates a node that was fenced, is confirmed to be off, or has shut down. */
+  private void updateDown(NodeState node, Instant now) {
+    String name = node.name();
+    SessionState recorded = node.session();
+    // A connection that is not managed keeps its node in maintenance, and with it the services.
+    if (recorded != null && recorded.isInUse() && !node.hasLeftWithRunningResources()) {
+      current.edit(status -> records(name).recordStop(status, now));
+    }
+    if (recorded == SessionState.LOST && !isGuest(name)) {
+      current.edit(status -> status.node(name).flags().put(NodeState.FENCED, "1"));
+    }
+    boolean wasShutDown =
+        recorded == SessionState.SHUT_DOWN
+            || (recorded == SessionState.CONNECTED && !node.flags().containsKey(NodeState.FENCED));
+    setSession(name, recorded, wasShutDown ? SessionState.SHUT_DOWN : SessionState.ABSENT);
+  }
+
+  private void setSession(
+      String name, @Nullable SessionState recorded, @Nullable SessionState next) {
+    if (next != recorded) {
+      current.edit(status -> status.node(name).setSession(next));
+    }
+  }
+
+  private boolean isInUse(String name) {
+    NodeState node = NodeStateUpdates.findNode(current.state(), name);
+    SessionState session = node == null ? null : node.session();
+    return node != null
+        && ((session != null && session.isInUse()) || !node.activeResources().isEmpty());
+  }
+
+  private boolean isGuest(String name) {
+    return remoteNodes.machines().containsKey(name);
+  }
+
+  private ResourceRecords records(String resource) {
+    return new ResourceRecords(current.state(), resource);
+  }
+}

@@ -1,0 +1,12 @@
+package dev.drover.model.fact;
+
+import dev.drover.model.SessionState;
+
+/**
+ * States what is known about the daemon of a remote or guest node. Only a running cluster records
+ * this.
+ *
+ * @param node the node's id
+ * @param state the state of the daemon's session with the leader
+ */
+public record WorkerSession(String node, SessionState state) {}

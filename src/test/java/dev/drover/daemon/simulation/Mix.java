@@ -1,0 +1,26 @@
+package dev.drover.daemon.simulation;
+
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * An optional part of generated stories. Mixes can be combined. Each draws from random numbers of
+ * its own, so that a story without it stays the same.
+ */
+enum Mix {
+  /** Remote and guest nodes: see {@link RemoteMix}. */
+  REMOTE(RemoteMix.FEATURES);
+
+  /** The features that only this mix draws. */
+  @SuppressWarnings("ImmutableEnumChecker")
+  private final Set<Setup.Feature> features;
+
+  Mix(Set<Setup.Feature> features) {
+    this.features = features;
+  }
+
+  /** Whether only a mix draws a feature. */
+  static boolean isOptional(Setup.Feature feature) {
+    return Stream.of(values()).anyMatch(mix -> mix.features.contains(feature));
+  }
+}

@@ -1,0 +1,176 @@
+package dev.drover.daemon.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.daemon.simulation.Setup.Feature;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Runs the worker node {@code w1}, which {@code web} prefers, as a remote or guest node. */
+class RemoteNodesTest {
+  private static ScriptedCluster started(int members, Feature... features) {
+    ScriptedCluster cluster = new ScriptedCluster(Setup.of(members, 1, features));
+    cluster.start(cluster.simulation.setup.configuration());
+    cluster.awaitRunning("web", "w1");
+    cluster.awaitIdle();
+    return cluster;
+  }
+
+  private static CommandResponse apply(ScriptedCluster cluster, String text) {
+    return cluster.send("config-apply", Map.of("name", "cluster.yaml", "text", text));
+  }
+
+  private static void assertHealthy(ScriptedCluster cluster) {
+    CommandResponse check = cluster.send("status", Map.of("check", ""));
+    assertThat(check.exitCode()).as(check.text()).isEqualTo(CommandResponse.OK);
+  }
+
+  @Test
+  void lostRemoteNodeIsFencedOnceAndConnectedWhenItIsBack() {
+    try (ScriptedCluster cluster = started(1, Feature.REMOTE_NODE)) {
+      assertThat(cluster.status()).contains("RemoteOnline: [ w1 ]");
+      Runnable restorePower = cluster.cutPower("w1");
+      cluster.awaitRunning("web", "n1");
+      cluster.assertLogged("w1: lost", "w1: is fenced", "n1: agent: start web");
+      cluster.assertFenced("w1");
+      assertThat(cluster.succeed("why", Map.of("subject", "w1")))
+          .contains("fenced", "its daemon does not answer");
+      assertThat(cluster.status()).contains("RemoteOFFLINE: [ w1 ]", "w1 was fenced");
+
+      restorePower.run();
+      cluster.awaitRunning("web", "w1");
+      cluster.awaitIdle();
+      assertHealthy(cluster);
+    }
+  }
+
+  @Test
+  void reconnectIntervalDelaysTheReturn() {
+    try (ScriptedCluster cluster = started(1, Feature.REMOTE_NODE, Feature.RECONNECT_INTERVAL)) {
+      Duration lostAt = cluster.now();
+      cluster.machine("w1").reset();
+      cluster.awaitLog("w1 on n1: start succeeded", 2);
+      assertThat(cluster.now().minus(lostAt)).isGreaterThan(Duration.ofSeconds(30));
+      cluster.assertFenced("w1");
+    }
+  }
+
+  @Test
+  void connectionMovesAndLosesItsHostWithoutDisturbingTheNode() {
+    try (ScriptedCluster cluster = started(3, Feature.REMOTE_NODE)) {
+      long stops = cluster.countCalls("stop web");
+      cluster.succeed(
+          "amend", Map.of("kind", "PLACE", "subject", "w1", "name", "n3", "value", "INFINITY"));
+      cluster.awaitLog("w1 on n3: monitor succeeded");
+      cluster.succeed("cleanup", Map.of("resource", "w1"));
+      cluster.cutPower("n3");
+      cluster.assertFenced("n3");
+      assertThat(cluster.status()).contains("RemoteOnline: [ w1 ]");
+      assertThat(cluster.countCalls("stop web")).as(cluster::log).isEqualTo(stops);
+    }
+  }
+
+  @Test
+  void remoteNodeShutsDownAlsoWhileItsConnectionIsNotManaged() {
+    try (ScriptedCluster cluster = started(1, Feature.REMOTE_NODE)) {
+      cluster.shutDown("w1");
+      cluster.awaitRunning("web", "n1");
+      cluster.boot("w1");
+      cluster.awaitRunning("web", "w1");
+      cluster.awaitIdle();
+
+      cluster.begin(Step.Kind.MAINTENANCE, "n1");
+      cluster.awaitStatus("maintenance");
+      cluster.machine("w1").shutDown();
+      cluster.await("the daemon has exited", () -> cluster.machine("w1").process() == null);
+      cluster.assertFenced();
+      assertThat(cluster.isRunning("web", "w1")).isTrue();
+    }
+  }
+
+  @Test
+  void lostGuestIsFencedByAStopOfItsMachine() {
+    try (ScriptedCluster cluster = started(1, Feature.GUEST_NODE)) {
+      assertThat(cluster.status()).contains("GuestOnline: [ w1 ]");
+      assertHealthy(cluster);
+      cluster.succeed("cleanup", Map.of("resource", "vm"));
+      cluster.awaitIdle();
+      assertThat(cluster.countCalls("stop")).as(cluster::log).isZero();
+
+      Runnable reconnect = cluster.begin(Step.Kind.ISOLATE, "w1");
+      cluster.awaitLog("w1: down (its machine has stopped)");
+      reconnect.run();
+      cluster.awaitRunning("web", "w1");
+      cluster.assertFenced();
+      assertThat(cluster.succeed("why", Map.of("subject", "w1"))).contains("w1 runs web");
+    }
+  }
+
+  @Test
+  void guestWhoseMachineIsDisabledIsNoProblem() {
+    try (ScriptedCluster cluster = started(1, Feature.GUEST_NODE)) {
+      String disabled =
+          cluster
+              .simulation
+              .setup
+              .configuration()
+              .replace("{remote-node", "{target-role: Stopped, remote-node");
+      assertThat(apply(cluster, disabled).succeeded()).isTrue();
+      cluster.awaitRunning("web", "n1");
+      cluster.restart("n1");
+      cluster.assertFenced();
+      assertThat(cluster.machine("w1").isOn()).isFalse();
+      assertThat(cluster.succeed("why", Map.of("subject", "w1"))).contains("vm", "disabled");
+      assertHealthy(cluster);
+    }
+  }
+
+  @Test
+  void liveMigrationLeavesTheGuestConnected() {
+    try (ScriptedCluster cluster = started(2, Feature.GUEST_NODE, Feature.LIVE_MIGRATION)) {
+      String host = cluster.simulation.hypervisor.lastHost();
+      cluster.begin(Step.Kind.STANDBY, host);
+      cluster.awaitRunningElsewhere("vm", host);
+      cluster.assertFenced();
+      assertThat(cluster.countCalls("stop web")).as(cluster::log).isZero();
+      assertThat(cluster.countLogLines("w1: power on")).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void daemonOfAGuestMayExitWhileItsLeaderShutsDown() {
+    try (ScriptedCluster cluster = started(1, Feature.GUEST_NODE)) {
+      cluster.machine("n1").services.callTimes.put("stop vm", Duration.ofSeconds(15));
+      cluster.machine("n1").shutDown();
+      cluster.awaitCall("stop vm");
+      cluster.machine("w1").shutDown();
+      cluster.await("the daemon has exited", () -> cluster.machine("w1").process() == null);
+      assertThat(cluster.machine("w1").isOn()).isTrue();
+    }
+  }
+
+  @Test
+  void workerNodeBecomesARemoteNodeWhileItsServiceRuns() {
+    try (ScriptedCluster cluster = started(1)) {
+      long stops = cluster.countCalls("stop web");
+      assertThat(apply(cluster, Setup.of(1, 1, Feature.REMOTE_NODE).configuration()).succeeded())
+          .isTrue();
+      cluster.assertFenced();
+      assertThat(cluster.status()).contains("RemoteOnline: [ w1 ]");
+      assertThat(cluster.countCalls("stop web")).as(cluster::log).isEqualTo(stops);
+
+      String plain = cluster.simulation.setup.configuration();
+      assertThat(apply(cluster, plain).text())
+          .contains("web may be active there", "drover node standby w1");
+      Runnable endStandby = cluster.begin(Step.Kind.STANDBY, "w1");
+      cluster.awaitRunning("web", "n1");
+      assertThat(apply(cluster, plain).succeeded()).isTrue();
+      endStandby.run();
+      cluster.awaitRunning("web", "w1");
+      cluster.assertFenced();
+      cluster.awaitAllOnline();
+    }
+  }
+}
