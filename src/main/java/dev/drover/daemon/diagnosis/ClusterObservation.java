@@ -5,6 +5,8 @@ import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.format.report.ClusterStatusData.LinkState;
 import dev.drover.format.report.ClusterStatusData.Votes;
+import dev.drover.model.NodeKind;
+import dev.drover.model.SessionState;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.ClusterState;
@@ -105,5 +107,23 @@ public record ClusterObservation(
 
   private static String count(long count, String unit) {
     return count + " " + unit + (count == 1 ? "" : "s");
+  }
+
+  /** Returns the other nodes whose daemons should be reachable. */
+  public List<OtherNode> expectedNodes() {
+    return otherNodes.stream().filter(node -> !isGuestThatIsDown(node.name())).toList();
+  }
+
+  /**
+   * Whether a node is a guest whose daemon is away with its machine, which has its own problems.
+   */
+  public boolean isGuestThatIsDown(String name) {
+    return decision
+            .assessment()
+            .findNode(name)
+            .filter(node -> node.kind() == NodeKind.GUEST)
+            .isPresent()
+        && state.status().nodes().stream()
+            .noneMatch(node -> node.name().equals(name) && node.session() != SessionState.ABSENT);
   }
 }

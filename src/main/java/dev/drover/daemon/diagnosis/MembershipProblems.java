@@ -5,8 +5,6 @@ import dev.drover.format.ShellCommand;
 import dev.drover.format.report.AssessmentReport;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.format.report.ClusterStatusData.LinkState;
-import dev.drover.model.NodeKind;
-import dev.drover.model.SessionState;
 import dev.drover.model.status.ClusterMemory.Fencing;
 import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.NodeState;
@@ -41,8 +39,7 @@ final class MembershipProblems {
   List<ClusterProblem> find() {
     addRulesProblem();
     addVoteProblems();
-    List<OtherNode> expected =
-        observation.otherNodes().stream().filter(node -> !isGuestThatIsDown(node.name())).toList();
+    List<OtherNode> expected = observation.expectedNodes();
     List<OtherNode> missingWorkerNodes =
         expected.stream().filter(node -> node.isWorkerNode() && node.isMissing()).toList();
     boolean areTooMany = missingWorkerNodes.size() >= MANY_WORKER_NODES;
@@ -60,22 +57,6 @@ final class MembershipProblems {
     addCertificateProblems(conditions);
     conditions.forEach(this::addDiskProblem);
     return problems;
-  }
-
-  /** The daemon of a guest node comes and goes with its machine, whose problems are reported. */
-  private boolean isGuestThatIsDown(String name) {
-    return observation
-            .decision()
-            .assessment()
-            .findNode(name)
-            .filter(node -> node.kind() == NodeKind.GUEST)
-            .isPresent()
-        && observation.state().status().nodes().stream()
-            .noneMatch(
-                node ->
-                    node.name().equals(name)
-                        && (node.session() == SessionState.CONNECTED
-                            || node.session() == SessionState.SHUT_DOWN));
   }
 
   private void addRulesProblem() {

@@ -63,6 +63,7 @@ final class ResourceProblems {
         .values()
         .forEach(this::addFailure);
     observation.overdueOperations().forEach(this::addOverdue);
+    addWaitForGuests();
     boolean isManaged = decision.assessment().management() == ManagementMode.NORMAL;
     for (ResourceAssessment root : decision.assessment().resources()) {
       root.primitives().filter(ResourceAssessment::blocked).forEach(this::addBlocked);
@@ -94,6 +95,36 @@ final class ResourceProblems {
         .findNode(name)
         .filter(node -> node.kind() == NodeKind.GUEST)
         .isPresent();
+  }
+
+  /** Adds the services that are down until a guest node has booted, which can take minutes. */
+  private void addWaitForGuests() {
+    List<Action> starts =
+        decision.transition().executedActions().stream()
+            .filter(action -> action.task() == Task.START)
+            .toList();
+    for (Action start : starts) {
+      String node = start.node();
+      if (node != null && observation.isGuestThatIsDown(node)) {
+        decision
+            .assessment()
+            .primitives()
+            .filter(
+                primitive ->
+                    primitive.id().equals(start.resource()) && !primitive.role().isActive())
+            .filter(
+                primitive ->
+                    primitivesNamed(primitive.baseName()).noneMatch(each -> each.role().isActive()))
+            .forEach(
+                primitive ->
+                    problems.add(
+                        ClusterProblem.warning(
+                            primitive.baseName(),
+                            "%s does not run yet: it starts on %s when that guest node has booted."
+                                .formatted(primitive.baseName(), node),
+                            null)));
+      }
+    }
   }
 
   private void addOverdue(OperationAssignment assignment) {

@@ -105,9 +105,15 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
     return deadlines.isAwaiting(node);
   }
 
-  /** Returns whether no report is missing. */
+  /**
+   * Returns whether no report is missing. A guest node sends none after its machine has stopped.
+   */
   boolean isComplete() {
-    return deadlines.awaitedNodes().isEmpty();
+    Set<String> awaited = deadlines.awaitedNodes();
+    leader.state().status().nodes().stream()
+        .filter(node -> node.session() == SessionState.ABSENT)
+        .forEach(node -> awaited.remove(node.name()));
+    return awaited.isEmpty();
   }
 
   private void scheduleCheck() {

@@ -131,6 +131,9 @@ final class ClusterMetrics {
   private void setNodes(ClusterObservation observation) {
     Map<Tags, Double> values = new LinkedHashMap<>();
     for (NodeAssessment node : observation.decision().assessment().nodes()) {
+      if (observation.isGuestThatIsDown(node.name())) {
+        continue;
+      }
       boolean isExpected =
           observation.state().status().nodes().stream()
               .anyMatch(reported -> reported.name().equals(node.name()) && reported.shouldBeUp());
@@ -357,7 +360,7 @@ final class ClusterMetrics {
             Tags.of("type", "quorum"), (double) votes.majority()));
     Map<Tags, Double> links = new LinkedHashMap<>();
     observation
-        .otherNodes()
+        .expectedNodes()
         .forEach(
             node ->
                 node.links()
@@ -370,7 +373,7 @@ final class ClusterMetrics {
     set(
         "ha_cluster_corosync_ring_errors",
         "The number of links over which no heartbeats arrive",
-        observation.otherNodes().stream()
+        observation.expectedNodes().stream()
             .flatMap(node -> node.links().stream())
             .filter(link -> !link.isUp())
             .count());

@@ -223,6 +223,14 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
   }
 
   @Test
+  void nodeAttributeListsANodeThatOnlyItsConnectionNames() throws IOException {
+    writeFile("nodes: [n1]\nresources:\n  - {primitive: far, agent: 'ocf:pacemaker:remote'}\n");
+    assertEquals(0, run("node attribute far rack=r2"), out::toString);
+    assertThat(Files.readString(file))
+        .containsSubsequence("n1:", "far:", "kind: remote", "rack: r2");
+  }
+
+  @Test
   void propertyAcceptsFormerNames() throws IOException {
     assertChange(
         "nodes: [n1, n2]\n",

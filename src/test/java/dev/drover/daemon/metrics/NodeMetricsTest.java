@@ -70,6 +70,14 @@ class NodeMetricsTest {
   }
 
   @Test
+  void describesRemoteNodesButNoGuestWhoseMachineIsStopped() throws InputException {
+    sample.useRemoteNodes();
+    assertThat(sample.scrape())
+        .contains("nodes{node=\"far\",status=\"online\",type=\"remote\"} 1.0")
+        .doesNotContain("nodes{node=\"guest\"");
+  }
+
+  @Test
   void reportsMaintenanceMode() throws Exception {
     assertThat(sample.scrape()).contains("\nha_cluster_pacemaker_maintenance_mode_enabled 0.0\n");
     sample.beginMaintenance();

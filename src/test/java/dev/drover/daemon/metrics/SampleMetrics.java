@@ -105,6 +105,23 @@ final class SampleMetrics implements AutoCloseable {
     state = draft.toState();
   }
 
+  /**
+   * Replaces the cluster by one with the remote node far, and a guest whose machine is disabled.
+   */
+  void useRemoteNodes() throws InputException {
+    state =
+        ClusterFileReader.read(
+            """
+        options: {fencing-enabled: false}
+        nodes: [a]
+        resources:
+          - {primitive: far, agent: 'ocf:pacemaker:remote'}
+          - {primitive: vm, agent: 'ocf:acme:vm', options: {remote-node: guest, target-role: Stopped}}
+        """,
+            "cluster.yaml");
+    carryOutDecisions();
+  }
+
   void beginMaintenance() throws InputException {
     state =
         ClusterFileReader.read(

@@ -101,6 +101,7 @@ class RemoteNodesTest {
 
       Runnable reconnect = cluster.begin(Step.Kind.ISOLATE, "w1");
       cluster.awaitLog("w1: down (its machine has stopped)");
+      cluster.awaitStatus("web does not run yet: it starts on w1");
       reconnect.run();
       cluster.awaitRunning("web", "w1");
       cluster.assertFenced();

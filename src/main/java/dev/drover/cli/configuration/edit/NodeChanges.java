@@ -4,6 +4,7 @@ import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
+import dev.drover.model.config.RemoteNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,9 @@ public final class NodeChanges {
   public YamlNode.Mapping settings(String node) throws InputException {
     List<String> names = names();
     if (!names.contains(node)) {
+      if (RemoteNodes.of(document.configuration()).kinds().containsKey(node)) {
+        return YamlNodes.with(YamlNodes.map(), "kind", YamlNodes.text("remote"));
+      }
       throw document.unknownName(node, "the name of a node", names);
     }
     return document.section(SECTION) instanceof YamlNode.Mapping map
@@ -80,8 +84,8 @@ public final class NodeChanges {
     }
     YamlNode.Mapping nodes = YamlNodes.map();
     for (String name : names()) {
-      nodes = YamlNodes.with(nodes, name, name.equals(node) ? value : YamlNodes.text(""));
+      nodes = YamlNodes.with(nodes, name, YamlNodes.text(""));
     }
-    return nodes;
+    return YamlNodes.with(nodes, node, value);
   }
 }
