@@ -268,7 +268,9 @@ final class WorkerSessions {
     String name = node.name();
     SessionState recorded = node.session();
     // A connection that is not managed keeps its node in maintenance, and with it the services.
-    if (recorded != null && recorded.isInUse() && !node.hasLeftWithRunningResources()) {
+    boolean wasConnected =
+        recorded != null && (recorded.isInUse() || recorded == SessionState.SHUT_DOWN);
+    if (wasConnected && !node.hasLeftWithRunningResources() && !records(name).hosts().isEmpty()) {
       current.edit(status -> records(name).recordStop(status, now));
     }
     if (recorded == SessionState.LOST && !isGuest(name)) {

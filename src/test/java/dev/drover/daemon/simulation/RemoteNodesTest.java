@@ -47,6 +47,24 @@ class RemoteNodesTest {
   }
 
   @Test
+  void withoutFencingALostRemoteNodeCountsAsStopped() {
+    try (ScriptedCluster cluster = started(1, Feature.REMOTE_NODE)) {
+      String unfenced =
+          cluster
+              .simulation
+              .setup
+              .configuration()
+              .replace("fencing-action: reboot", "fencing-enabled: false");
+      assertThat(apply(cluster, unfenced).succeeded()).isTrue();
+      Runnable restorePower = cluster.cutPower("w1");
+      cluster.awaitRunning("web", "n1");
+      restorePower.run();
+      cluster.awaitRunning("web", "w1");
+      cluster.assertFenced();
+    }
+  }
+
+  @Test
   void reconnectIntervalDelaysTheReturn() {
     try (ScriptedCluster cluster = started(1, Feature.REMOTE_NODE, Feature.RECONNECT_INTERVAL)) {
       Duration lostAt = cluster.now();
