@@ -78,7 +78,22 @@ public final class OperationEffects {
     updateShutdownLock(node, plannedOperation, result, asExpected);
     if (entry.task() == Task.STOP && asExpected) {
       node.removeOperations(entry.historyName(), OperationEffects::isRecurring);
+      node.removeOperations(
+          entry.historyName(), operation -> isCompletedMigration(status, operation));
     }
+  }
+
+  /**
+   * Whether an operation has migrated a resource to a node that now records it as active. If that
+   * record were kept, it would look unfinished once the target has lost its history.
+   */
+  private static boolean isCompletedMigration(StatusDraft status, OperationRecord operation) {
+    return operation.operation() == Task.MIGRATE_TO
+        && !operation.recordsLastFailure()
+        && !operation.hasFailed()
+        && status.toState().status().nodes().stream()
+            .filter(target -> target.name().equals(operation.migrateTarget()))
+            .anyMatch(target -> target.activeResources().contains(operation.resource()));
   }
 
   private static boolean endsWithStop(NodeDraft node, OperationHistoryWriter.HistoryEntry entry) {
