@@ -110,11 +110,9 @@ final class ConnectionAgent {
     if (node == null || !result.equals(OK)) {
       return;
     }
-    if (operation.entry().task() == Task.START) {
-
-      if (RemoteNodes.of(current.state().configuration()).kinds().get(name) == NodeKind.REMOTE) {
-        current.edit(status -> new ResourceRecords(current.state(), name).forgetFailures(status));
-      }
+    if (operation.entry().task() == Task.START
+        && RemoteNodes.of(current.state().configuration()).kinds().get(name) == NodeKind.REMOTE) {
+      current.edit(status -> new ResourceRecords(current.state(), name).forgetFailures(status));
     } else if (operation.entry().task() == Task.STOP
         && node.session() == SessionState.CONNECTED
         && hostsOf(name).isEmpty()) {
