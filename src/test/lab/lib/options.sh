@@ -8,6 +8,7 @@ take_options() {
   [[ $LAB_WORKLOAD =~ ^(plain|full)$ ]] || reject "\`workload=$LAB_WORKLOAD\`; expected \`plain\` or \`full\`"
   [[ $LAB_WATCHDOG =~ ^([1-9][0-9]{0,2})?$ ]] || reject "\`watchdog=$LAB_WATCHDOG\`; expected 1 to 999 seconds"
   [[ $fencing =~ ^(devices|watchdog)$ ]] || reject "\`fencing=$fencing\`; expected \`devices\` or \`watchdog\`"
+  [[ ${STACK_RECORDINGS:-on} =~ ^(on|off)$ ]] || reject "\`recordings=$STACK_RECORDINGS\`; expected \`on\` or \`off\`"
   case ${STACK_WITNESS:-no} in
     no) ;;
     yes) LAB_WITNESS=witness ;;

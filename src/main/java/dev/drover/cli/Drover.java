@@ -22,6 +22,7 @@ import dev.drover.cli.policy.PolicyCommand;
 import dev.drover.cli.policy.RulesCommand;
 import dev.drover.cli.setup.ClusterCommand;
 import dev.drover.cli.simulation.ExploreCommand;
+import dev.drover.cli.simulation.HistoryCommand;
 import dev.drover.cli.simulation.SimulateCommand;
 import dev.drover.cli.simulation.TestCommand;
 import dev.drover.cli.simulation.WhyCommand;
@@ -63,6 +64,7 @@ import picocli.CommandLine.Spec;
       ExploreCommand.class,
       FenceCommand.class,
       GroupCommand.class,
+      HistoryCommand.class,
       NodeCommand.class,
       OperationCommand.class,
       PolicyCommand.class,

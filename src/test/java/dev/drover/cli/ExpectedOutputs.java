@@ -41,6 +41,8 @@ final class ExpectedOutputs {
       events: web on node1
       explore: violation in
       fence confirm: done
+      history: by node
+      policy diff: would change
       group list: site
       node maintenance: done
       node standby: done

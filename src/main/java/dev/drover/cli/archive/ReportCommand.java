@@ -3,6 +3,7 @@ package dev.drover.cli.archive;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.StartTime;
+import dev.drover.daemon.recording.RecordingFolder;
 import dev.drover.format.InputException;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,7 +29,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "report",
     description = {
-      "Collect diagnostics in a `.tar.gz` archive of text files: status, events, configuration, versions, and the site file and journal of this node.",
+      "Collect diagnostics in a `.tar.gz` archive of text files: status, events, recorded decisions, configuration, versions, and the site file and journal of this node.",
       "Passwords and keys are masked. Run it on each node for its journal."
     },
     footerHeading = "%nExample:%n",
@@ -43,7 +45,7 @@ public final class ReportCommand implements Callable<Integer> {
       paramLabel = "TIME",
       defaultValue = "1d",
       description =
-          "Include events and the journal since this time, such as `2026-01-31T03:00` (UTC) or `2h` (default: ${DEFAULT-VALUE}).")
+          "Include events, decisions and the journal since this time, such as `2026-01-31T03:00` (UTC) or `2h` (default: ${DEFAULT-VALUE}).")
   private String since = "";
 
   @Parameters(
@@ -70,7 +72,11 @@ public final class ReportCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     out.printf(
         "Saved %s in %s.%nPasswords and keys are masked. Names, addresses and log messages are not: review the report before you share it.%n",
-        String.join(", ", texts.keySet()), archive);
+        texts.keySet().stream()
+            .map(path -> ReportedRecordings.isPart(path) ? RecordingFolder.NAME : path)
+            .distinct()
+            .collect(Collectors.joining(", ")),
+        archive);
     return ExitCode.OK.number();
   }
 }

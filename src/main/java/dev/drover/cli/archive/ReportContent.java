@@ -75,6 +75,10 @@ final class ReportContent {
           () -> JsonMasking.mask(send(session, ShowStatus.full(true)), secrets));
       add(texts, "events.txt", () -> secrets.maskText(events(session)));
     }
+    add(
+        texts,
+        "history.txt",
+        () -> secrets.maskText(ReportedRecordings.addTo(texts, operatorSite, start)));
     add(texts, "site.yaml", () -> SiteFileWriter.write(SiteFileReader.read(siteFile)));
     add(texts, "journal.txt", () -> secrets.maskText(journal.apply(start)));
 

@@ -40,6 +40,9 @@ public final class RecordingReplay {
   private final String builtInVersion = new RecordedRules(builtInRules.textsByName()).version();
   private final Map<List<String>, RuleEngine> loadedRules = new HashMap<>();
 
+  /** Why rules were rejected, so that they are not compiled again for each recording. */
+  private final Map<List<String>, String> rejections = new HashMap<>();
+
   /**
    * Creates a replay.
    *
@@ -79,18 +82,23 @@ public final class RecordingReplay {
   }
 
   private RuleEngine load(Recording recording) throws IOException, InputException {
-    try {
-      StoredRules rules = rulesOf(recording);
-      return rules.isBuiltIn()
-          ? RuleEngine.load(BuiltInRules.path())
-          : PlannerLoader.loadFromTexts(rules.entries(), RuleEngine::load);
-    } catch (IllegalArgumentException | InvalidRulesException rejected) {
-      throw new InputException(
-          recording.summary().id(),
-          "rules that do not pass the checks",
-          "valid rules:\n" + rejected.getMessage(),
-          "use `--rules DIR` to replay the decision with other rules");
+    String rejection = rejections.get(recording.ruleVersions());
+    if (rejection == null) {
+      try {
+        StoredRules rules = rulesOf(recording);
+        return rules.isBuiltIn()
+            ? SchedulerLoader.loadBuiltInRules()
+            : PlannerLoader.loadFromTexts(rules.entries(), RuleEngine::load);
+      } catch (IllegalArgumentException | InvalidRulesException rejected) {
+        rejection = String.valueOf(rejected.getMessage()).lines().findFirst().orElse("");
+        rejections.put(recording.ruleVersions(), rejection);
+      }
     }
+    throw new InputException(
+        recording.summary().id(),
+        "rules that are rejected (%s)".formatted(rejection),
+        "rules that `drover rules check` accepts",
+        "use `--rules DIR` to replay the decision with other rules");
   }
 
   /** Returns the rules of a recording in a form that has the same effect with this release. */

@@ -148,6 +148,12 @@ public final class SchedulerLoader {
     };
   }
 
+  /** Returns the built-in rules, which may have been preloaded. */
+  static RuleEngine loadBuiltInRules() {
+    FutureTask<RuleEngine> preloaded = preloadedRules;
+    return preloaded == null ? RuleEngine.load(BuiltInRules.path()) : waitForRules(preloaded);
+  }
+
   private static Optional<String> renamedWords(RuleEngine engine, Path folder) {
     List<String> words = engine.renamingNotices();
     return words.size() < 2

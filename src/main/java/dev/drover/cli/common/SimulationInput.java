@@ -1,5 +1,6 @@
 package dev.drover.cli.common;
 
+import dev.drover.daemon.recording.RecordingFolder;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.InputFile;
@@ -49,6 +50,13 @@ public sealed interface SimulationInput {
    * @throws IOException if the file cannot be read
    */
   static SimulationInput read(Path path) throws IOException, InputException {
+    if (RecordingFolder.isRecording(path)) {
+      throw new InputException(
+          path.toString(),
+          "a recording",
+          "a cluster file, a scenario or a CIB",
+          "convert it with `drover simulate --save-scenario`");
+    }
     List<InputProblem> warnings = new ArrayList<>();
     try (InputFile file = InputFile.open(path)) {
       if (file.isXml()) {

@@ -5,6 +5,7 @@ import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.FailedCommandException;
 import dev.drover.cli.common.RuleWarnings;
 import dev.drover.cli.common.SiteOption;
+import dev.drover.cli.simulation.PolicyDiffCommand;
 import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.protocol.OperatorRequest.ExportState;
 import dev.drover.controller.state.ClusterStateSnapshot;
@@ -35,7 +36,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "policy",
     description = "Create a policy of your own rules, and deploy it.",
-    subcommands = {PolicyInitCommand.class, PolicyUpgradeCommand.class})
+    subcommands = {PolicyDiffCommand.class, PolicyInitCommand.class, PolicyUpgradeCommand.class})
 public final class PolicyCommand extends CommandWithSubcommands {
   private static final int MAX_FILES = 1000;
 

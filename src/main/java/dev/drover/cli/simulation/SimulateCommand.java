@@ -5,6 +5,9 @@ import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.SimulationInput;
+import dev.drover.cli.common.SiteOption;
+import dev.drover.daemon.recording.RecordingFolder;
+import dev.drover.daemon.recording.RecordingSummary;
 import dev.drover.format.InputException;
 import dev.drover.format.PrintableText;
 import dev.drover.format.cib.CibWriter;
@@ -22,6 +25,7 @@ import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -45,7 +49,8 @@ import picocli.CommandLine.TypeConversionException;
     name = "simulate",
     description = {
       "Predict what a cluster would do, and the resulting state.",
-      "A cluster is a CIB or a cluster file. A scenario file or a feature describes events that affect a cluster, and the expected results. Files may be compressed with gzip or bzip2, and a report of `crm_report` or `drover cluster report` counts as a directory."
+      "A cluster is a CIB or a cluster file. A scenario file or a feature describes events that affect a cluster, and the expected results. Files may be compressed with gzip or bzip2, and a report of `crm_report` or `drover cluster report` counts as a directory.",
+      "A recorded decision is replayed with its own rules and time. Select it with `--at`, or name its file."
     },
     sortOptions = false,
     footerHeading = "%nExamples:%n",
@@ -78,7 +83,7 @@ public final class SimulateCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "FILE|DIRECTORY",
-      arity = "1..*",
+      arity = "0..*",
       description =
           "The files to simulate. A directory is searched recursively, and - is standard input.")
   private List<Path> paths = List.of();
@@ -107,6 +112,21 @@ public final class SimulateCommand implements Callable<Integer> {
       converter = FixedTime.Converter.class,
       description = "Use this date as the current time (ISO 8601).")
   private @Nullable FixedTime fixedTime;
+
+  @Option(
+      names = "--at",
+      paramLabel = "TIME|ID",
+      description =
+          "Replay the last recorded decision until this time, or the one with this id in `drover history`. It comes from the running cluster, or from the given report or data directory.")
+  private @Nullable String at;
+
+  @Option(
+      names = "--save-scenario",
+      paramLabel = "FILE",
+      description = "Save a recorded decision as a scenario, instead of printing it.")
+  private @Nullable Path scenarioFile;
+
+  @Mixin private SiteOption site = new SiteOption();
 
   @Mixin private ScenarioSelection selection = new ScenarioSelection();
 
@@ -200,6 +220,16 @@ public final class SimulateCommand implements Callable<Integer> {
     if (outputFormat == SimulationFormat.HTML) {
       rejectOptions("--output-as=html", Set.of("--run"));
     }
+    if (at != null || paths.stream().anyMatch(RecordingFolder::isRecording)) {
+      return replay();
+    }
+    if (paths.isEmpty()) {
+      throw usageError("expected a file or directory, or `--at` for a recorded decision");
+    }
+    if (scenarioFile != null) {
+      throw usageError(
+          "`--save-scenario` requires a recording%nhint: select one with `--at`".formatted());
+    }
     Supplier<Scheduler> scheduler =
         SchedulerLoader.loadInBackground(rulesFolder, spec.commandLine().getErr());
     try (UnpackedArchives archives = new UnpackedArchives()) {
@@ -214,17 +244,58 @@ public final class SimulateCommand implements Callable<Integer> {
     }
   }
 
+  /** Replays a recorded decision, or saves it as a scenario. */
+  private int replay() throws IOException, InputException {
+    if (paths.size() > 1) {
+      throw usageError(
+          "found %d inputs, expected one with a recording%nhint: `drover policy diff` replays all recordings"
+              .formatted(paths.size()));
+    }
+    Path path = paths.isEmpty() ? null : paths.get(0);
+    String option = at == null ? String.valueOf(path) : "--at";
+    rejectOptions(option, Set.of("--profile", "--output-dir", "--scenario"));
+    if (scenarioFile != null) {
+      Stream.of(CLUSTER_OPTIONS, SAVE_OPTIONS, Set.of("--set-datetime", "--output-as", "--explain"))
+          .forEach(options -> rejectOptions("--save-scenario", options));
+    }
+    PrintWriter out = spec.commandLine().getOut();
+    List<String> whyArguments = new ArrayList<>(paths.stream().map(Path::toString).toList());
+    LoadedRecording loaded;
+    if (at == null) {
+      loaded = LoadedRecording.read(paths.get(0), rulesFolder, spec.commandLine().getErr());
+    } else {
+      try (OpenHistory history = OpenHistory.open(path, site, scenarioFile != null, spec)) {
+        List<RecordingSummary> until = history.listUntil(at);
+        loaded = history.load(until.get(until.size() - 1), rulesFolder);
+        whyArguments.addAll(List.of("--at", loaded.recording().summary().id()));
+      }
+    }
+    if (scenarioFile != null) {
+      return (new RecordedScenario(loaded, scenarioFile).save(rulesFolder, out)
+              ? ExitCode.OK
+              : ExitCode.EXPECTATION_FAILED)
+          .number();
+    }
+    SimulationRunner.Result result = createRunner(loaded::scheduler).simulate(loaded, whyArguments);
+    print(result, UnaryOperator.identity());
+    saveOptions.save(result, state -> loaded.scheduler().withDigests(state, loaded.time()));
+    return ExitCode.OK.number();
+  }
+
+  private SimulationRunner createRunner(Supplier<Scheduler> scheduler) {
+    return new SimulationRunner(
+        scheduler,
+        rulesFolder,
+        selection,
+        injectionOptions,
+        fixedTime,
+        new SimulationRunner.OutputOptions(!planOnly, showScores, explain, outputFormat));
+  }
+
   private int simulate(List<Path> files, Supplier<Scheduler> scheduler, UnpackedArchives archives)
       throws IOException, InputException {
     PrintWriter out = spec.commandLine().getOut();
-    SimulationRunner runner =
-        new SimulationRunner(
-            scheduler,
-            rulesFolder,
-            selection,
-            injectionOptions,
-            fixedTime,
-            new SimulationRunner.OutputOptions(!planOnly, showScores, explain, outputFormat));
+    SimulationRunner runner = createRunner(scheduler);
     int exitCode;
     if (profile) {
       exitCode =
@@ -275,14 +346,7 @@ public final class SimulateCommand implements Callable<Integer> {
         exitCode = ExitCode.forFailure(failure);
         continue;
       }
-      String text = PrintableText.of(result.text());
-      out.print(
-          outputFormat == SimulationFormat.TEXT ? Highlighter.TEST_RESULTS.apply(text, out) : text);
-      String stoppedResources = result.stoppedResources().get();
-      if (!stoppedResources.isEmpty()) {
-        out.print("\n" + PrintableText.of(stoppedResources));
-      }
-      printWarnings(result, archives);
+      print(result, archives::withArchiveNames);
       if (result.simulatedDecision() == null) {
         warnAboutIgnoredOptions(file);
       }
@@ -298,14 +362,21 @@ public final class SimulateCommand implements Callable<Integer> {
   }
 
   /**
-   * Prints warnings to standard error, so that other programs can compare the report on standard
-   * output.
+   * Prints a result. Warnings go to standard error, so that other programs can compare the report
+   * on standard output.
    */
-  private void printWarnings(SimulationRunner.Result result, UnpackedArchives archives) {
+  private void print(SimulationRunner.Result result, UnaryOperator<String> withArchiveNames) {
+    PrintWriter out = spec.commandLine().getOut();
+    String text = PrintableText.of(result.text());
+    out.print(
+        outputFormat == SimulationFormat.TEXT ? Highlighter.TEST_RESULTS.apply(text, out) : text);
+    String stoppedResources = result.stoppedResources().get();
+    if (!stoppedResources.isEmpty()) {
+      out.print("\n" + PrintableText.of(stoppedResources));
+    }
+
     PrintWriter err = spec.commandLine().getErr();
-    result
-        .warnings()
-        .forEach(warning -> Diagnostics.warning(err, archives.withArchiveNames(warning)));
+    result.warnings().forEach(warning -> Diagnostics.warning(err, withArchiveNames.apply(warning)));
     if (outputFormat == SimulationFormat.TEXT) {
       result.clusterWarnings().forEach(line -> Diagnostics.warning(err, line));
     }

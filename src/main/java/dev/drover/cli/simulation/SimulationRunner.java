@@ -1,9 +1,12 @@
 package dev.drover.cli.simulation;
 
+import dev.drover.cli.common.HistoryReport;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.StatePositionReader;
+import dev.drover.daemon.recording.RecordingSummary;
 import dev.drover.format.InputException;
 import dev.drover.format.SpellingSuggestion;
+import dev.drover.format.StatePositionFinder;
 import dev.drover.format.report.AssessmentReport;
 import dev.drover.format.report.DecisionJson;
 import dev.drover.format.report.StoppedResourceReport;
@@ -31,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Simulates several inputs with the same scheduler and options. */
@@ -136,6 +140,37 @@ final class SimulationRunner {
         : simulateScenario(file, (SimulationInput.ScenarioInput) input, warnings);
   }
 
+  /**
+   * Replays a recording.
+   *
+   * @param whyArguments the arguments by which {@code drover why} finds it
+   */
+  Result simulate(LoadedRecording loaded, List<String> whyArguments)
+      throws IOException, InputException {
+    RecordingSummary summary = loaded.recording().summary();
+    ClusterState state =
+        injectionOptions.allOnline()
+            ? InitialStatus.allOnline(loaded.recording().state())
+            : loaded.recording().state();
+    Result result =
+        simulateState(
+            summary.id(),
+            state,
+            loaded.scheduler(),
+            fixedTime == null ? loaded.time() : fixedTime.instant(),
+            new PageSource(withRules(whyArguments), StatePositionFinder.NONE),
+            List.of());
+    return !isText()
+        ? result
+        : new Result(
+            HistoryReport.heading(summary) + "\n\n" + result.text,
+            result.stoppedResources,
+            true,
+            result.simulatedDecision,
+            result.warnings,
+            result.clusterWarnings);
+  }
+
   private Result simulateCluster(
       Path file, SimulationInput.ClusterInput input, List<String> warnings)
       throws IOException, InputException {
@@ -151,26 +186,41 @@ final class SimulationRunner {
               + System.lineSeparator()
               + "hint: use `--all-online`, or get a CIB with its status from `cibadmin --query`");
     }
+    PageSource page =
+        writesPages()
+            ? createPageSource(file, input)
+            : new PageSource(List.of(), StatePositionFinder.NONE);
+    return simulateState(
+        file.toString(), state, scheduler(), decisionTime(state, fixedTime), page, warnings);
+  }
+
+  private Result simulateState(
+      String name,
+      ClusterState state,
+      Scheduler deciding,
+      Instant time,
+      PageSource page,
+      List<String> warnings)
+      throws InputException {
     SimulatedDecision simulatedDecision;
     try {
       simulatedDecision =
           SimulatedDecision.simulate(
-              ScenarioDecisions.forPreview(scheduler(), outputOptions.explain),
+              ScenarioDecisions.forPreview(deciding, outputOptions.explain),
               state,
               injectionOptions.injections(),
               injectionOptions.failingOperations(),
-              decisionTime(state, fixedTime),
+              time,
               outputOptions.carryOut);
     } catch (UnknownNameException error) {
       String suggestion = SpellingSuggestion.hint(error.name(), error.known());
-      throw new InputException(file.toString(), error.name(), error.expected(), suggestion);
+      throw new InputException(name, error.name(), error.expected(), suggestion);
     }
     return new Result(
         switch (outputOptions.format) {
           case TEXT -> formatText(simulatedDecision);
           case JSON -> formatJson(simulatedDecision);
-          case HTML ->
-              SimulationPage.of(file.toString(), simulatedDecision, createPageSource(file, input));
+          case HTML -> SimulationPage.of(name, simulatedDecision, page);
         },
         () -> isText() ? StoppedResourceReport.of(simulatedDecision.stoppedResources()) : "",
         true,
@@ -238,10 +288,13 @@ final class SimulationRunner {
       whyArguments.addAll(
           List.of("--scenario", Integer.toString(feature.scenario().origin().exampleLine())));
     }
-    if (rulesFolder != null) {
-      whyArguments.addAll(List.of("--rules", rulesFolder.toString()));
-    }
-    return new PageSource(whyArguments, StatePositionReader.read(file, input));
+    return new PageSource(withRules(whyArguments), StatePositionReader.read(file, input));
+  }
+
+  private List<String> withRules(List<String> arguments) {
+    return rulesFolder == null
+        ? arguments
+        : Stream.concat(arguments.stream(), Stream.of("--rules", rulesFolder.toString())).toList();
   }
 
   private Result simulateScenario(

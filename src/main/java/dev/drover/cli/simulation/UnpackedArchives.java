@@ -1,5 +1,6 @@
 package dev.drover.cli.simulation;
 
+import dev.drover.daemon.recording.RecordingFolder;
 import dev.drover.format.CompressedInput;
 import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
@@ -33,7 +34,7 @@ final class UnpackedArchives implements AutoCloseable {
   private final Map<Path, Path> archives = new LinkedHashMap<>();
 
   /**
-   * Replaces each tar archive by a directory with the CIBs and cluster files in it.
+   * Replaces each tar archive by a directory with the CIBs, cluster files and recordings in it.
    *
    * @throws InputException if an archive is damaged or too large
    */
@@ -63,7 +64,10 @@ final class UnpackedArchives implements AutoCloseable {
           throw problem(archive, "a larger archive", "at most 10000 files and 512 MB");
         }
         byte[] bytes = tar.readNBytes((int) entry.getSize());
-        if (target.endsWith(CLUSTER_FILE) || InputFile.isCib(new ByteArrayInputStream(bytes))) {
+        if (target.endsWith(CLUSTER_FILE)
+            || RecordingFolder.isRecording(target)
+            || RecordingFolder.isRules(target)
+            || InputFile.isCib(new ByteArrayInputStream(bytes))) {
           Files.createDirectories(Objects.requireNonNull(target.getParent()));
           Files.write(target, bytes);
           hasCluster = true;

@@ -1,14 +1,20 @@
 package dev.drover.cli.simulation;
 
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.HistoryReport;
 import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.StatePositionReader;
 import dev.drover.controller.protocol.OperatorRequest.ExplainSubject;
+import dev.drover.daemon.recording.RecordingFolder;
+import dev.drover.daemon.recording.RecordingSummary;
+import dev.drover.daemon.rules.DecisionTimeLimit;
 import dev.drover.format.InputException;
+import dev.drover.format.PrintableText;
 import dev.drover.format.StatePositionFinder;
+import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.format.report.SubjectExplanationReport;
 import dev.drover.format.report.SubjectExplanationReport.ReportForm;
 import dev.drover.model.plan.Decision;
@@ -46,7 +52,7 @@ import picocli.CommandLine.Spec;
       "Without a file, the command asks the running cluster. It also explains anything that `drover simulate` reads, such as a CIB, a cluster file, a scenario or a report."
     },
     footerHeading = "%nExamples:%n",
-    footer = {"  drover why web", "  drover why node1 cluster.yaml"})
+    footer = {"  drover why web", "  drover why web --at now", "  drover why node1 cluster.yaml"})
 public final class WhyCommand implements Callable<Integer> {
   public static final String SUBJECT_LABEL = "RESOURCE|NODE";
 
@@ -68,9 +74,11 @@ public final class WhyCommand implements Callable<Integer> {
 
   @Option(
       names = "--at",
-      paramLabel = "STEP",
+      paramLabel = "TIME|ID|STEP",
       description =
-          "Explain the state after this step of a scenario, counted from 1 (default: the last one).")
+          "Explain the last recorded decision until a time such as `03:12` (UTC), `'yesterday 23:40 CET'` or `2h`, or the one with an id from `drover history`. An integer is a step of a scenario, counted from 1 (default: the last one).")
+  private @Nullable String at;
+
   private @Nullable Integer stepNumber;
 
   @Option(
@@ -90,6 +98,14 @@ public final class WhyCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InputException {
     Path input = file;
+    if (at != null && !at.matches("[+-]?\\d{1,9}")) {
+      return explainPastDecision(at);
+    }
+    stepNumber = at == null ? null : Integer.valueOf(at);
+    if (input != null && RecordingFolder.isRecording(input) && stepNumber == null) {
+      explain(LoadedRecording.read(input, rulesFolder, spec.commandLine().getErr()), "");
+      return ExitCode.OK.number();
+    }
     if (input != null) {
       try (UnpackedArchives archives = new UnpackedArchives()) {
         try {
@@ -100,12 +116,70 @@ public final class WhyCommand implements Callable<Integer> {
       }
     }
     if (stepNumber != null || rulesFolder != null) {
-      throw new ParameterException(spec.commandLine(), "`--at` and `--rules` require a file");
+      throw new ParameterException(
+          spec.commandLine(),
+          "`--at` and `--rules` require a file%nhint: for a past decision of the cluster, give `--at` a time such as `03:12`"
+              .formatted());
     }
     if (spec.commandLine().getParseResult().hasMatchedOption("--scenario")) {
       throw new ParameterException(spec.commandLine(), "`--scenario` requires a feature file");
     }
     return site.createSender().sendAndPrint(new ExplainSubject(subject, output.isJson()));
+  }
+
+  private int explainPastDecision(String timeOrId) throws IOException, InputException {
+    try (OpenHistory history = OpenHistory.open(file, site, false, spec)) {
+      List<RecordingSummary> until = history.listUntil(timeOrId);
+      RecordingSummary selected = until.get(until.size() - 1);
+      String lastChange =
+          until.stream()
+              .filter(summary -> summary.subjects().contains(subject))
+              .reduce((earlier, later) -> later)
+              .filter(summary -> !summary.equals(selected))
+              .map(
+                  summary ->
+                      "\nThe last decision before it that changed %s, for `--at %s`:\n%s"
+                          .formatted(subject, summary.id(), HistoryReport.toText(summary)))
+              .orElse("");
+      explain(history.load(selected, rulesFolder), lastChange);
+    }
+    return ExitCode.OK.number();
+  }
+
+  /** Explains a recorded decision. The appendix follows the text. */
+  private void explain(LoadedRecording loaded, String appendix) {
+    RecordingSummary summary = loaded.recording().summary();
+    SubjectExplanation explanation =
+        DecisionTimeLimit.decideOffline(
+            () ->
+                explanationOf(
+                    loaded.scheduler().decide(loaded.recording().state(), loaded.time())));
+    if (output.isJson()) {
+      print(
+          JsonObjectWriter.toJsonWithInlineLists(
+                  json -> {
+                    SubjectExplanationReport.writeMembers(
+                        json, explanation, StatePositionFinder.NONE);
+                    json.startObject("decision");
+                    HistoryReport.writeMembers(json, summary);
+                    json.endObject();
+                  })
+              .stripTrailing());
+    } else {
+      // The recorded changes are not those of other rules.
+      String heading =
+          rulesFolder == null
+              ? HistoryReport.toText(summary)
+              : HistoryReport.heading(summary) + "\n";
+      print(
+          PrintableText.of(
+                  heading
+                      + "\n"
+                      + SubjectExplanationReport.of(
+                          explanation, StatePositionFinder.NONE, ReportForm.TEXT)
+                      + appendix)
+              .stripTrailing());
+    }
   }
 
   /** Returns the only file that the input contains, or the input itself if it is a file. */
@@ -198,19 +272,23 @@ public final class WhyCommand implements Callable<Integer> {
     return views;
   }
 
+  private SubjectExplanation explanationOf(Decision decision) {
+    return decision
+        .explanation()
+        .explain(subject)
+        .orElseThrow(
+            () ->
+                new ParameterException(
+                    spec.commandLine(),
+                    SubjectExplanationReport.unknownSubject(subject, decision.assessment())));
+  }
+
   private void print(Decision decision, StatePositionFinder positions) {
-    SubjectExplanation explanation =
-        decision
-            .explanation()
-            .explain(subject)
-            .orElseThrow(
-                () ->
-                    new ParameterException(
-                        spec.commandLine(),
-                        SubjectExplanationReport.unknownSubject(subject, decision.assessment())));
     print(
         SubjectExplanationReport.of(
-                explanation, positions, output.isJson() ? ReportForm.JSON : ReportForm.TEXT)
+                explanationOf(decision),
+                positions,
+                output.isJson() ? ReportForm.JSON : ReportForm.TEXT)
             .stripTrailing());
   }
 

@@ -1,6 +1,7 @@
 package dev.drover.daemon.recording;
 
 import dev.drover.controller.transition.FencingActionDetails;
+import dev.drover.controller.transition.FencingEffects;
 import dev.drover.format.DurationFormat;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision.ExecutableDecision;
@@ -58,6 +59,9 @@ public record RecordedPlan(List<String> actions, int order) {
 
   private static String describe(Action action) {
     if (action.task() == Task.FENCE) {
+      if (FencingEffects.isUnfencing(action)) {
+        return "unfence " + action.node();
+      }
       FencingActionDetails fencing = FencingActionDetails.of(action);
       String delay =
           fencing.delay().isZero() ? "" : " after " + DurationFormat.format(fencing.delay());

@@ -114,9 +114,12 @@ public record RecordingSummary(
 
   private static String describe(PlannedChange planned) {
     if (planned instanceof NodeChange change) {
-      return change.kind() == PlannedChange.NodeChangeKind.FENCE
-          ? "fence %s (%s)".formatted(change.node(), change.method())
-          : "shut down " + change.node();
+      if (change.kind() == PlannedChange.NodeChangeKind.SHUT_DOWN) {
+        return "shut down " + change.node();
+      }
+      return "on".equals(change.method())
+          ? "unfence " + change.node()
+          : "fence %s (%s)".formatted(change.node(), change.method());
     }
     ResourceChange change = (ResourceChange) planned;
     String from = change.from();

@@ -128,6 +128,23 @@ class LiveOperatorCommandsTest {
   }
 
   @Test
+  @Order(2)
+  void recordingsAreReplayedWithoutSecrets() throws Exception {
+    assertRun(0, "start web on a", "rita", "history web");
+    assertRun(0, "0 of ", "rita", "policy diff --recorded --check");
+    for (String operator : List.of("rita", "otto")) {
+      Path state = path(operator + ".xml");
+      assertRun(0, "", operator, "simulate --at now --save-output " + state);
+      assertEquals(operator.equals("otto"), Files.readString(state).contains("secret-"), operator);
+    }
+    Path report = path("recordings.tar.gz");
+    assertRun(0, "recordings, history.txt", "ann", "cluster report " + report);
+    TextArchive.read(report).forEach((name, text) -> assertFalse(text.contains("secret-"), name));
+    assertRun(0, "0 of ", "ann", "policy diff --recorded --check --from " + report);
+    assertRun(0, "by a, leader", "ann", "why db --at now " + report);
+  }
+
+  @Test
   @Order(1)
   void readerSeesEverythingButPasswords() throws Exception {
     assertRun(0, "", "ann", "attribute set a db_password secret-word");

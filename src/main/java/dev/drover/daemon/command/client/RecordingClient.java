@@ -100,7 +100,7 @@ public final class RecordingClient implements RecordingSource, AutoCloseable {
                   Collectors.joining(
                       "\n",
                       "no member responds:\n",
-                      "\nhint: check that the daemons are running; without them, name a member's data directory instead")));
+                      "\nhint: check that the daemons are running; without them, use `drover history --from DIR` with the data directory of a member")));
     }
     return all;
   }
@@ -167,6 +167,14 @@ public final class RecordingClient implements RecordingSource, AutoCloseable {
 
   private static <T extends Record> T decode(CommandResponse response, String source, Class<T> type)
       throws IOException, InputException {
+    if (response.exitCode() == CommandResponse.INVALID) {
+      throw new InputException(
+          source,
+          "a file that its member cannot read (%s)"
+              .formatted(response.text().lines().findFirst().orElse("")),
+          "a complete recording",
+          null);
+    }
     if (!response.succeeded()) {
       throw new IOException(response.text());
     }

@@ -1,0 +1,77 @@
+package dev.drover.cli.simulation;
+
+import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.HistoryReport;
+import dev.drover.cli.common.OutputOption;
+import dev.drover.daemon.recording.RecordingList;
+import dev.drover.daemon.recording.RecordingSummary;
+import dev.drover.format.InputException;
+import dev.drover.format.report.JsonObjectWriter;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Implements {@code drover history}, which lists the decisions that members have recorded. */
+@Command(
+    name = "history",
+    description = {
+      "List the recorded decisions of a cluster, with their reasons.",
+      "Each member records the decisions that it makes, if they have actions. `drover why --at` explains one of them, and `drover simulate --at` replays it."
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {"  drover history", "  drover history --since 12h web"})
+public final class HistoryCommand implements Callable<Integer> {
+  @Mixin private HistoryOptions history = new HistoryOptions();
+
+  @Mixin private OutputOption output = new OutputOption();
+
+  @Parameters(
+      paramLabel = "NAME",
+      arity = "0..*",
+      description = "Show only decisions that change one of these nodes and resources.")
+  private List<String> names = List.of();
+
+  @Spec private CommandSpec spec;
+
+  @Override
+  public Integer call() throws IOException, InputException {
+    Instant since = history.since();
+    try (OpenHistory recordings = history.open()) {
+      RecordingList list = recordings.list(since);
+      List<RecordingSummary> selected =
+          list.recordings().stream()
+              .filter(
+                  summary ->
+                      names.isEmpty() || names.stream().anyMatch(summary.subjects()::contains))
+              .toList();
+      PrintWriter out = spec.commandLine().getOut();
+      if (output.isJson()) {
+        out.print(
+            JsonObjectWriter.toJsonWithInlineLists(
+                json -> {
+                  json.writeNumber("format", HistoryReport.FORMAT);
+                  json.writeList(
+                      "decisions", selected, summary -> HistoryReport.writeMembers(json, summary));
+                  HistoryReport.writeGaps(json, list.gaps());
+                }));
+      } else if (selected.isEmpty()) {
+        out.println(
+            names.isEmpty() && since.equals(Instant.MIN)
+                ? "No decision is recorded."
+                : "No recorded decision matches.");
+      } else {
+        selected.forEach(summary -> out.print(HistoryReport.toText(summary)));
+      }
+      out.flush();
+      recordings.warnAbout(list.gaps());
+    }
+    return ExitCode.OK.number();
+  }
+}

@@ -1,0 +1,60 @@
+package dev.drover.cli.simulation;
+
+import dev.drover.cli.common.Diagnostics;
+import dev.drover.cli.common.RecordingReplay;
+import dev.drover.cli.common.RuleWarnings;
+import dev.drover.daemon.recording.RecordedPlan;
+import dev.drover.daemon.recording.Recording;
+import dev.drover.daemon.recording.RecordingFolder;
+import dev.drover.format.InputException;
+import dev.drover.rules.source.StoredRules;
+import dev.drover.scheduler.Scheduler;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A recording with the rules that replay it.
+ *
+ * @param recordedRules the rules of the recording; the built-in ones if other rules replace them
+ */
+record LoadedRecording(Recording recording, Scheduler scheduler, StoredRules recordedRules) {
+  /**
+   * Reads the file of a recording, whose rules are in the same directory.
+   *
+   * @param rulesFolder rules that replace the recorded ones; null for none
+   */
+  static LoadedRecording read(Path file, @Nullable Path rulesFolder, PrintWriter err)
+      throws IOException, InputException {
+    Recording recording = RecordingFolder.readFile(file);
+    return of(
+        recording,
+        new RecordingReplay(new RecordingFolder(file.resolveSibling("")), rulesFolder),
+        rulesFolder,
+        err);
+  }
+
+  /** Loads the rules, and warns if the recorded ones do not lead to the recorded actions. */
+  static LoadedRecording of(
+      Recording recording, RecordingReplay replay, @Nullable Path rulesFolder, PrintWriter err)
+      throws IOException, InputException {
+    if (rulesFolder != null) {
+      RuleWarnings.printIfManifestIsMissing(rulesFolder, err);
+      return new LoadedRecording(recording, replay.scheduler(recording), new StoredRules(Map.of()));
+    }
+    if (!RecordedPlan.of(replay.decide(recording)).matches(recording.plan())) {
+      Diagnostics.warning(
+          err,
+          "the replay of `%s` has other actions than the cluster decided%nhint: use the release of Drover that recorded it; `drover policy diff --recorded` lists the differences"
+              .formatted(recording.summary().id()));
+    }
+    return new LoadedRecording(recording, replay.scheduler(recording), replay.rulesOf(recording));
+  }
+
+  Instant time() {
+    return recording.summary().time();
+  }
+}

@@ -1,0 +1,110 @@
+package dev.drover.daemon.recording;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.jimfs.Jimfs;
+import dev.drover.controller.state.ClusterStateSnapshot;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.status.ClusterState;
+import dev.drover.transport.peer.SiteConfiguration.RecordingLimits;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** Tests the limits and permissions of a member's recordings. */
+class RecordingWriterTest {
+  private static final RecordedRules OLD_RULES = new RecordedRules(Map.of("1-assess/a.drl", "old"));
+  private static final RecordedRules NEW_RULES = new RecordedRules(Map.of("1-assess/a.drl", "new"));
+
+  private final Random random = new Random(1);
+  private final Path folder =
+      Jimfs.newFileSystem(
+              com.google.common.jimfs.Configuration.unix().toBuilder()
+                  .setAttributeViews("posix")
+                  .setMaxSize(2 << 20)
+                  .build())
+          .getPath("/recordings");
+
+  private void write(RecordingWriter writer, RecordedRules rules, int kilobytes)
+      throws IOException {
+    byte[] noise = new byte[kilobytes << 10];
+    random.nextBytes(noise);
+    RecordingSummary summary =
+        new RecordingSummary(
+            "n1",
+            writer.nextNumber(),
+            Instant.parse("2026-01-05T08:00:00Z"),
+            Decider.LEADER,
+            null,
+            List.of(),
+            0,
+            List.of(),
+            0,
+            List.of());
+    writer.write(
+        new Recording(
+            summary,
+            new ClusterState(Configuration.EMPTY, ClusterStateSnapshot.empty().status()),
+            0,
+            rules.version(),
+            null,
+            new RecordedPlan(List.of(Base64.getEncoder().encodeToString(noise)), 0),
+            false),
+        Map.of(rules.version(), rules));
+  }
+
+  private List<String> names() throws IOException {
+    return RecordingFolder.listFiles(folder).stream()
+        .map(file -> file.getFileName().toString())
+        .toList();
+  }
+
+  @Test
+  void oldestRecordingsAndTheirRulesMakeRoomAlsoAfterARestart() throws IOException {
+    RecordingLimits limits = new RecordingLimits(2, 1);
+    write(new RecordingWriter(folder, limits), OLD_RULES, 0);
+    RecordingWriter restarted = new RecordingWriter(folder, limits);
+    write(restarted, NEW_RULES, 0);
+    assertThat(names()).contains(OLD_RULES.version() + ".rules.gz");
+    write(restarted, NEW_RULES, 0);
+
+    assertThat(names())
+        .containsExactlyInAnyOrder(
+            "n1-2.recording.gz", "n1-3.recording.gz", NEW_RULES.version() + ".rules.gz");
+    assertThat(Files.getPosixFilePermissions(folder))
+        .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+    for (Path file : RecordingFolder.listFiles(folder)) {
+      assertThat(Files.getPosixFilePermissions(file))
+          .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    }
+  }
+
+  @Test
+  void sizeIsLimited() throws IOException {
+    RecordingWriter writer = new RecordingWriter(folder, new RecordingLimits(100, 1));
+    for (int i = 0; i < 3; i++) {
+      write(writer, OLD_RULES, 400);
+    }
+
+    assertThatThrownBy(() -> write(writer, OLD_RULES, 1100)).hasMessageContaining("max-megabytes");
+    assertThat(names()).hasSize(3).contains("n1-2.recording.gz", "n1-3.recording.gz");
+  }
+
+  @Test
+  void restOfAFullDiskIsLeftToTheLog() throws IOException {
+    RecordingWriter writer = new RecordingWriter(folder, new RecordingLimits(1, 1));
+    write(writer, OLD_RULES, 0);
+    Files.write(folder.resolveSibling("filler"), new byte[(2 << 20) - (80 << 10)]);
+
+    assertThatThrownBy(() -> write(writer, OLD_RULES, 0)).hasMessage("the disk is almost full");
+    assertThat(names()).contains("n1-1.recording.gz");
+  }
+}
