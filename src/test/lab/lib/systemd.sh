@@ -28,11 +28,12 @@ enter_control_group() {
   umount /sys/fs/cgroup
 }
 
-# become_systemd: replaces process 1 of a node by systemd in a control group of its own. It starts D-Bus and Drover.
+# become_systemd [FOLDER]: replaces process 1 of a node by systemd in a control group of its own. It starts D-Bus and Drover.
+# The units in FOLDER precede those of the lab.
 become_systemd() {
   enter_control_group
   # `container` prevents systemd from changing kernel settings, which all nodes share
-  exec env -i PATH="$PATH" container=lab SYSTEMD_UNIT_PATH=/etc/lab/units:/run/systemd/system \
+  exec env -i PATH="$PATH" container=lab SYSTEMD_UNIT_PATH="${1:+$1:}/etc/lab/units:/run/systemd/system" \
     unshare --cgroup sh -c 'mount -t cgroup2 cgroup2 /sys/fs/cgroup && exec /lib/systemd/systemd \
       --system --unit=lab.target --log-target=console --show-status=no'
 }

@@ -32,6 +32,7 @@ cluster:
   priority-fencing-power-check: {type: boolean, default: "false", meaning: "Ask the fencing devices for the power status during priority-fencing-delay, and skip the rest of that delay if the node is off."}
   node-pending-timeout: {type: duration, default: "0", meaning: "How long a node may take from joining the membership to being ready before it is fenced; 0 for no limit."}
   node-return-timeout: {type: duration, default: 5s, meaning: "How long a node that left with running services may take to return, once the cluster may act on them again, before it is fenced; daemons use restart of grace-periods in their site file instead."}
+  pacemaker-migration: {type: choice, values: [none, started, finished], default: none, meaning: "The phase of a migration from or to Pacemaker; the cluster manages nothing while it is started, or while Pacemaker runs after it."}
   shutdown-lock: {type: boolean, default: "false", meaning: "Keep the resources of a node that was shut down cleanly for its return."}
   shutdown-lock-limit: {type: duration, default: "0", meaning: "How long resources are kept for a node that was shut down; 0 for no limit."}
   stop-removed-resources: {type: boolean, default: "true", was: [stop-orphan-resources], meaning: "Stop a resource that is active but no longer configured."}

@@ -70,6 +70,13 @@
   silent:
     - changed: {ClusterOption: {value: false}}
 
+"While the services are left to Pacemaker, the whole cluster is in maintenance":
+  fires:
+    given: [{LeftToPacemaker: ""}]
+    concludes: [{ClusterManagement: maintenance}]
+  silent:
+    - without: LeftToPacemaker
+
 "With stop-all-resources on and no maintenance, the whole cluster is kept stopped":
   fires:
     given: [{ClusterOption: [stop-all-resources, true]}, {ClusterOption: [maintenance-mode, false]}]

@@ -3,6 +3,7 @@
     given: [{UnfencingUsed: ""}, {Online: n1}, {CanBeFenced: n1}]
     concludes: [{CanBeUnfenced: n1}]
   silent:
+    - with: {LeftToPacemaker: ""}
     - without: {UnfencingUsed: ""}
     - changed: {Online: {node: n2}}
     - changed: {CanBeFenced: {node: n2}}

@@ -20,6 +20,7 @@
     - changed: {ClusterOption: [fencing-enabled, false]}
     - changed: {ClusterOption: [fencing-watchdog-timeout, "0"]}
     - changed: {ClusterOption: [fencing-watchdog-timeout, "-1"]}
+    - with: {LeftToPacemaker: ""}
 
 "With a fencing-watchdog-timeout below zero, fencing waits as long as a watchdog needs":
   fires:
@@ -29,3 +30,4 @@
     - changed: {ClusterOption: [fencing-enabled, false]}
     - changed: {ClusterOption: [fencing-watchdog-timeout, "0"]}
     - changed: {ClusterOption: [fencing-watchdog-timeout, 30s]}
+    - with: {LeftToPacemaker: ""}

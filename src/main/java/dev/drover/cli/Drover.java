@@ -18,6 +18,7 @@ import dev.drover.cli.daemon.DaemonCommand;
 import dev.drover.cli.daemon.WorkerDaemonCommand;
 import dev.drover.cli.fencing.FenceCommand;
 import dev.drover.cli.fencing.StonithCommand;
+import dev.drover.cli.migration.MigrateCommand;
 import dev.drover.cli.policy.PolicyCommand;
 import dev.drover.cli.policy.RulesCommand;
 import dev.drover.cli.setup.ClusterCommand;
@@ -65,6 +66,7 @@ import picocli.CommandLine.Spec;
       FenceCommand.class,
       GroupCommand.class,
       HistoryCommand.class,
+      MigrateCommand.class,
       NodeCommand.class,
       OperationCommand.class,
       PolicyCommand.class,

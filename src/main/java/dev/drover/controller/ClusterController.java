@@ -17,6 +17,7 @@ import dev.drover.controller.transition.Transition;
 import dev.drover.controller.transition.UnfinishedOperation;
 import dev.drover.controller.transition.UnmanagedResourceRecorder;
 import dev.drover.model.SessionState;
+import dev.drover.model.PacemakerState;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
@@ -250,6 +251,9 @@ public final class ClusterController {
     recordFencing(node, null, reason.text(), isByOperator, now);
     operationTracker.removeOperationsOf(node);
     needsPlan = true;
+    current.edit(
+        status ->
+            status.node(node).flags().put(PacemakerState.FLAG, PacemakerState.STOPPED.text()));
     changeStatus(edit, reason, now);
   }
 

@@ -5,6 +5,7 @@ import dev.drover.controller.protocol.OperationReport;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.OperationHistoryWriter;
+import dev.drover.model.PacemakerState;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
@@ -71,6 +72,12 @@ final class NodeStateUpdates {
       }
       // the new daemon has to report its watchdog again
       node.flags().remove(NodeState.SELF_FENCING_TIME);
+    }
+    PacemakerState pacemaker = report.pacemaker();
+    if (pacemaker == null) {
+      node.flags().remove(PacemakerState.FLAG);
+    } else {
+      node.flags().put(PacemakerState.FLAG, pacemaker.text());
     }
     node.markOnline();
   }

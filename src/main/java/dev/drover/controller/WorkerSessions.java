@@ -1,5 +1,6 @@
 package dev.drover.controller;
 
+import dev.drover.model.config.MigrationPhase;
 import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.transition.FencingEffects;
@@ -192,7 +193,9 @@ final class WorkerSessions {
     if (recorded == SessionState.LOST && isMachineChanging(name)) {
       return;
     }
-    if (hasReturnedToServices || (recorded != null && recorded.isInUse())) {
+    // During a migration no connection starts, but the services on the node must be probed.
+boolean isAdopted = recorded != SessionState.SHUT_DOWN && !node.attributes().containsKey("shutdown") && MigrationPhase.of(current.state().configuration()) == MigrationPhase.STARTED;
+if (hasReturnedToServices || isAdopted || (recorded != null && recorded.isInUse())) {
       if (recorded == SessionState.LOST) {
         current.edit(status -> records(name).forgetFailures(status));
       }

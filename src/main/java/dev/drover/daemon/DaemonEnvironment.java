@@ -11,10 +11,12 @@ import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.fencing.KernelWatchdog.DeviceOpener;
 import dev.drover.fencing.KernelWatchdog.WatchdogProperties;
 import dev.drover.fencing.agent.FenceAgent;
+import dev.drover.model.PacemakerState;
 import dev.drover.raft.engine.RaftEngine;
 import dev.drover.transport.Admission;
 import dev.drover.transport.Connector;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +51,12 @@ public interface DaemonEnvironment extends AutoCloseable {
 
   /** Passes the commands of operators on this machine to a handler, until the result is closed. */
   AutoCloseable serveLocalCommands(Admission admission, CommandSocketServer.Handler handler);
+
+  /**
+   * Passes the state of Pacemaker on this machine to a listener: at once, and after each change
+   * until the result is closed.
+   */
+  AutoCloseable watchPacemaker(Consumer<PacemakerState> listener);
 
   WatchdogProperties watchdogProperties(Path device);
 

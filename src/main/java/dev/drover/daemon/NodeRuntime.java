@@ -83,6 +83,7 @@ final class NodeRuntime implements AutoCloseable {
 
   NodeWorker createWorker(MessageSender messageSender, OperationLog operationListener) {
     worker = new NodeWorker(context, resourceAgent, startRecords, messageSender, operationListener);
+    parts.register(environment.watchPacemaker(worker::pacemakerChanged));
     return worker;
   }
 

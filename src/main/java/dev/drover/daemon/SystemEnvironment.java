@@ -17,13 +17,16 @@ import dev.drover.daemon.membership.HostProbe;
 import dev.drover.daemon.membership.TcpHostProbe;
 import dev.drover.daemon.watchdog.WatchdogFeeder;
 import dev.drover.executor.InstalledAgents;
+import dev.drover.executor.ProcFsProcessTable;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.local.AutostartFinder;
+import dev.drover.executor.local.PacemakerDetector;
 import dev.drover.executor.tools.AgentTools;
 import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.fencing.KernelWatchdog.DeviceOpener;
 import dev.drover.fencing.KernelWatchdog.WatchdogProperties;
 import dev.drover.fencing.agent.FenceAgent;
+import dev.drover.model.PacemakerState;
 import dev.drover.raft.engine.RaftEngine;
 import dev.drover.raft.ratis.RatisEngine;
 import dev.drover.transport.Admission;
@@ -37,6 +40,7 @@ import dev.drover.transport.tls.TlsCredentials;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Connects a daemon to the network, disk, agents and devices of this machine. */
@@ -160,6 +164,13 @@ public class SystemEnvironment implements DaemonEnvironment {
   @Override
   public WatchdogProperties watchdogProperties(Path device) {
     return WatchdogFeeder.properties(device);
+  }
+
+  @Override
+  public AutoCloseable watchPacemaker(Consumer<PacemakerState> listener) {
+    return new PacemakerDetector(
+            ProcFsProcessTable.PROC_FOLDER, InstalledAgents.SYSTEMD_UNIT_FOLDERS)
+        .watch(machine.newThread("pacemaker"), listener);
   }
 
   @Override

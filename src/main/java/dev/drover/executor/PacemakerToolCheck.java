@@ -43,26 +43,40 @@ public final class PacemakerToolCheck {
 
   /** Returns why an agent must not start a resource, or nothing if it may. */
   Optional<String> findStartProblem(AgentCall call, Path file) {
-    String text;
-    try (InputStream agent = Files.newInputStream(file)) {
-      text = new String(agent.readNBytes(MAX_AGENT_BYTES), StandardCharsets.ISO_8859_1);
-    } catch (IOException unreadable) {
-      // Running the agent will report what is wrong with its file.
-      return Optional.empty();
-    }
-    List<String> calls =
-        Stream.concat(
-                AgentTools.UNSUPPORTED_PROGRAMS.stream()
-                    .filter(tool -> containsCall(text, tool, "(?:\\s+-|['\"]\\s*,)")),
-                Stream.of("cibadmin")
-                    .filter(tool -> containsCall(text, tool, CONFIGURATION_CHANGE)))
-            .toList();
+    List<String> calls = findUnsupportedCalls(file);
     return calls.isEmpty()
         ? Optional.empty()
         : Optional.of(
             "`%s` calls Pacemaker's %s in a way that Drover does not support; hint: run the service as a systemd unit instead"
                 .formatted(
                     call.agent(), calls.stream().collect(Collectors.joining("`, `", "`", "`"))));
+  }
+
+  /** Returns the tools of Pacemaker whose calls keep an agent from starting a resource. */
+  public static List<String> findUnsupportedCalls(Path file) {
+    String text = read(file);
+    return Stream.concat(
+            AgentTools.UNSUPPORTED_PROGRAMS.stream()
+                .filter(tool -> containsCall(text, tool, "(?:\\s+-|['\"]\\s*,)")),
+            Stream.of("cibadmin").filter(tool -> containsCall(text, tool, CONFIGURATION_CHANGE)))
+        .toList();
+  }
+
+  /** Returns the tools of Corosync that an agent calls. */
+  public static List<String> findCorosyncCalls(Path file) {
+    String text = read(file);
+    return Stream.of("corosync-cfgtool", "corosync-cmapctl", "corosync-quorumtool")
+        .filter(tool -> containsCall(text, tool, "\\b"))
+        .toList();
+  }
+
+  private static String read(Path file) {
+    try (InputStream agent = Files.newInputStream(file)) {
+      return new String(agent.readNBytes(MAX_AGENT_BYTES), StandardCharsets.ISO_8859_1);
+    } catch (IOException unreadable) {
+      // Running the agent will report what is wrong with its file.
+      return "";
+    }
   }
 
   /** Finds a call outside of comments: a command, or an element of an argument list. */

@@ -266,7 +266,8 @@ public final class Scheduler {
       FencingDeviceAccess deviceAccess = chooseFencingDevices();
       assessment =
           assessment.withNodeProblems(
-              AssessmentBuilder.nodeProblems(session, decisionInput.nodes()));
+              AssessmentBuilder.nodeProblems(session, decisionInput.nodes()),
+              AssessmentBuilder.pacemakerConflicts(session, decisionInput.nodes()));
       session.fireStage(SCORE);
       PlacementResult placementResult = place(constraintFacts, evaluatedHistories, primitiveStates);
       act(evaluatedHistories, primitiveStates, placementResult);

@@ -192,6 +192,7 @@ final class CommandExamples {
     Path file = folder.resolve("cluster.yaml");
     Files.writeString(file, CLUSTER);
     Files.writeString(folder.resolve("web.feature"), FEATURE);
+    Files.writeString(folder.resolve("corosync.conf"), "totem {\n  cluster_name: examples\n}\n");
     String converted = run(List.of("config", "convert", file.toString()));
     Files.writeString(folder.resolve("cluster.xml"), converted.substring(converted.indexOf('<')));
     for (Map.Entry<String, String> rules : ShippedRules.files().entrySet()) {

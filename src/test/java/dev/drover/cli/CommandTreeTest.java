@@ -24,12 +24,24 @@ class CommandTreeTest {
   /** The commands whose examples run neither here nor in a cluster, with the reason. */
   static final Map<String, String> NEVER_RUN =
       Map.of(
-          "agent", "runs until it is stopped",
-          "cluster start", "starts a service of this machine; ClusterStartCommandTest tests it",
-          "cluster stop", "ends the cluster; RealFailoverTest runs it",
-          "daemon", "runs until it is stopped",
-          "demo", "runs until it is stopped; DemoClusterIT tests it",
-          "resource debug", "runs an agent of this machine; ResourceDebugCommandTest tests it");
+          "agent",
+          "runs until it is stopped",
+          "cluster start",
+          "starts a service of this machine; ClusterStartCommandTest tests it",
+          "cluster stop",
+          "ends the cluster; RealFailoverTest runs it",
+          "daemon",
+          "runs until it is stopped",
+          "demo",
+          "runs until it is stopped; DemoClusterIT tests it",
+          "migrate back",
+          "ends the management; MigrateCommandTest runs it",
+          "migrate finish",
+          "needs a migration; MigrateCommandTest runs it",
+          "migrate import",
+          "needs an empty cluster; MigrateCommandTest runs it",
+          "resource debug",
+          "runs an agent of this machine; ResourceDebugCommandTest tests it");
 
   /** The commands with the option {@code --file} that reject it, with the reason. */
   private static final Map<String, String> REJECTS_FILE =

@@ -44,6 +44,7 @@ final class ExpectedOutputs {
       history: by node
       policy diff: would change
       group list: site
+      migrate prepare: Created
       node maintenance: done
       node standby: done
       node unmaintenance: nothing to change

@@ -171,13 +171,26 @@ class InputFilesTest {
       value = {
         "Cluster Name: c\\nCorosync Nodes:\\n a b | the output of `pcs config`",
         "node 1: a\\nprimitive web Dummy \\\\\\n  op monitor interval=10s | the output of `crm configure show`",
-        "totem {\\n  version: 2\\n} | a Corosync configuration",
       })
   void namesTheFormatOfOtherPrograms(String text, String format) throws IOException {
     Path file = write("c.txt", bytes(text.replace("\\n", "\n").replace("\\\\", "\\")));
     assertEquals(65, simulate(file.toString()));
     assertTrue(err.toString().startsWith("error: " + file + ": found " + format), err::toString);
     assertTrue(err.toString().contains("hint: run `cibadmin --query"), err::toString);
+  }
+
+  @Test
+  void printsTheClusterInitOfACorosyncConfiguration() throws IOException {
+    Path file =
+        write(
+            "c.txt",
+            bytes(
+                "totem {\n cluster_name: shop\n}\nnodelist {\n node {\n name: a\n ring0_addr: 10.0.0.1\n }\n}"));
+    assertEquals(65, simulate(file.toString()));
+    assertTrue(err.toString().contains("found a Corosync configuration"), err::toString);
+    assertTrue(
+        err.toString().contains("`drover cluster init --cluster shop --member a=10.0.0.1`"),
+        err::toString);
   }
 
   @Test

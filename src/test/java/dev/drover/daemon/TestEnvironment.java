@@ -11,6 +11,7 @@ import dev.drover.executor.ProcessWatch.ProcessTable;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.executor.systemd.FakeSystemctl;
+import dev.drover.model.PacemakerState;
 import dev.drover.raft.log.LogFolder;
 import dev.drover.raft.log.LogFolder.PeerContactSinceBoot;
 import dev.drover.rules.source.RuleFolder;
@@ -25,6 +26,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,6 +90,13 @@ public final class TestEnvironment extends SystemEnvironment {
   @Override
   public @Nullable InstalledAgents installedAgents() {
     return simulatedAgents == null ? super.installedAgents() : null;
+  }
+
+  /** Ignores a Pacemaker on the machine that runs the tests. */
+  @Override
+  public AutoCloseable watchPacemaker(Consumer<PacemakerState> listener) {
+    listener.accept(PacemakerState.STOPPED);
+    return () -> {};
   }
 
   @Override

@@ -353,6 +353,26 @@ class BuiltInChecksTest {
                   stopOfWeb("timeout: 2min"))
               .fixed()
               .butNot(ofWeb("failure-timeout: 1min")),
+          reports("needs-dlm", "ip", "ocf:test:address => ocf:pacemaker:controld").butNot(),
+          reports(
+                  "needs-dlm",
+                  "ip",
+                  "ocf:test:address => ocf:heartbeat:Filesystem",
+                  "ip: 192.0.2.1 => fstype: gfs2")
+              .unless("gfs2 => xfs"),
+          reports(
+                  "needs-dlm",
+                  "ip",
+                  "ocf:test:address => ocf:heartbeat:LVM-activate",
+                  "ip: 192.0.2.1 => vg_access_mode: lvmlockd")
+              .unless("lvmlockd => system_id"),
+          reports("needs-sbd", "off-a", "fence_apc => fence_sbd").butNot(IPMI),
+          reports("needs-sbd", "", "option: have-watchdog: true").butNot(WATCHDOG),
+          reports(
+                  "bundle-with-resource",
+                  "box",
+                  "resource: {bundle: box, container: {engine: podman, image: web}, network: {control-port: 3121}, of: {primitive: p, agent: \"lsb:p\"}}")
+              .unless(", of: {primitive: p, agent: \"lsb:p\"} => "),
           reports("agent-missing", "ip", new MissingAgent("ip", "b", ""))
               .unless(ban("site", "b", "")),
           reports("agent-missing", "ip", new MissingAgent("ip", "", "ocf:test:addresses")).butNot(),

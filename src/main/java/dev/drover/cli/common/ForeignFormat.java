@@ -1,6 +1,8 @@
 package dev.drover.cli.common;
 
 import dev.drover.format.InputException;
+import dev.drover.format.ShellCommand;
+import dev.drover.format.corosync.CorosyncCluster;
 import java.util.regex.Pattern;
 
 /** Recognizes texts about a cluster that other programs write, and that people take for its CIB. */
@@ -38,8 +40,16 @@ public enum ForeignFormat {
     for (ForeignFormat format : values()) {
       if (format.mark.matcher(text).find()) {
         throw new InputException(
-            name, format.description, "a cluster file, a scenario or a CIB", format.suggestion);
+            name,
+            format.description,
+            "a cluster file, a scenario or a CIB",
+            format == COROSYNC ? suggestInit(text, name) : format.suggestion);
       }
     }
+  }
+
+  private static String suggestInit(String text, String name) throws InputException {
+    return "to create a cluster of the same nodes, run `%s`%nhint: to take over a running cluster, run `drover migrate prepare cib.xml %s`"
+        .formatted(CorosyncCluster.read(text, name).initCommand(), ShellCommand.quote(name));
   }
 }

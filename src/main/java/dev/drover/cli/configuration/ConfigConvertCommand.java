@@ -55,7 +55,8 @@ final class ConfigConvertCommand implements Callable<Integer> {
     List<String> omissions = new ArrayList<>();
     ConfigurationWithTemplates content =
         CibReader.readForConversion(
-            cib.content(), cib.name(), warning -> warn(warning.toString()), omissions::add);
+                cib.content(), cib.name(), warning -> warn(warning.toString()), omissions::add)
+            .content();
     String text = ClusterFileWriter.write(content, omissions);
     try {
       ClusterFileReader.readStored(text, cib.name(), mistake -> {});

@@ -14,10 +14,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Finds out what the agents on this machine tell about the configuration in a file. */
-final class LocalObservations {
+public final class LocalObservations {
   private LocalObservations() {}
 
-  static Observations collect(Configuration configuration, LocalAgents agents) {
+  /** Asks the agents that are installed. */
+  public static Observations collect(Configuration configuration, LocalAgents agents) {
     ObservationCollector collector = new ObservationCollector(configuration);
     InstalledAgents installed = agents.installed();
     Set<String> withMetadata = collector.agentsWithMetadata();

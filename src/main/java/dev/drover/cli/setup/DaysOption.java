@@ -6,7 +6,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The {@code --days} option of commands that issue certificates. */
-final class DaysOption {
+public final class DaysOption {
   private static final int MAX_DAYS = 3650;
 
   @Option(
@@ -25,7 +25,7 @@ final class DaysOption {
    *
    * @throws ParameterException if no certificate can be issued for that time
    */
-  int get() {
+  public int get() {
     if (days < 1 || days > MAX_DAYS) {
       throw new ParameterException(
           spec.commandLine(), "found `" + days + "`, expected 1 to " + MAX_DAYS + " days");

@@ -144,7 +144,7 @@ public final class NewClusterNodes {
    * @param text {@code HOST[:PORT]}
    * @throws IllegalArgumentException if the text is invalid
    */
-  void addNetworkCheck(String text) {
+  public void addNetworkCheck(String text) {
     networkCheckAddresses.add(
         Address.parse(text, DEFAULT_NETWORK_CHECK_PORT)
             .orElseThrow(

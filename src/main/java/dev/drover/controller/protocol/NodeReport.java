@@ -1,5 +1,6 @@
 package dev.drover.controller.protocol;
 
+import dev.drover.model.PacemakerState;
 import dev.drover.model.StoredName;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param latestToken the latest token that the node has accepted. It rejects assignments with an
  *     earlier one from now on. Null from an older node
  * @param lastSerial the serial number of the node's latest result; null from an older node
+ * @param pacemaker the state of Pacemaker on the node's machine; null from an older node
  */
 public record NodeReport(
     String node,
@@ -24,7 +26,8 @@ public record NodeReport(
     @StoredName("finished") List<OperationReport> unconfirmedResults,
     @Nullable String machineStartId,
     @Nullable LeaderToken latestToken,
-    @Nullable Long lastSerial) {
+    @Nullable Long lastSerial,
+    @Nullable PacemakerState pacemaker) {
   /** The flag of a node that holds the latest {@link #daemonStartId}. */
   public static final String DAEMON_START_ID = "boot";
 
@@ -49,6 +52,26 @@ public record NodeReport(
   /** The reason of a failure that stands for a stop without a result. */
   public static final String STOP_INTERRUPTED = "its stop was interrupted";
 
+  /** Creates a report that says nothing of Pacemaker. */
+  public NodeReport(
+      String node,
+      String daemonStartId,
+      List<OperationAssignment> runningOperations,
+      List<OperationReport> unconfirmedResults,
+      @Nullable String machineStartId,
+      @Nullable LeaderToken latestToken,
+      @Nullable Long lastSerial) {
+    this(
+        node,
+        daemonStartId,
+        runningOperations,
+        unconfirmedResults,
+        machineStartId,
+        latestToken,
+        lastSerial,
+        null);
+  }
+
   /** Creates a report of a machine whose start is unknown. */
   public NodeReport(
       String node,
@@ -67,6 +90,20 @@ public record NodeReport(
         results,
         newMachineStartId,
         latestToken,
-        lastSerial);
+        lastSerial,
+        pacemaker);
+  }
+
+  /** Returns the report with the state of Pacemaker. */
+  public NodeReport withPacemaker(@Nullable PacemakerState state) {
+    return new NodeReport(
+        node,
+        daemonStartId,
+        runningOperations,
+        unconfirmedResults,
+        machineStartId,
+        latestToken,
+        lastSerial,
+        state);
   }
 }

@@ -413,6 +413,38 @@ public sealed interface OperatorRequest {
     }
   }
 
+  /** Exports the replicated state with all nodes, for a migration from or to Pacemaker. */
+  record ExportMigrationState() implements OperatorRequest {
+    public static final String VERB = "migration-state";
+
+    @Override
+    public Encoded encode() {
+      return new Encoded(VERB, NONE);
+    }
+  }
+
+  /**
+   * Ends the maintenance of a migration from Pacemaker.
+   *
+   * @param isForced whether resources may be started, stopped or moved
+   * @param isSimulation whether to check and show the result, and change nothing
+   */
+  record FinishMigration(boolean isForced, boolean isSimulation) implements OperatorRequest {
+    public static final String VERB = "migration-finish";
+
+    /** The exit code while operations are pending, after which the command may be repeated. */
+    public static final int BUSY = 75;
+
+    @Override
+    public Encoded encode() {
+      return new Encoded(VERB, NONE.withFlag("force", isForced).withFlag("simulate", isSimulation));
+    }
+
+    public static FinishMigration read(CommandArguments arguments) {
+      return new FinishMigration(arguments.has("force"), arguments.has("simulate"));
+    }
+  }
+
   /** Ends the present waits that rules have concluded for a resource. */
   record SkipWaits(String resource) implements OperatorRequest {
     public static final String VERB = "skip-wait";

@@ -267,7 +267,11 @@ public record ConfigurationOverride(
       }
       List<SettingSet> sets = new ArrayList<>();
       sets.add(new SettingSet(ID, Score.INFINITY, null, values));
-      sets.addAll(configuration);
+      // The cluster's first set of options would take precedence, whatever its score.
+      sets.addAll(
+          kind == Kind.CLUSTER_OPTION
+              ? SettingSet.without(configuration, values::containsKey)
+              : configuration);
       return sets;
     }
 

@@ -32,6 +32,7 @@ final class CommandHandlers {
   final RulesUpdateHandler rulesUpdate;
   final CleanupHandler cleanup;
   final SkipWaitHandler waits;
+  final MigrationHandler migration;
   final AttributeCommandHandler attributes;
   final TicketCommandHandler tickets;
   final NodeStopHandler nodeStops;
@@ -56,6 +57,7 @@ final class CommandHandlers {
     status = new StatusReporter(dependencies, observer, queryThread);
     explanations = new ExplanationHandler(context, replicatedState, rules, queryThread);
     exporter = new StateExporter(replicatedState);
+    migration = new MigrationHandler(dependencies, appender);
     AgentParameterCheck parameterCheck = new AgentParameterCheck(survey);
     recordings = new RecordingHandler(context, rules.recorder(), parameterCheck);
     locations =
@@ -82,6 +84,7 @@ final class CommandHandlers {
             observer.autostartCollector(),
             verification,
             locations,
+            migration,
             appender);
     rulesUpdate =
         new RulesUpdateHandler(

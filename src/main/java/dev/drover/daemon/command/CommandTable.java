@@ -11,7 +11,9 @@ import dev.drover.controller.protocol.OperatorRequest.CleanUpResource;
 import dev.drover.controller.protocol.OperatorRequest.ConfirmConfigurationIndex;
 import dev.drover.controller.protocol.OperatorRequest.ConfirmPoweredOff;
 import dev.drover.controller.protocol.OperatorRequest.ExplainSubject;
+import dev.drover.controller.protocol.OperatorRequest.ExportMigrationState;
 import dev.drover.controller.protocol.OperatorRequest.ExportState;
+import dev.drover.controller.protocol.OperatorRequest.FinishMigration;
 import dev.drover.controller.protocol.OperatorRequest.ListAgents;
 import dev.drover.controller.protocol.OperatorRequest.ListRecordings;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
@@ -166,6 +168,12 @@ final class CommandTable {
         ConfirmPoweredOff::read,
         all -> all.fencingConfirmation::confirm);
     onLeader(StopNodes.VERB, ADMINISTER, StopNodes::read, all -> all.nodeStops::stop);
+    onLeader(
+        ExportMigrationState.VERB,
+        ADMINISTER,
+        arguments -> new ExportMigrationState(),
+        all -> all.migration::export);
+    onLeader(FinishMigration.VERB, ADMINISTER, FinishMigration::read, all -> all.migration::finish);
     onLeader(SkipWaits.VERB, ADMINISTER, SkipWaits::read, all -> all.waits::skip);
     onLeader(SetTicket.VERB, ADMINISTER, SetTicket::read, all -> all.tickets::set);
     onLeader(PreviewRules.VERB, ADMINISTER, PreviewRules::read, all -> all.rulesUpdate::preview);

@@ -57,6 +57,7 @@ final class ConfigurationCommandHandler {
   private final AutostartCollector autostartCollector;
   private final VerificationHandler verification;
   private final LocationCommandHandler locations;
+  private final MigrationHandler migration;
   private final LogEntryAppender logEntryAppender;
 
   ConfigurationCommandHandler(
@@ -71,6 +72,7 @@ final class ConfigurationCommandHandler {
       AutostartCollector autostartCollector,
       VerificationHandler verification,
       LocationCommandHandler locations,
+      MigrationHandler migration,
       LogEntryAppender logEntryAppender) {
     this.context = context;
     this.replicatedState = replicatedState;
@@ -83,6 +85,7 @@ final class ConfigurationCommandHandler {
     this.autostartCollector = autostartCollector;
     this.verification = verification;
     this.locations = locations;
+    this.migration = migration;
     this.logEntryAppender = logEntryAppender;
   }
 
@@ -229,7 +232,12 @@ final class ConfigurationCommandHandler {
         file,
         configuration,
         request,
-        warnings -> logEntryAppender.append(entry, request.respond()));
+        warnings ->
+            migration.guard(
+                () -> configuration,
+                List.of(),
+                request,
+                () -> logEntryAppender.append(entry, request.respond())));
   }
 
   /**
@@ -299,9 +307,15 @@ final class ConfigurationCommandHandler {
   }
 
   private void append(List<ConfigurationOverride> overrides, LeaderCommandContext request) {
-    logEntryAppender.append(
-        new LogEntry.OverrideChange(overrides, request.requestedBy(), context.currentTimeMillis()),
-        request.respond());
+    migration.guard(
+        migration::storedFile,
+        overrides,
+        request,
+        () ->
+            logEntryAppender.append(
+                new LogEntry.OverrideChange(
+                    overrides, request.requestedBy(), context.currentTimeMillis()),
+                request.respond()));
   }
 
   /** Returns the file with the comments. The result can be applied again. */

@@ -3,6 +3,7 @@ package dev.drover.daemon.diagnosis;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
+import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.plan.ClusterAssessment.ManagementMode;
 import dev.drover.model.plan.ClusterAssessment.NodeProblem;
 import dev.drover.model.plan.NodeAssessment;
@@ -32,7 +33,15 @@ final class NodeProblems {
 
   List<ClusterProblem> find() {
     ManagementMode management = observation.decision().assessment().management();
-    if (management != ManagementMode.NORMAL) {
+    List<NodeProblem> conflicts = observation.decision().assessment().pacemakerConflicts();
+    conflicts.forEach(conflict -> conflict.nodes().forEach(node -> addConflict(node, conflict)));
+    if (MigrationPhase.of(observation.state().configuration()) == MigrationPhase.STARTED) {
+      problems.add(
+          ClusterProblem.warning(
+              ClusterProblem.CLUSTER,
+              "The whole cluster is in maintenance for a migration from or to Pacemaker: if a service fails, nothing happens.",
+              "drover migrate finish"));
+    } else if (management != ManagementMode.NORMAL && conflicts.isEmpty()) {
       addManagementProblem(management);
     }
     List<NodeAssessment> nodes = observation.decision().assessment().nodes();
@@ -62,6 +71,14 @@ final class NodeProblems {
       addHealth(node);
     }
     return problems;
+  }
+
+  private void addConflict(String node, NodeProblem conflict) {
+    problems.add(
+        ClusterProblem.error(
+            node,
+            "%s: %s.".formatted(node, conflict.text()),
+            conflict.command().replace("NODE", ShellCommand.quote(node))));
   }
 
   private void addManagementProblem(ManagementMode management) {

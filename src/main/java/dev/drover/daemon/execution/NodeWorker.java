@@ -17,6 +17,7 @@ import dev.drover.executor.ProcessWatch;
 import dev.drover.executor.RecurringMonitors;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.process.SystemTimer;
+import dev.drover.model.PacemakerState;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -45,6 +46,7 @@ public final class NodeWorker implements AutoCloseable {
   private final StartRecords startRecords;
   private OperationExecutor executor;
   private @Nullable String leader;
+  private volatile @Nullable PacemakerState pacemaker;
   private boolean isShutdownRequested;
   private boolean isRemovedFromMembers;
   private boolean isShutdownAllowed;
@@ -293,7 +295,22 @@ public final class NodeWorker implements AutoCloseable {
   /** Returns the running operations and unconfirmed results of this node. */
   public NodeReport createReport() {
     NodeReport report = executor.createReport();
-    return report.with(machineStartId, report.unconfirmedResults());
+    return report.with(machineStartId, report.unconfirmedResults()).withPacemaker(pacemaker);
+  }
+
+  /** Records the state of Pacemaker on this machine, and reports a change. Called on any thread. */
+  public void pacemakerChanged(PacemakerState state) {
+    boolean isFirst = pacemaker == null;
+    pacemaker = state;
+    if (!isFirst) {
+      daemonLogger.log("Pacemaker on this machine: " + state.text());
+      loop.execute(
+          () -> {
+            if (leader != null && localListener == null) {
+              reportTo(leader);
+            }
+          });
+    }
   }
 
   /** Handles the end of a connection, with which a report or result may have been lost. */

@@ -15,6 +15,7 @@ import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.ValueParser;
+import dev.drover.model.plan.ClusterAssessment.ManagementMode;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
@@ -83,7 +84,10 @@ final class ClusterMetrics {
     setNodeAttributes(state, decision);
     setResources(decision);
     setFailures(state);
-    setConfiguration(state.configuration(), undecided.get().lastChange());
+    setConfiguration(
+        state.configuration(),
+        observation.decision().assessment().management(),
+        undecided.get().lastChange());
     setVotesAndLinks(observation);
     setProblems(observation);
   }
@@ -308,7 +312,8 @@ final class ClusterMetrics {
     resource.members().forEach(member -> addThresholds(member, defaults, threshold, thresholds));
   }
 
-  private void setConfiguration(Configuration configuration, @Nullable LastChange lastChange) {
+  private void setConfiguration(
+      Configuration configuration, ManagementMode management, @Nullable LastChange lastChange) {
     Map<Tags, Double> locations = new LinkedHashMap<>();
     for (LocationConstraint location : configuration.locations()) {
       String resource = location.resource();
@@ -335,7 +340,7 @@ final class ClusterMetrics {
     set(
         "ha_cluster_pacemaker_maintenance_mode_enabled",
         "1 if the whole cluster is in maintenance",
-        toNumber(ValueParser.isTrue(options.getOrDefault("maintenance-mode", "false"))));
+        toNumber(management == ManagementMode.MAINTENANCE));
     if (lastChange != null) {
       set(
           "ha_cluster_pacemaker_config_last_change",

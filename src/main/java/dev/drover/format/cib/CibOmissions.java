@@ -37,7 +37,7 @@ final class CibOmissions {
     CibOmissions finder = new CibOmissions(content);
     finder.omissions.add("comments, `epoch`, and the ids of settings, operations and rules");
     if (cib.grandchildren("status").findAny().isPresent()) {
-      finder.omissions.add("the status, with transient attributes and tickets");
+      finder.omissions.add(CibReader.OMITTED_STATUS);
     }
     cib.grandchildren("configuration").forEach(section -> finder.search(section, section.name()));
     return finder.omissions;

@@ -27,6 +27,12 @@ import java.util.function.Consumer;
  * program needs no knowledge of the format. Skips access lists, because Drover has none.
  */
 public final class CibReader {
+  /** The omission that {@link #readForConversion} reports for the status section. */
+  public static final String OMITTED_STATUS = "the status, with transient attributes and tickets";
+
+  /** A CIB as a state, and its configuration with the templates. */
+  public record Conversion(ClusterState state, ConfigurationWithTemplates content) {}
+
   private CibReader() {}
 
   /**
@@ -86,13 +92,14 @@ public final class CibReader {
    * @param onOmission receives a line for each part of the CIB that the result lacks
    * @see #readNew(InputStream, String, Consumer)
    */
-  public static ConfigurationWithTemplates readForConversion(
+  public static Conversion readForConversion(
       InputStream input, String name, Consumer<InputProblem> onWarning, Consumer<String> onOmission)
       throws IOException, InputException {
     CibDocument document = parse(input, name, XmlLimits.DEFAULT);
-    ConfigurationWithTemplates content = withTemplates(readNew(document, onWarning), document);
+    ClusterState state = readNew(document, onWarning);
+    ConfigurationWithTemplates content = withTemplates(state, document);
     CibOmissions.find(document.root(), content).forEach(onOmission);
-    return content;
+    return new Conversion(state, content);
   }
 
   private static ClusterState readNew(CibDocument document, Consumer<InputProblem> onWarning)

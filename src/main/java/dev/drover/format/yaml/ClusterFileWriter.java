@@ -60,6 +60,15 @@ public final class ClusterFileWriter {
     return new ClusterFileWriter(content, omissions).write();
   }
 
+  /** Returns the parts that the comments at the top of the cluster file name. */
+  public static List<String> findOmissions(
+      ConfigurationWithTemplates content, List<String> omitted) {
+    Omissions omissions = new Omissions(false);
+    omitted.forEach(omissions::add);
+    new ClusterFileWriter(content, omissions).write();
+    return List.copyOf(omissions.descriptions());
+  }
+
   /** Returns the text of a {@link ClusterFileView}. */
   static String writeWithInvalidParts(ConfigurationWithTemplates content) {
     return new ClusterFileWriter(content, new Omissions(true)).write();

@@ -9,20 +9,22 @@ import java.util.stream.Stream;
  * Describes how the rules judge the cluster before any action.
  *
  * @param nodeProblems problems with nodes that need attention
+ * @param pacemakerConflicts the nodes on which Pacemaker may act, so that nothing is managed
  */
 public record ClusterAssessment(
     boolean quorate,
     ManagementMode management,
     List<NodeAssessment> nodes,
     List<ResourceAssessment> resources,
-    List<NodeProblem> nodeProblems) {
+    List<NodeProblem> nodeProblems,
+    List<NodeProblem> pacemakerConflicts) {
   /** Creates an assessment without problems. */
   public ClusterAssessment(
       boolean quorate,
       ManagementMode management,
       List<NodeAssessment> nodes,
       List<ResourceAssessment> resources) {
-    this(quorate, management, nodes, resources, List.of());
+    this(quorate, management, nodes, resources, List.of(), List.of());
   }
 
   /** Creates an assessment of a cluster that manages its resources. */
@@ -32,8 +34,9 @@ public record ClusterAssessment(
   }
 
   /** Returns this assessment with other problems of nodes. */
-  public ClusterAssessment withNodeProblems(List<NodeProblem> problems) {
-    return new ClusterAssessment(quorate, management, nodes, resources, problems);
+  public ClusterAssessment withNodeProblems(
+      List<NodeProblem> problems, List<NodeProblem> conflicts) {
+    return new ClusterAssessment(quorate, management, nodes, resources, problems, conflicts);
   }
 
   /** Returns the node with a name. */
@@ -63,7 +66,9 @@ public record ClusterAssessment(
 
   /** Returns the problems that need attention, one line each. */
   public List<String> warnings() {
-    return nodeProblems.stream().map(NodeProblem::line).toList();
+    return Stream.concat(pacemakerConflicts.stream(), nodeProblems.stream())
+        .map(NodeProblem::line)
+        .toList();
   }
 
   /**

@@ -46,6 +46,7 @@ final class SchedulerFacts {
               "NeverReported",
               "NodeReturnAwaited",
               "NodeWarning",
+              "PacemakerConflict",
               "RecoverForGuestNode",
               "RunsOn",
               "ShutdownLock",

@@ -6,6 +6,7 @@ import dev.drover.model.fact.ClusterManagement;
 import dev.drover.model.fact.Fence;
 import dev.drover.model.fact.NodeWarning;
 import dev.drover.model.fact.Online;
+import dev.drover.model.fact.PacemakerConflict;
 import dev.drover.model.fact.RecordedResult;
 import dev.drover.model.fact.TargetRole;
 import dev.drover.model.plan.ClusterAssessment;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Builds the cluster assessment that reports show. */
 public final class AssessmentBuilder {
@@ -93,7 +95,19 @@ public final class AssessmentBuilder {
 
   /** Returns each distinct problem, with the nodes that have it. */
   public static List<NodeProblem> nodeProblems(RuleSession session, NodeTable nodes) {
-    return session.facts(NodeWarning.class).stream()
+    return groupByText(session.facts(NodeWarning.class).stream(), nodes);
+  }
+
+  /** Returns each distinct conflict with Pacemaker, with the nodes that have it. */
+  public static List<NodeProblem> pacemakerConflicts(RuleSession session, NodeTable nodes) {
+    return groupByText(
+        session.facts(PacemakerConflict.class).stream()
+            .map(conflict -> new NodeWarning(conflict.node(), conflict.text(), conflict.command())),
+        nodes);
+  }
+
+  private static List<NodeProblem> groupByText(Stream<NodeWarning> warnings, NodeTable nodes) {
+    return warnings
         .collect(Collectors.groupingBy(NodeWarning::text, TreeMap::new, Collectors.toList()))
         .values()
         .stream()

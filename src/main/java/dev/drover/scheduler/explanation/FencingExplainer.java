@@ -7,6 +7,7 @@ import dev.drover.model.fact.CanBeFenced;
 import dev.drover.model.fact.ClusterOption;
 import dev.drover.model.fact.FencingAvailable;
 import dev.drover.model.fact.LacksTicket;
+import dev.drover.model.fact.LeftToPacemaker;
 import dev.drover.model.fact.OnFail;
 import dev.drover.model.fact.QuorumPolicy;
 import dev.drover.model.fact.RevocableFencing;
@@ -169,6 +170,8 @@ final class FencingExplainer {
       return "fencing is disabled (fencing-enabled=false)";
     } else if (conclusions.facts(FencingAvailable.class).isEmpty()) {
       return "there is no fencing device";
+    } else if (!conclusions.facts(LeftToPacemaker.class).isEmpty()) {
+      return "the services are left to Pacemaker (pacemaker-migration)";
     } else if (context.decision.assessment().management() == ManagementMode.MAINTENANCE) {
       return "the cluster is in maintenance (maintenance-mode=true)";
     } else if (node.uncleanReason() == null && node.maintenance()) {

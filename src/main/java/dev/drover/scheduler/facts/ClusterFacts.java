@@ -2,6 +2,7 @@ package dev.drover.scheduler.facts;
 
 import dev.drover.model.NodeKind;
 import dev.drover.model.SessionState;
+import dev.drover.model.PacemakerState;
 import dev.drover.model.config.FencingTargetOptions.FencingCoverage;
 import dev.drover.model.fact.ClusterOption;
 import dev.drover.model.fact.CurrentTime;
@@ -13,6 +14,7 @@ import dev.drover.model.fact.Node;
 import dev.drover.model.fact.NodeAttribute;
 import dev.drover.model.fact.NodeMembership;
 import dev.drover.model.fact.NotifiedOfMaintenance;
+import dev.drover.model.fact.PacemakerOnNode;
 import dev.drover.model.fact.Quorum;
 import dev.drover.model.fact.RemoteNodeReported;
 import dev.drover.model.fact.SelfFencingNode;
@@ -61,6 +63,10 @@ final class ClusterFacts {
       }
       if (report != null && report.selfFencingTimeMs() > 0) {
         facts.add(new SelfFencingNode(node.id(), report.selfFencingTimeMs()));
+      }
+      if (report != null) {
+        PacemakerState.parse(report.flags().get(PacemakerState.FLAG))
+            .ifPresent(pacemaker -> facts.add(new PacemakerOnNode(node.id(), pacemaker)));
       }
       if (report != null && report.hasLeftWithRunningResources()) {
         facts.add(new LeftWithRunningServices(node.id()));

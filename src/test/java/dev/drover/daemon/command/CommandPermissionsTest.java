@@ -40,6 +40,7 @@ class CommandPermissionsTest {
       administer: fence-confirm node-stop ticket-set policy-plan policy-apply state-export agent
       administer: policy-support
       administer: skip-wait
+      administer: migration-state migration-finish
       """;
 
   @Test

@@ -16,6 +16,7 @@ import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.fencing.KernelWatchdog.DeviceOpener;
 import dev.drover.fencing.KernelWatchdog.WatchdogProperties;
 import dev.drover.fencing.agent.FenceAgent;
+import dev.drover.model.PacemakerState;
 import dev.drover.raft.engine.RaftEngine;
 import dev.drover.transport.Admission;
 import dev.drover.transport.Backoff;
@@ -34,6 +35,7 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +49,7 @@ final class DaemonProcess implements DaemonEnvironment {
   final VirtualThread networkThread;
   final Set<SimulatedConnection> connections = new LinkedHashSet<>();
   boolean isPortOpen;
+  @Nullable Consumer<PacemakerState> pacemakerListener;
   @Nullable ConnectionListener acceptor;
   ToolRequestFolder.@Nullable RequestHandler toolHandler;
 
@@ -200,6 +203,13 @@ final class DaemonProcess implements DaemonEnvironment {
   @Override
   public WatchdogProperties watchdogProperties(Path device) {
     return new WatchdogProperties(Optional.of(SimulatedWatchdog.TIMEOUT), false);
+  }
+
+  @Override
+  public AutoCloseable watchPacemaker(Consumer<PacemakerState> listener) {
+    pacemakerListener = listener;
+    listener.accept(machine.pacemaker);
+    return () -> pacemakerListener = null;
   }
 
   @Override

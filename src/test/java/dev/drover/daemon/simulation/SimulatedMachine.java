@@ -8,6 +8,7 @@ import dev.drover.daemon.WorkerDaemon;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.DataFolderPermissions;
 import dev.drover.format.DurableFiles;
+import dev.drover.model.PacemakerState;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -48,6 +49,7 @@ final class SimulatedMachine implements Closeable {
   long bootMillis;
   Duration clockOffset = Duration.ZERO;
   boolean isDiskFull;
+  PacemakerState pacemaker = PacemakerState.STOPPED;
 
   /** The time after which a worker node without members reboots; null if it does not. */
   @Nullable Duration rebootAfter;
@@ -320,5 +322,14 @@ final class SimulatedMachine implements Closeable {
   @Override
   public void close() {
     changeDisk(disk::close);
+  }
+
+  /** Starts, stops or masks Pacemaker on this machine. */
+  void setPacemaker(PacemakerState state) {
+    pacemaker = state;
+    DaemonProcess daemon = process;
+    if (daemon != null && daemon.pacemakerListener != null) {
+      daemon.pacemakerListener.accept(state);
+    }
   }
 }

@@ -281,4 +281,9 @@ final class SimulatedServices {
       whenEnded.accept(result);
     }
   }
+
+  /** Makes a service run that no agent of this cluster has started. */
+  void adopt(String service, State state) {
+    states.put(service, state);
+  }
 }

@@ -16,6 +16,7 @@ import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
 import java.util.List;
@@ -31,10 +32,11 @@ public final class ClusterFileCompatibilityCheck {
   /** Members read all parts of a cluster file since this version of the protocol. */
   private static final int REQUIRED_PROTOCOL_VERSION = 1;
 
-  /** An option that members read from a cluster file only since the following version. */
-  private static final String POWER_CHECK = "priority-fencing-power-check";
+  /** Options that members read from a cluster file only since the following version. */
+  private static final List<String> NEW_OPTIONS =
+      List.of("priority-fencing-power-check", MigrationPhase.OPTION);
 
-  private static final int POWER_CHECK_PROTOCOL_VERSION = 2;
+  private static final int NEW_OPTIONS_PROTOCOL_VERSION = 2;
 
   private static final int SCALAR_ALIAS_PROTOCOL_VERSION = 2;
 
@@ -106,13 +108,15 @@ public final class ClusterFileCompatibilityCheck {
    */
   public void checkAddedOptions(
       String name, Configuration configuration, String presentName, Configuration present) {
-    List<String> formerMembers = membersBefore(POWER_CHECK_PROTOCOL_VERSION);
-    if (!formerMembers.isEmpty()
-        && isClusterFileWithPowerCheck(name, configuration)
-        && !isClusterFileWithPowerCheck(presentName, present)) {
-      throw new IllegalArgumentException(
-          "%s: found the option `%s`, but %s runs an older release that cannot read it, or has not reported its release yet%nhint: start or upgrade every member first"
-              .formatted(name, POWER_CHECK, String.join(", ", formerMembers)));
+    List<String> formerMembers = membersBefore(NEW_OPTIONS_PROTOCOL_VERSION);
+    for (String option : NEW_OPTIONS) {
+      if (!formerMembers.isEmpty()
+          && isClusterFileWith(option, name, configuration)
+          && !isClusterFileWith(option, presentName, present)) {
+        throw new IllegalArgumentException(
+            "%s: found the option `%s`, but %s runs an older release that cannot read it, or has not reported its release yet%nhint: start or upgrade every member first"
+                .formatted(name, option, String.join(", ", formerMembers)));
+      }
     }
   }
 
@@ -161,9 +165,10 @@ public final class ClusterFileCompatibilityCheck {
     }
   }
 
-  private static boolean isClusterFileWithPowerCheck(String name, Configuration configuration) {
+  private static boolean isClusterFileWith(
+      String option, String name, Configuration configuration) {
     return !ConfigurationTextReader.isCibName(name)
-        && configuration.options().stream().anyMatch(set -> set.values().containsKey(POWER_CHECK));
+        && configuration.options().stream().anyMatch(set -> set.values().containsKey(option));
   }
 
   private List<String> membersBefore(int version) {

@@ -1,0 +1,144 @@
+package dev.drover.cli.migration;
+
+import dev.drover.format.InputException;
+import dev.drover.format.corosync.CorosyncCluster;
+import dev.drover.model.AgentId;
+import dev.drover.model.NodeKind;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.ResourceConfig.GuestNodeConfig;
+import dev.drover.model.config.SettingSet;
+import dev.drover.transport.peer.PeerRole;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The nodes of the Drover cluster that replaces a Pacemaker cluster.
+ *
+ * @param nodes by name
+ * @param differences a sentence for each node that works differently than before
+ */
+record MigratedNodes(Map<String, Node> nodes, List<String> differences) {
+  /** More voters make each change slower, and no safer. */
+  private static final int MAX_VOTERS = 7;
+
+  /**
+   * A machine of the new cluster.
+   *
+   * @param hosts as {@code cluster init} takes them
+   */
+  record Node(PeerRole role, String hosts) {}
+
+  /**
+   * Combines the addresses and votes of Corosync with the names of Pacemaker.
+   *
+   * @param file the name of the corosync.conf
+   * @throws InputException if the two files describe different clusters
+   */
+  static MigratedNodes of(CorosyncCluster corosync, String file, Configuration configuration)
+      throws InputException {
+    MigratedNodes all = new MigratedNodes(new LinkedHashMap<>(), new ArrayList<>());
+    List<NodeConfig> members =
+        configuration.nodes().stream().filter(node -> node.kind() == NodeKind.MEMBER).toList();
+    for (CorosyncCluster.Node node : corosync.nodes()) {
+      String name = findName(node, members, file);
+      if (all.nodes.containsKey(name)) {
+        throw new InputException(file, "the node `" + name + "` twice", "each node once", null);
+      }
+      all.add(name, String.join(",", node.hosts()), node.votes() > 0);
+    }
+    for (NodeConfig node : members) {
+      if (!all.nodes.containsKey(node.name())) {
+        all.add(node.name(), node.name(), corosync.nodes().isEmpty());
+        all.differences.add(
+            corosync.nodes().isEmpty()
+                ? "%s has no address in corosync.conf: its name is used, unless you give `--address`"
+                    .formatted(node.name())
+                : "%s is in the CIB, but not in corosync.conf: it becomes a worker node; if it is gone, remove it with `crm_node --remove`"
+                    .formatted(node.name()));
+      }
+    }
+    if (all.voterCount() == 0) {
+      throw new InputException(
+          file, "no `node` with a vote, here or in the CIB", "at least one", null);
+    }
+    configuration.allResources().forEach(all::addRemoteNode);
+    if (!corosync.witnessHost().isEmpty()) {
+      String name =
+          Stream.iterate(CorosyncCluster.WITNESS, taken -> taken + "-q")
+              .filter(each -> !all.nodes.containsKey(each))
+              .findFirst()
+              .orElseThrow();
+      all.nodes.put(name, new Node(PeerRole.WITNESS, corosync.witnessHost()));
+    }
+    return all;
+  }
+
+  /**
+   * Without a name, Pacemaker has recorded the machine's own one under the id, or uses its first
+   * host.
+   */
+  private static String findName(CorosyncCluster.Node node, List<NodeConfig> members, String file)
+      throws InputException {
+    List<Predicate<NodeConfig>> matches =
+        node.name().isEmpty()
+            ? List.of(
+                each -> each.id().equals(node.id()),
+                each ->
+                    node.hosts().stream()
+                        .anyMatch(
+                            host -> host.equals(each.name()) || host.startsWith(each.name() + ".")))
+            : List.of(each -> each.name().equalsIgnoreCase(node.name()));
+    return matches.stream()
+        .flatMap(match -> members.stream().filter(match))
+        .map(NodeConfig::name)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new InputException(
+                    file,
+                    "the node `" + node.label() + "`",
+                    "a node of the CIB: "
+                        + String.join(", ", members.stream().map(NodeConfig::name).toList()),
+                    "take both files from the same cluster, or give the node its `name` in a copy of this file"));
+  }
+
+  private void add(String name, String hosts, boolean hadVote) {
+    boolean isMember = hadVote && voterCount() < MAX_VOTERS;
+    if (hadVote && !isMember) {
+      differences.add(
+          "%s becomes a worker node: a cluster has at most %d members".formatted(name, MAX_VOTERS));
+    }
+    nodes.put(name, new Node(isMember ? PeerRole.MEMBER : PeerRole.WORKER, hosts));
+  }
+
+  private long voterCount() {
+    return nodes.values().stream().filter(node -> node.role == PeerRole.MEMBER).count();
+  }
+
+  private void addRemoteNode(ResourceConfig resource) {
+    AgentId agent = resource.agent();
+    if (agent != null && agent.isRemoteConnection()) {
+      addWorker(
+          resource.id(),
+          SettingSet.combine(resource.parameters()).getOrDefault("server", resource.id()));
+    }
+    GuestNodeConfig.of(resource)
+        .ifPresent(
+            guest ->
+                addWorker(guest.node(), Objects.requireNonNullElse(guest.address(), guest.node())));
+  }
+
+  private void addWorker(String name, String host) {
+    nodes.put(name, new Node(PeerRole.WORKER, CorosyncCluster.bracketed(host)));
+    differences.add(
+        "%s becomes a worker node: `drover agent` replaces pacemaker-remoted there"
+            .formatted(name));
+  }
+}

@@ -1,0 +1,91 @@
+package dev.drover.cli.migration;
+
+import dev.drover.cli.common.FailedCommandException;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.MessageCodec;
+import dev.drover.controller.protocol.OperatorRequest;
+import dev.drover.controller.protocol.OperatorRequest.ExportMigrationState;
+import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
+import dev.drover.controller.state.ClusterStateMachine;
+import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.daemon.command.client.CommandClient.CommandSession;
+import dev.drover.daemon.core.ConfigurationTextReader;
+import dev.drover.model.config.MigrationPhase;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Sends the requests of a migration to a running Drover cluster. */
+record MigratingCluster(CommandSession session) implements AutoCloseable {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+  private static final int MAX_POLLS = 240;
+
+  /** Asks the cluster something. */
+  @FunctionalInterface
+  interface Query<T> {
+    T run() throws IOException;
+  }
+
+  /** Repeats a query for up to two minutes until its result is final, and returns the last one. */
+  static <T> T poll(Query<T> query, Predicate<T> isFinal) throws IOException {
+    T result = query.run();
+    for (int i = 0; i < MAX_POLLS && !isFinal.test(result); i++) {
+      try {
+        Thread.sleep(POLL_INTERVAL.toMillis());
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new InterruptedIOException("interrupted");
+      }
+      result = query.run();
+    }
+    return result;
+  }
+
+  /** Returns the failure of a command that does not apply in this state. */
+  static FailedCommandException rejection(String reason) {
+    return new FailedCommandException(CommandResponse.rejected(reason));
+  }
+
+  /** Returns the names of the nodes that are online. */
+  static List<String> onlineNodes(ClusterState state) {
+    return state.status().nodes().stream()
+        .filter(NodeState::belongsToCluster)
+        .map(NodeState::name)
+        .toList();
+  }
+
+  /** Sends a command that must succeed, and returns the text of its response. */
+  String send(OperatorRequest request) throws IOException {
+    return FailedCommandException.requireSuccess(session.send(request)).text();
+  }
+
+  /** Reads the configuration, the overrides and the status. */
+  ClusterStateMachine read() throws IOException {
+    ClusterStateMachine copy = new ClusterStateMachine(ConfigurationTextReader::read);
+    copy.restore(
+        MessageCodec.decodeSnapshot(
+            send(new ExportMigrationState()).getBytes(StandardCharsets.UTF_8)));
+    return copy;
+  }
+
+  /** Ends all management and fencing. As an override, this outlasts any file that is applied. */
+  void startMigration() throws IOException {
+    send(
+        new OverrideConfiguration(
+            new ConfigurationOverride(
+                ConfigurationOverride.Kind.CLUSTER_OPTION,
+                "",
+                MigrationPhase.OPTION,
+                MigrationPhase.STARTED.text())));
+  }
+
+  @Override
+  public void close() {
+    session.close();
+  }
+}

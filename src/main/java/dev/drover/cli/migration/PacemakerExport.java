@@ -1,0 +1,191 @@
+package dev.drover.cli.migration;
+
+import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.controller.state.ConfigurationOverride.Kind;
+import dev.drover.format.InputException;
+import dev.drover.format.InputException.InputProblem;
+import dev.drover.format.InputFile;
+import dev.drover.format.OptionCatalogue;
+import dev.drover.format.OptionDefinition.OptionScope;
+import dev.drover.format.cib.CibReader;
+import dev.drover.format.configuration.ConfigurationWithTemplates;
+import dev.drover.format.yaml.ClusterFileWriter;
+import dev.drover.model.ResourceKind;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.ConfigurationSettings;
+import dev.drover.model.config.MigrationPhase;
+import dev.drover.model.config.SettingSet;
+import dev.drover.model.fact.ValueParser;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.FailureTimes;
+import dev.drover.model.status.NodeState;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Splits a CIB into what operators have configured, which becomes the cluster file, and what agents
+ * and commands have stored. Those values become overrides, so that agents can change and delete
+ * them.
+ *
+ * @param omissions the parts that the conversion leaves out
+ */
+record PacemakerExport(
+    ClusterState state, ConfigurationWithTemplates content, List<String> omissions) {
+  static final String MAINTENANCE_MODE = "maintenance-mode";
+
+  /** Properties that describe Pacemaker itself, or the migration. */
+  private static final Set<String> DROPPED_OPTIONS =
+      Set.of(MAINTENANCE_MODE, MigrationPhase.OPTION, "last-lrm-refresh", "have-watchdog");
+
+  /** Transient attributes that are requests to one cluster manager, or describe it. */
+  private static final Set<String> DROPPED_ATTRIBUTES =
+      Set.of("shutdown", "terminate", "probe_complete", "#feature-set");
+
+  /** Reads the output of {@code cibadmin --query}. */
+  static PacemakerExport read(Path file, Consumer<String> onWarning)
+      throws IOException, InputException {
+    try (InputFile input = InputFile.open(file)) {
+      if (!input.isXml()) {
+        throw new InputException(
+            input.name(),
+            "a file that is no XML",
+            "a CIB",
+            "run `cibadmin --query >cib.xml` on a node of the cluster");
+      }
+      List<String> omissions = new ArrayList<>();
+      List<InputProblem> warnings = new ArrayList<>();
+      CibReader.Conversion conversion =
+          CibReader.readForConversion(input.content(), input.name(), warnings::add, omissions::add);
+      omissions.remove(CibReader.OMITTED_STATUS);
+      PacemakerExport export =
+          new PacemakerExport(conversion.state(), conversion.content(), omissions);
+      // The reader does not know the properties of agents, which are carried over.
+      export
+          .overrides()
+          .forEach(
+              override -> warnings.removeIf(warning -> warning.found().equals(override.name())));
+      warnings.forEach(warning -> onWarning.accept(warning.toString()));
+      return export;
+    }
+  }
+
+  boolean isInMaintenance() {
+    return ValueParser.isTrue(
+        SettingSet.combine(state.configuration().options())
+            .getOrDefault(MAINTENANCE_MODE, "false"));
+  }
+
+  /** Returns the cluster file, which begins the migration when it is applied. */
+  String clusterFile() {
+    return ClusterFileWriter.write(
+        new ConfigurationWithTemplates(configuration(), content.templates()), omissions);
+  }
+
+  /** Returns all that the cluster file lacks and no other step carries over. */
+  List<String> allOmissions() {
+    return ClusterFileWriter.findOmissions(
+        new ConfigurationWithTemplates(configuration(), content.templates()), omissions);
+  }
+
+  private Configuration configuration() {
+    return ConfigurationSettings.replaceSets(
+        content.configuration(),
+        (section, owner, sets) ->
+            switch (section) {
+              case CLUSTER_OPTIONS ->
+                  Stream.concat(
+                          SettingSet.without(
+                              sets,
+                              name ->
+                                  DROPPED_OPTIONS.contains(name)
+                                      || isOverride(Kind.CLUSTER_OPTION, name))
+                              .stream(),
+                          Stream.of(
+                              SettingSet.unconditional(
+                                  "migration",
+                                  Map.of(MigrationPhase.OPTION, MigrationPhase.STARTED.text()))))
+                      .toList();
+              case NODE_ATTRIBUTES ->
+                  SettingSet.without(sets, name -> isOverride(Kind.NODE_ATTRIBUTE, name));
+              default -> sets;
+            });
+  }
+
+  /** Returns whether a setting belongs to an agent, or is the mode of a node. */
+  boolean isOverride(Kind kind, String name) {
+    return switch (kind) {
+      case CLUSTER_OPTION ->
+          !DROPPED_OPTIONS.contains(name)
+              && !name.equals(Configuration.CLUSTER_NAME)
+              && !OptionCatalogue.isCustom(name)
+              && OptionCatalogue.load().find(name, OptionScope.CLUSTER).isEmpty();
+      case NODE_ATTRIBUTE ->
+          !isConditional(name)
+              && (name.startsWith("master-")
+                  || name.equals("standby")
+                  || name.equals("maintenance")
+                  || state
+                      .configuration()
+                      .allResources()
+                      .anyMatch(
+                          resource ->
+                              resource.kind() == ResourceKind.PRIMITIVE
+                                  && (name.startsWith(resource.id() + "-")
+                                      || name.startsWith(resource.id() + "_"))));
+      case RESOURCE_OPTION, LOCATION -> false;
+    };
+  }
+
+  private boolean isConditional(String attribute) {
+    return state.configuration().nodes().stream()
+        .flatMap(node -> node.attributes().stream())
+        .anyMatch(set -> set.condition() != null && set.values().containsKey(attribute));
+  }
+
+  /**
+   * Returns the agents' properties, permanent promotion scores and attributes, and the nodes'
+   * modes.
+   */
+  List<ConfigurationOverride> overrides() {
+    Stream<ConfigurationOverride> attributes =
+        state.configuration().nodes().stream()
+            .flatMap(node -> overrides(Kind.NODE_ATTRIBUTE, node.name(), node.attributes()));
+    return Stream.concat(
+            overrides(Kind.CLUSTER_OPTION, "", state.configuration().options()), attributes)
+        .toList();
+  }
+
+  private Stream<ConfigurationOverride> overrides(Kind kind, String target, List<SettingSet> sets) {
+    return new TreeMap<>(SettingSet.combine(sets))
+        .entrySet().stream()
+            .filter(each -> isOverride(kind, each.getKey()))
+            .map(each -> new ConfigurationOverride(kind, target, each.getKey(), each.getValue()));
+  }
+
+  /**
+   * Returns the transient attributes that the other cluster manager needs, for each node that is
+   * online.
+   */
+  static Map<String, Map<String, String>> transientAttributes(ClusterState state) {
+    Map<String, Map<String, String>> byNode = new TreeMap<>();
+    for (NodeState node : state.status().nodes()) {
+      Map<String, String> attributes = new TreeMap<>(node.attributes());
+      attributes
+          .keySet()
+          .removeIf(
+              name -> DROPPED_ATTRIBUTES.contains(name) || name.startsWith(FailureTimes.PREFIX));
+      // The status does not say whether a remote node is connected.
+      if (node.belongsToCluster() || (node.remote() && !attributes.isEmpty())) {
+        byNode.put(node.name(), attributes);
+      }
+    }
+    return byNode;
+  }
+}

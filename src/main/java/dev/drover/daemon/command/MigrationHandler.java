@@ -1,0 +1,235 @@
+package dev.drover.daemon.command;
+
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.MessageCodec;
+import dev.drover.controller.protocol.OperatorRequest.ExportMigrationState;
+import dev.drover.controller.protocol.OperatorRequest.FinishMigration;
+import dev.drover.controller.protocol.ResponseData.ChangePreview;
+import dev.drover.controller.state.ClusterStateSnapshot;
+import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.controller.state.ConfigurationOverride.Kind;
+import dev.drover.controller.state.ConfigurationOverride.Overrides;
+import dev.drover.controller.state.LogEntry;
+import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
+import dev.drover.format.report.ChangeSummary;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.MigrationPhase;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.plan.Action;
+import dev.drover.model.plan.ClusterAssessment.NodeProblem;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.PlannedChange;
+import dev.drover.model.plan.PlannedChange.NodeChange;
+import dev.drover.model.plan.PlannedChange.ResourceChange;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.ResourceHistory;
+import dev.drover.transport.peer.SiteConfiguration;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Ends a migration from Pacemaker only if the rules find no conflict with it, and if that changes
+ * no service. On the event loop only.
+ */
+final class MigrationHandler {
+  /** Members know the option since this version of the protocol. */
+  private static final int REQUIRED_PROTOCOL_VERSION = 2;
+
+  private static final List<ConfigurationOverride> FINISHED =
+      List.of(
+          new ConfigurationOverride(
+              Kind.CLUSTER_OPTION, "", MigrationPhase.OPTION, MigrationPhase.FINISHED.text()));
+
+  /** Ordinary maintenance would hide what happens after it. */
+  private static final Overrides WITHOUT_MAINTENANCE =
+      new Overrides(
+          List.of(new ConfigurationOverride(Kind.CLUSTER_OPTION, "", "maintenance-mode", "false")));
+
+  private final CommandDependencies dependencies;
+  private final LogEntryAppender logEntryAppender;
+
+  MigrationHandler(CommandDependencies dependencies, LogEntryAppender logEntryAppender) {
+    this.dependencies = dependencies;
+    this.logEntryAppender = logEntryAppender;
+  }
+
+  /** Responds with the configuration and the leader's latest status, unmasked. */
+  void export(ExportMigrationState command, LeaderCommandContext request) {
+    for (SiteConfiguration.Member member : dependencies.context().site().members()) {
+      if (!member.isWitness()
+          && dependencies.membership().reachableNodes().contains(member.name())
+          && !dependencies
+              .messaging()
+              .protocolVersions()
+              .isUnderstoodBy(member.name(), REQUIRED_PROTOCOL_VERSION)) {
+        throw new IllegalArgumentException(
+            "%s runs an older release, which would not leave the services to Pacemaker%nhint: upgrade every member first"
+                .formatted(member.name()));
+      }
+    }
+    ClusterStateSnapshot stored = snapshot();
+    ClusterStateSnapshot exported =
+        new ClusterStateSnapshot(
+            stored.index(),
+            stored.configurationIndex(),
+            stored.configurationName(),
+            stored.configurationText(),
+            stored.overrides(),
+            stored.rulesIndex(),
+            stored.rules(),
+            request.state().status(),
+            List.of(),
+            List.of(),
+            stored.lastChange());
+    request.respondOk(new String(MessageCodec.encode(exported), StandardCharsets.UTF_8));
+  }
+
+  /** Ends the migration, and responds with what the cluster does next. */
+  void finish(FinishMigration command, LeaderCommandContext request) {
+    if (MigrationPhase.of(request.state().configuration()) != MigrationPhase.STARTED) {
+      logEntryAppender.appendBarrier(
+          () ->
+              request
+                  .respond()
+                  .accept(
+                      MigrationPhase.of(request.state().configuration()) == MigrationPhase.FINISHED
+                          ? CommandResponse.ok("nothing to change: the migration is finished")
+                          : CommandResponse.rejected(
+                              "no migration was started\nhint: run `drover migrate import` first")),
+          request.respond());
+      return;
+    }
+    CommandResponse preview =
+        check(withOverrides(storedFile(), FINISHED), command.isForced(), request);
+    if (!preview.succeeded() || command.isSimulation()) {
+      request.respond().accept(preview);
+      return;
+    }
+    logEntryAppender.append(
+        new LogEntry.OverrideChange(
+            FINISHED, request.requestedBy(), dependencies.context().currentTimeMillis()),
+        response ->
+            request
+                .respond()
+                .accept(
+                    response.succeeded()
+                        ? response.withText(
+                            preview.text().stripTrailing() + "\nThe migration is finished.")
+                        : response));
+  }
+
+  /**
+   * Makes a change of the file or of overrides, unless it ends a migration that must not end.
+   *
+   * @param file the configuration file after the change
+   */
+  void guard(
+      Supplier<Configuration> file,
+      List<ConfigurationOverride> overrideChanges,
+      LeaderCommandContext request,
+      Runnable change) {
+    if (MigrationPhase.of(request.state().configuration()) == MigrationPhase.STARTED) {
+      Configuration after = withOverrides(file.get(), overrideChanges);
+      if (MigrationPhase.of(after) != MigrationPhase.STARTED) {
+        CommandResponse preview = check(after, false, request);
+        if (!preview.succeeded()) {
+          request.respond().accept(preview);
+          return;
+        }
+      }
+    }
+    change.run();
+  }
+
+  /** Returns the present configuration file, without overrides. */
+  Configuration storedFile() {
+    return snapshot().configurationText().isBlank()
+        ? Configuration.EMPTY
+        : dependencies
+            .replicatedState()
+            .configurationReader()
+            .read(snapshot().configurationName(), snapshot().configurationText());
+  }
+
+  private ClusterStateSnapshot snapshot() {
+    return dependencies.replicatedState().current().snapshot();
+  }
+
+  private Configuration withOverrides(Configuration file, List<ConfigurationOverride> changes) {
+    return new Overrides(
+            Overrides.change(
+                snapshot().overrides(), changes, dependencies.context().currentTimeMillis()))
+        .apply(file);
+  }
+
+  /** Returns the preview of a configuration that ends the migration, or the rejection. */
+  private CommandResponse check(
+      Configuration after, boolean isForced, LeaderCommandContext request) {
+    List<NodeProblem> conflicts = decide(request.state()).assessment().pacemakerConflicts();
+    if (!conflicts.isEmpty()) {
+      return CommandResponse.rejected(
+          "the migration cannot finish:%n%s%nhint: `drover status` shows the commands"
+              .formatted(
+                  conflicts.stream()
+                      .map(conflict -> "  " + conflict.line())
+                      .collect(Collectors.joining("\n"))));
+    }
+    if (request.leader().clusterController().isBusy()
+        || decide(request.state()).transition().executedActions().stream()
+            .anyMatch(Action::isProbe)) {
+      return CommandResponse.of(
+          FinishMigration.BUSY,
+          "the migration cannot finish while resources are being probed\nhint: run the command again");
+    }
+    Decision decision =
+        decide(new ClusterState(WITHOUT_MAINTENANCE.apply(after), request.state().status()));
+    CommandResponse preview = ChangePreview.responseFor(decision, List.of());
+    List<String> disturbed =
+        ChangeSummary.of(decision).stream()
+            .flatMap(change -> disturbedBy(change, after))
+            .distinct()
+            .toList();
+    return isForced || disturbed.isEmpty()
+        ? preview
+        : CommandResponse.rejected(
+            "the migration was not finished, because that would disturb `%s`:%n%s%nhint: correct the configuration, or accept these actions with `drover migrate finish --force`"
+                .formatted(String.join("`, `", disturbed), preview.text().stripTrailing()));
+  }
+
+  /**
+   * A start counts too: Pacemaker has started all it could, so a probe may have missed a running
+   * service. Fencing devices and connections run inside the cluster manager, and are always started
+   * anew.
+   */
+  private static Stream<String> disturbedBy(PlannedChange change, Configuration configuration) {
+    if (change instanceof NodeChange node && node.kind() == PlannedChange.NodeChangeKind.FENCE) {
+      return Stream.of(node.node());
+    }
+    if (!(change instanceof ResourceChange resource)
+        || (resource.blocked() && resource.kind() == PlannedChange.ResourceChangeKind.START)) {
+      return Stream.empty();
+    }
+    boolean isInternal =
+        configuration
+                .findResource(ResourceHistory.withoutInstanceNumber(resource.resource()))
+                .map(ResourceConfig::agent)
+                .filter(agent -> agent.isFenceDevice() || agent.isRemoteConnection())
+                .isPresent()
+            || configuration
+                .allResources()
+                .flatMap(each -> ResourceConfig.GuestNodeConfig.of(each).stream())
+                .anyMatch(guest -> guest.node().equals(resource.resource()));
+    return isInternal ? Stream.empty() : Stream.of(resource.resource());
+  }
+
+  private Decision decide(ClusterState state) {
+    return dependencies
+        .rules()
+        .plannerForReports()
+        .plan(state, dependencies.context().clock().instant())
+        .decision();
+  }
+}

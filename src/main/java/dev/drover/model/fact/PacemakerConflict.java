@@ -1,0 +1,10 @@
+package dev.drover.model.fact;
+
+/**
+ * Pacemaker may act on a node, so a migration cannot finish and the cluster manages nothing.
+ *
+ * @param node the node's id
+ * @param text the problem; the same text for every node with the same problem
+ * @param command the command that fixes it, in which {@code NODE} stands for the node's name
+ */
+public record PacemakerConflict(String node, String text, String command) {}

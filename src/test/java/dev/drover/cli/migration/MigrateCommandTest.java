@@ -1,0 +1,218 @@
+package dev.drover.cli.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.cli.Drover;
+import dev.drover.daemon.TestCluster;
+import dev.drover.transport.peer.PeerRole;
+import dev.drover.transport.peer.SiteFileWriter;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the commands of a migration with files of Pacemaker, and with a running member. */
+class MigrateCommandTest {
+  private static final String CIB =
+      """
+      <cib validate-with="pacemaker-3.9" have-quorum="1">
+       <configuration>
+        <crm_config>
+         <cluster_property_set id="o">
+          <nvpair id="o1" name="stonith-enabled" value="false"/>
+          <nvpair id="o2" name="maintenance-mode" value="false"/>
+          <nvpair id="o3" name="web_REPL_INFO" value="first"/>
+         </cluster_property_set>
+        </crm_config>
+        <nodes>
+         <node id="1" uname="a">
+          <instance_attributes id="n">
+           <nvpair id="n1" name="master-web" value="1001"/>
+           <nvpair id="n2" name="rack" value="r1"/>
+          </instance_attributes>
+         </node>
+         <!-- nodes -->
+        </nodes>
+        <resources>
+         <primitive id="web" class="ocf" provider="test" type="service"/>
+         <!-- resources -->
+        </resources>
+        <constraints><rsc_ticket id="t" rsc="web" ticket="site"/></constraints>
+        <acls><acl_role id="readers"/></acls>
+       </configuration>
+       <status>
+        <node_state id="1" uname="a" in_ccm="true" crmd="online" join="member" expected="member">
+         <transient_attributes id="1">
+          <instance_attributes id="s">
+           <nvpair id="s1" name="pingd" value="it's 1"/>
+           <nvpair id="s2" name="shutdown" value="0"/>
+          </instance_attributes>
+         </transient_attributes>
+        </node_state>
+        <tickets><ticket_state id="site" granted="false"/></tickets>
+       </status>
+      </cib>
+      """;
+  private static final String PAIR =
+      CIB.replace("<!-- nodes -->", "<node id=\"167772162\" uname=\"b\"/>");
+  private static final String NODE_A = "node {;name: a;ring0_addr: 10.0.0.1;};";
+
+  @TempDir private Path folder;
+
+  /**
+   * Returns the exit code and the output. A word that begins with a slash is a file in the test's
+   * directory.
+   */
+  private String run(String command) {
+    StringWriter out = new StringWriter();
+    PrintWriter writer = new PrintWriter(out, true);
+    String[] words =
+        Stream.of(command.split(" ", -1))
+            .map(word -> word.startsWith("/") ? folder + word : word)
+            .toArray(String[]::new);
+    return Drover.run(writer, writer, words) + "\n" + out;
+  }
+
+  private String prepare(String cib, String nodes, String quorum, String options)
+      throws IOException {
+    Files.writeString(folder.resolve("cib.xml"), cib);
+    Files.writeString(
+        folder.resolve("corosync.conf"),
+        "# a comment;totem {;cluster_name: shop;};nodelist {;%s;};quorum {;%s;}"
+            .formatted(nodes, quorum)
+            .replace(';', '\n'));
+    return run("migrate prepare /cib.xml /corosync.conf " + options);
+  }
+
+  private String read(String name) throws IOException {
+    return Files.readString(folder.resolve(name));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "node {;name: b;ring0_addr: b-0;ring2_addr: fd00::2;} | two_node: 1 | 0 | b: member at b-0,[fd00::2]",
+        "node {;ring0_addr: 10.0.0.2;} | two_node: 1;wait_for_all: 0 | 0 | `wait_for_all: 0`: a member of a pair",
+        "node {;nodeid: 167772162;ring0_addr: 10.9.9.9;} | last_man_standing: 1 | 0 | b: member at 10.9.9.9",
+        "node {;ring0_addr: b.example.org;quorum_votes: 0;} | '' | 0 | b: worker node at b.example.org",
+        "node {;ring0_addr: b;quorum_votes: 2;} | '' | 0 | `quorum_votes: 2` of b: each member has one vote",
+        "node {;ring0_addr: b;} | device {;net {;host: q;};} | 0 | witness: witness at q",
+        "'' | device {;net {;host: q;};} | 0 | an odd number of members needs no witness",
+        "'' | '' | 0 | b is in the CIB, but not in corosync.conf",
+        "node {;ring0_addr: 10.0.0.3;} | '' | 65 | expected a node of the CIB: a, b",
+        "node {;name: b;} | '' | 65 | corosync.conf:10:1: found a `node` without an address",
+        "node {;name: b;ring0_addr: b | '' | 65 | no end of the section `nodelist`",
+        "node b | '' | 65 | corosync.conf:10:1: found `node b`"
+      })
+  void readsTheNodesOfCorosync(String node, String quorum, int exitCode, String expected)
+      throws IOException {
+    assertThat(prepare(PAIR, NODE_A + node, quorum, "--dry-run"))
+        .startsWith(exitCode + "\n")
+        .contains(expected);
+  }
+
+  @Test
+  void createsNothingWithDlmOrSbd() throws IOException {
+    String dlm =
+        CIB.replace(
+            "<!-- resources -->",
+            "<primitive id=\"dlm\" class=\"ocf\" provider=\"test\" type=\"controld\"/>");
+    assertThat(prepare(dlm, NODE_A, "", "--output /made"))
+        .startsWith("1\n")
+        .contains("[needs-dlm]");
+    assertThat(
+            prepare(
+                CIB.replace("\"maintenance-mode\" value=\"false", "\"have-watchdog\" value=\"true"),
+                NODE_A,
+                "",
+                "--output /made"))
+        .startsWith("1\n")
+        .contains("[needs-sbd]");
+    assertThat(folder.resolve("made")).doesNotExist();
+  }
+
+  @Test
+  void declaresRemoteAndGuestNodesAsWorkers() throws IOException {
+    String resources =
+        """
+        <primitive id="far" class="ocf" provider="pacemaker" type="remote"/>
+        <primitive id="vm" class="ocf" provider="test" type="service">
+         <meta_attributes id="m"><nvpair id="m1" name="remote-node" value="guest"/></meta_attributes>
+        </primitive>
+        """;
+    assertThat(
+            prepare(
+                CIB.replace("<!-- resources -->", resources),
+                "",
+                "",
+                "--output /made --address a=10.1.1.1 --witness q=10.1.1.9"))
+        .startsWith("0\n")
+        .contains("Drover has no access control lists", "booth");
+    assertThat(read("made/a/site.yaml")).contains("10.1.1.1:7800", "10.1.1.9:7800", "far", "guest");
+    assertThat(read("made/guest/site.yaml")).contains("role: agent");
+  }
+
+  @Test
+  @ResourceLock(TestCluster.SECOND_LOCK)
+  void carriesTheFinalStateOverAndBack() throws Exception {
+    assertThat(prepare(CIB, NODE_A, "", "--output /made"))
+        .startsWith("0\n")
+        .contains("the attribute master-web of a")
+        .doesNotContain("found `web_REPL_INFO`");
+    assertThat(read("made/cluster.yaml"))
+        .contains("pacemaker-migration: started", "rack: r1")
+        .doesNotContain("master-web");
+    Files.writeString(
+        folder.resolve("made/cluster.yaml"),
+        read("made/cluster.yaml").replace("rack: r1", "rack: r2"));
+    try (TestCluster cluster = new TestCluster(folder, "a").withSlowFailureDetection()) {
+      Files.writeString(
+          folder.resolve("ann.yaml"), SiteFileWriter.write(cluster.site("ann", PeerRole.OPERATOR)));
+      cluster.start("a").awaitLeader();
+      cluster.waitUntil("a has joined", () -> cluster.events().contains("a: joined"));
+      String site = " --site /ann.yaml";
+      assertThat(run("migrate import /cib.xml /made" + site))
+          .startsWith("1\n")
+          .contains("not in maintenance");
+      Files.writeString(
+          folder.resolve("cib.xml"),
+          CIB.replace("mode\" value=\"false", "mode\" value=\"true")
+              .replace("first", "second")
+              .replace("1001", "1002")
+              .replace("granted=\"false", "granted=\"true")
+              .replace(
+                  "type=\"service\"/>",
+                  "type=\"service\"><operations><op id=\"m\" name=\"monitor\" interval=\"7s\"/></operations></primitive>"));
+
+      assertThat(run("migrate import /cib.xml /made" + site)).startsWith("0\n");
+      assertThat(run("attribute show a" + site))
+          .contains("master-web=1002", "rack=r2", "pingd=it's 1 (transient)")
+          .doesNotContain("shutdown");
+      assertThat(run("migrate finish" + site)).startsWith("1\n").contains("would disturb `web`");
+      assertThat(run("migrate finish --force" + site)).startsWith("0\n");
+      assertThat(run("migrate import /cib.xml /made" + site))
+          .startsWith("1\n")
+          .contains("manages resources already");
+
+      assertThat(run("migrate back --output /back" + site)).startsWith("0\n");
+      assertThat(cluster.status()).contains("in maintenance for a migration");
+      assertThat(read("back/cib.xml"))
+          .contains(
+              "name=\"web_REPL_INFO\" value=\"second\"",
+              "name=\"maintenance-mode\" value=\"true\"",
+              "value=\"1002\"",
+              "interval=\"7s\"")
+          .doesNotContain("pacemaker-migration");
+      assertThat(read("back/status.sh"))
+          .contains("--name=pingd '--update=it'\\''s 1'", "crm_ticket --ticket=site --grant");
+    }
+  }
+}

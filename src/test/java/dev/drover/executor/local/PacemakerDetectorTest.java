@@ -1,0 +1,58 @@
+package dev.drover.executor.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.model.PacemakerState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests how a node finds Pacemaker among its processes and units. */
+class PacemakerDetectorTest {
+  @TempDir private Path folder;
+
+  private PacemakerState detect() {
+    return new PacemakerDetector(
+            folder.resolve("proc"), List.of(folder.resolve("etc"), folder.resolve("lib")))
+        .detect();
+  }
+
+  private Path file(String name) throws IOException {
+    Files.createDirectories(folder.resolve(name).getParent());
+    return folder.resolve(name);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "pacemakerd, S, 7, RUNNING",
+    "corosync, S, 7, RUNNING",
+    "pacemaker-remot, S, 7, RUNNING",
+    "pacemaker-contr, R, 7, RUNNING",
+    "corosync-qnetd, S, 7, STOPPED",
+    "pacemakerd, Z, 7, STOPPED",
+    "pacemakerd, S, 7 1, STOPPED"
+  })
+  void findsOnlyLivingDaemonsOutsideContainers(
+      String name, String state, String ids, PacemakerState expected) throws IOException {
+    Files.writeString(file("proc/7/comm"), name + "\n");
+    Files.writeString(file("proc/7/status"), "State:\t%s (x)\nNSpid:\t%s\n".formatted(state, ids));
+    Files.createDirectories(file("proc/8"));
+    assertThat(detect()).isEqualTo(expected);
+  }
+
+  @Test
+  void needsAMaskForEachInstalledUnit() throws IOException {
+    assertThat(detect()).isEqualTo(PacemakerState.STOPPED);
+    Files.writeString(file("lib/pacemaker.service"), "[Unit]");
+    Files.writeString(file("lib/corosync.service"), "[Unit]");
+    Files.createSymbolicLink(file("etc/pacemaker.service"), Path.of("/dev/null"));
+    assertThat(detect()).isEqualTo(PacemakerState.UNMASKED);
+    Files.createSymbolicLink(file("etc/corosync.service"), Path.of("/dev/null"));
+    assertThat(detect()).isEqualTo(PacemakerState.STOPPED);
+  }
+}
