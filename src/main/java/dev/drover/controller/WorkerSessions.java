@@ -1,11 +1,11 @@
 package dev.drover.controller;
 
-import dev.drover.model.config.MigrationPhase;
 import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.model.NodeKind;
 import dev.drover.model.SessionState;
+import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.status.ClusterState;
@@ -194,8 +194,11 @@ final class WorkerSessions {
       return;
     }
     // During a migration no connection starts, but the services on the node must be probed.
-boolean isAdopted = recorded != SessionState.SHUT_DOWN && !node.attributes().containsKey("shutdown") && MigrationPhase.of(current.state().configuration()) == MigrationPhase.STARTED;
-if (hasReturnedToServices || isAdopted || (recorded != null && recorded.isInUse())) {
+    boolean isAdopted =
+        recorded != SessionState.SHUT_DOWN
+            && !node.attributes().containsKey("shutdown")
+            && MigrationPhase.of(current.state().configuration()) == MigrationPhase.STARTED;
+    if (hasReturnedToServices || isAdopted || (recorded != null && recorded.isInUse())) {
       if (recorded == SessionState.LOST) {
         current.edit(status -> records(name).forgetFailures(status));
       }

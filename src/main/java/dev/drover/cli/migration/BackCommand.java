@@ -1,6 +1,5 @@
 package dev.drover.cli.migration;
 
-import dev.drover.model.config.RemoteNodes;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.state.ClusterStateMachine;
@@ -20,6 +19,7 @@ import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.ConfigurationSettings.Section;
 import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.status.ClusterState;
@@ -113,7 +113,10 @@ final class BackCommand implements Callable<Integer> {
   /** A member that misses the change would act on its own when it loses quorum. */
   private void checkNodes(ClusterState state) throws IOException {
     List<String> offline =
-        new ArrayList<>(RemoteNodes.declaredIn(state.configuration()).nodes().stream().map(NodeConfig::name).toList());
+        new ArrayList<>(
+            RemoteNodes.declaredIn(state.configuration()).nodes().stream()
+                .map(NodeConfig::name)
+                .toList());
     if (offline.isEmpty()) {
       throw MigratingCluster.rejection(
           "the cluster has no configuration, so Drover manages nothing\nhint: stop Drover on all nodes");

@@ -1,6 +1,5 @@
 package dev.drover.cli.migration;
 
-import dev.drover.model.config.RemoteNodes;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
@@ -22,6 +21,7 @@ import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.config.TicketConstraint;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
@@ -89,7 +89,8 @@ final class ImportCommand implements Callable<Integer> {
     Configuration configuration =
         ClusterFileReader.readStored(text, PrepareCommand.CLUSTER_FILE, mistake -> {})
             .configuration();
-    List<String> nodes = RemoteNodes.declaredIn(configuration).nodes().stream().map(NodeConfig::name).toList();
+    List<String> nodes =
+        RemoteNodes.declaredIn(configuration).nodes().stream().map(NodeConfig::name).toList();
     Map<String, Map<String, String>> attributes =
         PacemakerExport.transientAttributes(export.state());
     attributes.keySet().retainAll(nodes);

@@ -1,8 +1,8 @@
 package dev.drover.scheduler.facts;
 
 import dev.drover.model.NodeKind;
-import dev.drover.model.SessionState;
 import dev.drover.model.PacemakerState;
+import dev.drover.model.SessionState;
 import dev.drover.model.config.FencingTargetOptions.FencingCoverage;
 import dev.drover.model.fact.ClusterOption;
 import dev.drover.model.fact.CurrentTime;

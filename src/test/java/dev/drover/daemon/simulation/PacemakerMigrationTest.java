@@ -154,23 +154,29 @@ class PacemakerMigrationTest {
   }
 
   @Test
-void adoptsAServiceOnARemoteNodeOnceItsOwnDaemonOfPacemakerHasStopped() {
- try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(2, 1, Feature.REMOTE_NODE))) {
-  cluster.machine("w1").setPacemaker(PacemakerState.RUNNING);
-  cluster.boot("n1", "n2", "w1");
-  cluster.machine("w1").services.adopt("web", SimulatedServices.State.STARTED);
-  cluster.apply(cluster.simulation.setup.configuration().replaceFirst("options: \\{", "$0pacemaker-migration: started, "));
-  cluster.awaitLog("web on w1: probe found");
-  cluster.awaitIdle();
-  assertRefused(cluster.send("migration-finish", FORCE), "w1: Pacemaker or Corosync runs");
-  setPacemaker(cluster, PacemakerState.STOPPED, "w1");
-  cluster.succeed("migration-finish", Map.of());
-  cluster.awaitLog("web on w1: monitor succeeded");
-  assertNothingHappens(cluster);
- }
-}
+  void adoptsAServiceOnARemoteNodeOnceItsOwnDaemonOfPacemakerHasStopped() {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(2, 1, Feature.REMOTE_NODE))) {
+      cluster.machine("w1").setPacemaker(PacemakerState.RUNNING);
+      cluster.boot("n1", "n2", "w1");
+      cluster.machine("w1").services.adopt("web", SimulatedServices.State.STARTED);
+      cluster.apply(
+          cluster
+              .simulation
+              .setup
+              .configuration()
+              .replaceFirst("options: \\{", "$0pacemaker-migration: started, "));
+      cluster.awaitLog("web on w1: probe found");
+      cluster.awaitIdle();
+      assertRefused(cluster.send("migration-finish", FORCE), "w1: Pacemaker or Corosync runs");
+      setPacemaker(cluster, PacemakerState.STOPPED, "w1");
+      cluster.succeed("migration-finish", Map.of());
+      cluster.awaitLog("web on w1: monitor succeeded");
+      assertNothingHappens(cluster);
+    }
+  }
 
-@Test void leavesServicesRunningOnTheWayBack() {
+  @Test
+  void leavesServicesRunningOnTheWayBack() {
     try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
       cluster.succeed(
           "amend",
