@@ -81,6 +81,15 @@ public final class ClusterMember
             this::decideAboutLostMember,
             DecisionWarmUp.Schedule.DEFAULT);
     registerMessageHandlers();
+    context.nodes().onChange(list -> context.loop().execute(this::nodesChanged));
+  }
+
+  private void nodesChanged() {
+    if (!isClosed) {
+      parts.logStatusExchange.openLogIfDecided();
+      parts.failover.nodesChanged();
+      parts.nodeListUpdater.proceed();
+    }
   }
 
   /** Handles an entry of the log after it was applied. Called on any thread. */
@@ -90,6 +99,9 @@ public final class ClusterMember
         .loop()
         .execute(
             () -> {
+              if (entry instanceof LogEntry.NodeListChange) {
+                parts.nodeListExchange.readLog();
+              }
               configurationNotifier.entryApplied(entry);
               parts.alerts.entryApplied(entry, before, activeLeader() != null);
             });
@@ -130,6 +142,7 @@ public final class ClusterMember
         .loop()
         .execute(
             () -> {
+              parts.nodeListExchange.readLog();
               parts.fencingMessages.leaderChanged(null);
               parts.leadershipManager.leadershipGained(term);
             });
@@ -182,6 +195,9 @@ public final class ClusterMember
     messageHandlers.register(
         ClusterMessage.LeaseGrant.class,
         (from, connection, message) -> parts.leaseRequester.handleMessage(from.name(), message));
+    messageHandlers.register(
+        ClusterMessage.NodeListMessage.class,
+        (from, connection, message) -> context.nodes().adopt(message.nodes()));
     registerWorkerMessage(ClusterMessage.OperationAssignmentMessage.class);
     registerWorkerMessage(ClusterMessage.ResultsCommitted.class);
     registerWorkerMessage(ClusterMessage.FencedNotice.class);
@@ -221,6 +237,11 @@ public final class ClusterMember
   @Override
   public void messageReceived(
       PeerIdentity from, @Nullable Connection connection, ClusterMessage message) {
+    if (connection != null
+        && !from.role().isOperator()
+        && context.site().revokes(from, connection.certificateTime())) {
+      return; // received just before the removal
+    }
     parts.messaging.protocolVersions().recordVersion(from.name(), message);
     String rejectionReason = MessageAuthorization.rejectionReason(from, message);
     if (rejectionReason == null && from.role() == PeerRole.WORKER) {
@@ -316,6 +337,8 @@ public final class ClusterMember
     parts.leadershipManager.checkBlockedLog(parts.blockedLog.isBlocked());
     parts.leadershipManager.checkLeaderWithoutVote(parts.membership.reachableNodes());
     parts.failover.check();
+    parts.nodeListExchange.readLog();
+    parts.nodeListUpdater.proceed();
   }
 
   private boolean isBusy() {
@@ -342,6 +365,7 @@ public final class ClusterMember
   @Override
   public void connected(PeerIdentity peer, String host) {
     parts.failureDetector.connected(peer, host);
+    parts.nodeListExchange.sendTo(peer);
     if (peer.role() == PeerRole.MEMBER || peer.role() == PeerRole.WITNESS) {
       parts.logStatusExchange.send(peer.name());
     }
@@ -355,6 +379,7 @@ public final class ClusterMember
       parts.failureDetector.daemonEnded(peer);
     }
     // Messages that were lost with the connection are sent again over the remaining ones.
+    parts.nodeListExchange.sendTo(peer);
     announceLeadership(peer);
     parts.nodeWorker.disconnected(peer.name());
     if (!isConnected) {
@@ -398,7 +423,7 @@ public final class ClusterMember
   }
 
   void nodeLost(PeerIdentity peer) {
-    if (isClosed) {
+    if (isClosed || context.site().nodeList().roleOf(peer.name()) != peer.role()) {
       return;
     }
     parts.membership.reachableNodes().remove(peer.name());
@@ -407,9 +432,8 @@ public final class ClusterMember
     }
     context.loop().execute(() -> parts.alerts.nodeChanged(peer.name(), false));
     ActiveLeader activeLeader = activeLeader();
-    if (parts.failover.isTwoMemberCluster() && peer.role() == PeerRole.MEMBER) {
-      parts.failover.memberLost(peer.name());
-    } else if (activeLeader != null) {
+    boolean isPartner = peer.role() == PeerRole.MEMBER && parts.failover.memberLost(peer.name());
+    if (!isPartner && activeLeader != null) {
       activeLeader.nodeLost(peer.name());
     }
   }
@@ -551,7 +575,7 @@ public final class ClusterMember
     if (replica != null) {
       replica.close();
     }
-    if (parts.nodeWorker.isRemovedFromMembers()) {
+    if (parts.nodeWorker.isRemovedFromMembers() || context.nodes().removed().isDone()) {
       new LogFolder(context.site().dataFolder().resolve("log")).delete();
     }
   }

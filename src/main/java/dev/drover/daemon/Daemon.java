@@ -1,11 +1,15 @@
 package dev.drover.daemon;
 
+import dev.drover.daemon.core.NodeDirectory;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /** A running member, witness or worker node, as its process controls it. Thread-safe. */
 public interface Daemon extends AutoCloseable {
+  /** Returns the nodes of the cluster, as far as this daemon knows them. */
+  NodeDirectory nodes();
+
   /** Creates a check whether the event loop runs a task within a time limit. */
   BooleanSupplier healthCheck(Duration timeout);
 

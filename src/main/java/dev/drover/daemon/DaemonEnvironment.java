@@ -2,6 +2,7 @@ package dev.drover.daemon;
 
 import dev.drover.daemon.command.socket.CommandSocketServer;
 import dev.drover.daemon.core.Machine;
+import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.membership.HostProbe;
 import dev.drover.executor.InstalledAgents;
@@ -27,6 +28,9 @@ public interface DaemonEnvironment extends AutoCloseable {
   Machine machine();
 
   Connector connector();
+
+  /** Fails the TLS handshakes of removed nodes from now on, on all ports and in both directions. */
+  void rejectRemovedNodes(NodeDirectory nodes);
 
   HostProbe hostProbe();
 

@@ -4,6 +4,7 @@ import dev.drover.daemon.command.AgentToolForwarder;
 import dev.drover.daemon.core.Closer;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.daemon.core.SystemdNotifier;
 import dev.drover.daemon.messaging.ArpRetryInterval;
 import dev.drover.daemon.messaging.MissingAddressRetry;
@@ -51,7 +52,8 @@ public final class MemberDaemon implements Daemon {
     this.member = new ClusterMember(runtime, rules);
     NodeContext context = runtime.context;
     if (site.role() == PeerRole.MEMBER) {
-      parts.register(environment.serveLocalCommands(new SiteAdmission(site), member));
+      parts.register(
+          environment.serveLocalCommands(new SiteAdmission(runtime.context::site), member));
     }
     NodeTransport transport =
         parts.register(
@@ -95,19 +97,22 @@ public final class MemberDaemon implements Daemon {
     ArpRetryInterval retryInterval =
         new ArpRetryInterval(
             site.dataFolder().getFileSystem().getPath(NETWORK_SETTINGS), daemonLogger);
-    SiteAdmission siteAdmission = new SiteAdmission(site);
-    for (SiteConfiguration.Member each : site.members()) {
-      if (each.name().equals(site.node())) {
-        listen(
-            each.addresses(),
-            address -> {
-              retryInterval.limitTo(site.heartbeat().interval(), address);
-              return nodeTransport.listen(address, siteAdmission);
-            });
-      } else if (siteAdmission.initiatesConnectionTo(each)) {
-        nodeTransport.connectTo(each, MAX_RETRY_INTERVAL);
-      }
-    }
+    SiteAdmission siteAdmission = new SiteAdmission(runtime.context::site);
+    listen(
+        site.member(site.node()).orElseThrow().addresses(),
+        address -> {
+          retryInterval.limitTo(site.heartbeat().interval(), address);
+          return nodeTransport.listen(address, siteAdmission);
+        });
+    Runnable dial =
+        () ->
+            nodeTransport.connectTo(
+                runtime.context.site().members().stream()
+                    .filter(siteAdmission::initiatesConnectionTo)
+                    .toList(),
+                MAX_RETRY_INTERVAL);
+    nodes().onChange(list -> dial.run());
+    dial.run();
   }
 
   /**
@@ -186,5 +191,10 @@ public final class MemberDaemon implements Daemon {
   @Override
   public void close() {
     parts.close();
+  }
+
+  @Override
+  public NodeDirectory nodes() {
+    return runtime.context.nodes();
   }
 }

@@ -17,10 +17,12 @@ import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.daemon.leader.LeadershipManager.ActiveLeaderFactory;
 import dev.drover.daemon.leader.LeadershipTransfer;
 import dev.drover.daemon.leader.MemberAdmission;
+import dev.drover.daemon.leader.NodeListUpdater;
 import dev.drover.daemon.membership.BlockedLogDetector;
 import dev.drover.daemon.membership.FailureDetector;
 import dev.drover.daemon.membership.LogStatusExchange;
 import dev.drover.daemon.membership.Membership;
+import dev.drover.daemon.membership.NodeListExchange;
 import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.messaging.Messaging;
@@ -56,6 +58,8 @@ final class MemberParts {
   final LeadershipTransfer leadershipTransfer;
   final LogStatusExchange logStatusExchange;
   final MemberAdmission memberAdmission;
+  final NodeListUpdater nodeListUpdater;
+  final NodeListExchange nodeListExchange;
   final FencingMessageHandler fencingMessages;
   final BlockedLogDetector blockedLog;
   final ClusterObserver observer;
@@ -87,11 +91,11 @@ final class MemberParts {
             new LogStore(
                 environment.raftEngine(),
                 StartupLogSelection.replicaDependencies(
-                    site, replicatedState, member, context.machine().bootId())));
+                    context::site, replicatedState, member, context.machine().bootId())));
     StartupLogSelection log = membership.log();
     failureDetector =
         new FailureDetector(
-            site,
+            context::site,
             context.loop(),
             context.monotonicClock(),
             environment.hostProbe(),
@@ -158,6 +162,9 @@ final class MemberParts {
             member::replicationFailed);
     memberAdmission = new MemberAdmission(context, log, sender, leadershipManager, failover);
 
+    nodeListUpdater =
+        new NodeListUpdater(context, replicatedState, log, messaging, leadershipManager);
+    nodeListExchange = new NodeListExchange(context, replicatedState, membership, messaging);
     CommandDependencies commands =
         new CommandDependencies(
             context,
@@ -167,6 +174,7 @@ final class MemberParts {
             messaging,
             leadershipManager,
             failover,
+            nodeListUpdater,
             new CommandDependencies.LocalNode(
                 runtime.agentQuestions, fencing, runtime.stopRequests, environment::condition));
     observer = new ClusterObserver(commands);

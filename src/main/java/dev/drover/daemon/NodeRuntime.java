@@ -2,8 +2,10 @@ package dev.drover.daemon;
 
 import dev.drover.daemon.core.Closer;
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.core.DaemonStatistics;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.NodeEventLoop.HealthCheck;
 import dev.drover.daemon.execution.AgentQuestionHandler;
@@ -47,16 +49,26 @@ final class NodeRuntime implements AutoCloseable {
       SiteConfiguration site,
       DaemonEnvironment environment,
       DaemonLogger logger,
-      BooleanSupplier isShutDown) {
+      BooleanSupplier isShutDown)
+      throws IOException {
     Machine machine = environment.machine();
     this.parts = new Closer(logger);
     this.environment = parts.register(environment);
+    NodeDirectory nodes;
+    try {
+      nodes = NodeDirectory.open(site, logger);
+    } catch (IOException e) {
+      parts.close();
+      throw e;
+    }
+    environment.rejectRemovedNodes(nodes);
     this.context =
         new NodeContext(
-            site,
+            nodes,
             parts.register(new NodeEventLoop(machine.newThread("drover"), logger)),
             machine,
-            logger);
+            logger,
+            new DaemonStatistics(machine.clock(), machine.monotonicClock()));
     this.fencingService = parts.register(new FencingService(environment.fenceAgent(), context));
     // They would change services concurrently with the probes and stops of this daemon.
     environment.endAgentsOfEarlierDaemon();
@@ -82,9 +94,21 @@ final class NodeRuntime implements AutoCloseable {
   }
 
   NodeWorker createWorker(MessageSender messageSender, OperationLog operationListener) {
-    worker = new NodeWorker(context, resourceAgent, startRecords, messageSender, operationListener);
-    parts.register(environment.watchPacemaker(worker::pacemakerChanged));
-    return worker;
+
+    NodeWorker created =
+        new NodeWorker(context, resourceAgent, startRecords, messageSender, operationListener);
+    worker = created;
+    parts.register(environment.watchPacemaker(created::pacemakerChanged));
+    var unused =
+        context
+            .nodes()
+            .removed()
+            .thenRun(
+                () -> {
+                  created.allowShutdown();
+                  stopRequests.stop();
+                });
+    return created;
   }
 
   /** Whether services stay on this node without the leader's knowledge, which relies on a reset. */

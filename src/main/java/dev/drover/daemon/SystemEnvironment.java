@@ -9,7 +9,9 @@ import dev.drover.daemon.core.DataDirectoryLock;
 import dev.drover.daemon.core.DataFolderPermissions;
 import dev.drover.daemon.core.LocalMachine;
 import dev.drover.daemon.core.Machine;
+import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.daemon.core.NodeEventLoop;
+import dev.drover.daemon.core.NodeListFile;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.execution.InstalledAgentInventory;
 import dev.drover.daemon.execution.MachineExecutor;
@@ -83,10 +85,13 @@ public class SystemEnvironment implements DaemonEnvironment {
               site.tls(),
               parts.register(new NodeEventLoop(machine.newThread("certificates"), logger)),
               logger);
+      credentials.checkBelongsTo(site);
       connector =
           new ConnectionFactory(
               credentials,
-              ConnectionLimits.defaults().withWorkerNodes(site.workerNodes().size()),
+              ConnectionLimits.defaults()
+                  .withWorkerNodes(
+                      NodeListFile.in(site.dataFolder()).applyTo(site).workerNodes().size()),
               parts.register(new NetworkThreads()),
               ports);
       hostProbe = parts.register(new TcpHostProbe());
@@ -196,5 +201,10 @@ public class SystemEnvironment implements DaemonEnvironment {
   @Override
   public void close() {
     parts.close();
+  }
+
+  @Override
+  public void rejectRemovedNodes(NodeDirectory nodes) {
+    credentials.rejectRevoked((peer, time) -> nodes.site().revokes(peer, time));
   }
 }

@@ -8,6 +8,7 @@ import dev.drover.daemon.command.AgentToolHandler;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.execution.LatestLeaderFile;
 import dev.drover.daemon.execution.NodeWorker;
@@ -148,9 +149,13 @@ public final class WorkerDaemon implements Daemon {
                 environment.connector(),
                 messaging.connections(),
                 this::reachabilityChanged));
-    site.members().stream()
-        .filter(member -> !member.isWitness())
-        .forEach(member -> transport.connectTo(member, MAX_RETRY_INTERVAL));
+    Runnable dial =
+        () ->
+            transport.connectTo(
+                context.site().members().stream().filter(member -> !member.isWitness()).toList(),
+                MAX_RETRY_INTERVAL);
+    context.nodes().onChange(list -> dial.run());
+    dial.run();
     if (rebootAfter != null) {
       watchContact(rebootAfter);
     }
@@ -179,6 +184,9 @@ public final class WorkerDaemon implements Daemon {
       handlers.register(
           ClusterMessage.CommandRequest.class,
           (from, connection, message) -> commandReceived(from, message));
+      handlers.register(
+          ClusterMessage.NodeListMessage.class,
+          (from, connection, message) -> context.nodes().adopt(message.nodes()));
       register(ClusterMessage.LeaseGrant.class);
       register(ClusterMessage.LeaderAnnouncement.class);
       register(ClusterMessage.OperationAssignmentMessage.class);
@@ -320,5 +328,10 @@ public final class WorkerDaemon implements Daemon {
   @Override
   public void close() {
     runtime.close();
+  }
+
+  @Override
+  public NodeDirectory nodes() {
+    return runtime.context.nodes();
   }
 }

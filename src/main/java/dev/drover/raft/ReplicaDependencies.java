@@ -1,9 +1,11 @@
 package dev.drover.raft;
 
 import dev.drover.transport.peer.PeerIdentity;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
+import java.util.function.Supplier;
 
 /**
  * Everything that a replica needs.
@@ -12,10 +14,9 @@ import java.util.function.Predicate;
  * @param settings timeouts and limits
  * @param stateMachine applies the entries
  * @param leadershipListener receives leader changes
- * @param isListed whether a peer is a member now; a removed member may still have a valid
- *     certificate
- * @param additionalHosts hosts of each member's further links, this member included; all use the
- *     member's port
+ * @param isListed whether a peer with a certificate of this creation time is a member now
+ * @param additionalHosts returns the hosts of each present member's further links, this member
+ *     included; all use the member's port
  * @param bootId changes with each boot of this machine; empty if it is unknown
  */
 public record ReplicaDependencies(
@@ -23,15 +24,12 @@ public record ReplicaDependencies(
     RaftSettings settings,
     ReplicatedStateMachine stateMachine,
     LeadershipListener leadershipListener,
-    Predicate<PeerIdentity> isListed,
-    Map<RaftMember, List<String>> additionalHosts,
+    BiPredicate<PeerIdentity, Instant> isListed,
+    Supplier<Map<RaftMember, List<String>>> additionalHosts,
     String bootId) {
-  public ReplicaDependencies {
-    additionalHosts = Map.copyOf(additionalHosts);
-  }
 
   /** Returns the hosts of a member's further links. */
   public List<String> additionalHosts(RaftMember member) {
-    return additionalHosts.getOrDefault(member, List.of());
+    return additionalHosts.get().getOrDefault(member, List.of());
   }
 }

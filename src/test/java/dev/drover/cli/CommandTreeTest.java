@@ -23,25 +23,28 @@ import picocli.CommandLine.ParameterException;
 class CommandTreeTest {
   /** The commands whose examples run neither here nor in a cluster, with the reason. */
   static final Map<String, String> NEVER_RUN =
-      Map.of(
-          "agent",
-          "runs until it is stopped",
-          "cluster start",
-          "starts a service of this machine; ClusterStartCommandTest tests it",
-          "cluster stop",
-          "ends the cluster; RealFailoverTest runs it",
-          "daemon",
-          "runs until it is stopped",
-          "demo",
-          "runs until it is stopped; DemoClusterIT tests it",
-          "migrate back",
-          "ends the management; MigrateCommandTest runs it",
-          "migrate finish",
-          "needs a migration; MigrateCommandTest runs it",
-          "migrate import",
-          "needs an empty cluster; MigrateCommandTest runs it",
-          "resource debug",
-          "runs an agent of this machine; ResourceDebugCommandTest tests it");
+      Map.ofEntries(
+          Map.entry("agent", "runs until it is stopped"),
+          Map.entry(
+              "cluster start",
+              "starts a service of this machine; ClusterStartCommandTest tests it"),
+          Map.entry("cluster stop", "ends the cluster; RealFailoverTest runs it"),
+          Map.entry("daemon", "runs until it is stopped"),
+          Map.entry("demo", "runs until it is stopped; DemoClusterIT tests it"),
+          Map.entry("migrate back", "ends the management; MigrateCommandTest runs it"),
+          Map.entry("migrate finish", "needs a migration; MigrateCommandTest runs it"),
+          Map.entry("migrate import", "needs an empty cluster; MigrateCommandTest runs it"),
+          Map.entry(
+              "resource debug", "runs an agent of this machine; ResourceDebugCommandTest tests it"),
+          Map.entry(
+              "cluster node add",
+              "changes the cluster; the lab's scenarios grow and replace run it"),
+          Map.entry(
+              "cluster node replace",
+              "changes the cluster; the lab's scenarios grow and replace run it"),
+          Map.entry(
+              "cluster node remove",
+              "changes the cluster; the lab's scenarios grow and replace run it"));
 
   /** The commands with the option {@code --file} that reject it, with the reason. */
   private static final Map<String, String> REJECTS_FILE =

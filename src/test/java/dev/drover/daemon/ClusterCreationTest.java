@@ -49,7 +49,7 @@ class ClusterCreationTest {
     return new LogStore(
         new RatisEngine(TlsCredentials.read(site.tls())),
         StartupLogSelection.replicaDependencies(
-            site, new ReplicatedState(reader, (entry, before) -> {}), NO_LISTENER, ""));
+            () -> site, new ReplicatedState(reader, (entry, before) -> {}), NO_LISTENER, ""));
   }
 
   /**

@@ -69,8 +69,8 @@ public final class TestNode {
             settings,
             stateMachine,
             leadershipListener,
-            peer -> cluster.admits(this, peer),
-            additionalHosts,
+            (peer, certificateTime) -> cluster.admits(this, peer),
+            () -> Map.copyOf(additionalHosts),
             "boot 1"));
   }
 

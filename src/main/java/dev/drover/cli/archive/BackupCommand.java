@@ -8,6 +8,7 @@ import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.protocol.OperatorRequest.ExportState;
 import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
+import dev.drover.transport.peer.NodeList;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -51,10 +52,15 @@ public final class BackupCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InputException {
     CommandSender sender = site.createSender();
-    ClusterBackup backup = parse(sender.send(new ExportState()));
+    CommandResponse exported = sender.send(new ExportState());
+    ClusterBackup backup = parse(exported);
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     String cluster = site.readOperatorSite().cluster();
     Map<String, String> files = backup.toFiles(cluster, now);
+    NodeList nodes = exported.result().nodes();
+    if (nodes != null) {
+      files.put("nodes.json", new String(MessageCodec.toJson(nodes), StandardCharsets.UTF_8));
+    }
     if (hasKeys) {
       files.putAll(readKeys(site.file().toAbsolutePath().normalize().resolveSibling("")));
     }
@@ -84,7 +90,10 @@ public final class BackupCommand implements Callable<Integer> {
       paths =
           found
               .filter(Files::isRegularFile)
-              .filter(path -> path.toString().matches(".*(/site\\.yaml|\\.pem|\\.key)"))
+              .filter(
+                  path ->
+                      path.toString()
+                          .matches(".*(/site\\.yaml|/site\\.nodes\\.json|\\.pem|\\.key)"))
               .toList();
     }
     Map<String, String> texts = new TreeMap<>();

@@ -28,7 +28,9 @@ public enum ExitCode {
   /** A file cannot be read or written. */
   INPUT_OUTPUT(74),
   /** The cluster did not finish in the given time. */
-  TIMED_OUT(75);
+  TIMED_OUT(75),
+  /** The node of a daemon was removed from its cluster. */
+  NODE_REMOVED(78);
 
   private final int number;
 

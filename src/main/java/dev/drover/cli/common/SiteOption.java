@@ -2,13 +2,16 @@ package dev.drover.cli.common;
 
 import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.daemon.command.socket.CommandSocket;
+import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.format.InputException;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
-import dev.drover.transport.peer.SiteFileReader;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -38,7 +41,7 @@ public final class SiteOption {
 
   /** Reads the site file that the option selects. */
   public SiteConfiguration readSite() throws InputException {
-    return SiteFileReader.read(file());
+    return new SiteFile(file()).read();
   }
 
   /** Creates a sender for commands to the cluster of the selected site file. */
@@ -57,9 +60,32 @@ public final class SiteOption {
   public CommandClient createClient() throws InputException {
     SiteConfiguration operator = readOperatorSite();
     SiteConfiguration selected = Files.exists(file()) ? readSite() : operator;
+    SiteFile selectedFile = new SiteFile(file());
+    SiteFile operatorFile =
+        Files.exists(file()) && selected.role() == PeerRole.OPERATOR
+            ? selectedFile
+            : selectedFile.ofOperator();
     return new CommandClient(
         operator,
-        selected.role() == PeerRole.MEMBER ? CommandSocket.in(selected.dataFolder()) : null);
+        selected.role() == PeerRole.MEMBER ? CommandSocket.in(selected.dataFolder()) : null,
+        operatorFile::tryToFollow);
+  }
+
+  /** Logs it if the node of a site file is known to be removed, and returns whether it is. */
+  public static boolean reportRemoval(SiteConfiguration site, DaemonLogger logger)
+      throws IOException {
+    Optional<String> removal = NodeDirectory.findRemoval(site);
+    removal.ifPresent(logger::warn);
+    return removal.isPresent();
+  }
+
+  /**
+   * Has the selected site file follow the nodes that a daemon knows, so that they outlast its data.
+   */
+  public void follow(NodeDirectory nodes) {
+    SiteFile siteFile = new SiteFile(file());
+    nodes.onChange(siteFile::tryToFollow);
+    siteFile.tryToFollow(nodes.site().nodeList());
   }
 
   /** Returns the selected site file. */
@@ -82,14 +108,14 @@ public final class SiteOption {
     Path operatorFile = selected.resolveSibling(PeerRole.OPERATOR.text()).resolve("site.yaml");
     boolean hasOperatorFile = Files.exists(operatorFile);
     if (Files.exists(selected) || !hasOperatorFile) {
-      SiteConfiguration site = SiteFileReader.read(selected);
+      SiteConfiguration site = new SiteFile(selected).read();
       if (site.role() == PeerRole.OPERATOR) {
         return site;
       } else if (!hasOperatorFile) {
         throw wrongRole(selected, site.role(), operatorFile);
       }
     }
-    SiteConfiguration site = SiteFileReader.read(operatorFile);
+    SiteConfiguration site = new SiteFile(operatorFile).read();
     if (site.role() != PeerRole.OPERATOR) {
       throw wrongRole(operatorFile, site.role(), operatorFile);
     }

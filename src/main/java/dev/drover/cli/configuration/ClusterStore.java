@@ -58,6 +58,11 @@ final class ClusterStore implements ConfigurationStore {
         shown.fileName(), shown.text().isBlank() ? emptyConfiguration() : shown.text());
   }
 
+  /** Returns whether no configuration was applied yet. */
+  boolean isEmpty() throws IOException {
+    return ShownConfiguration.read(client.session()).text().isBlank();
+  }
+
   private String emptyConfiguration() {
     List<String> nodes =
         Stream.concat(

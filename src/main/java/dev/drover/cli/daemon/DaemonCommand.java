@@ -50,6 +50,9 @@ public final class DaemonCommand implements Callable<Integer> {
               .formatted(configuration.role().text()));
     }
     DaemonLogger daemonLogger = new DaemonLogger();
+    if (SiteOption.reportRemoval(configuration, daemonLogger)) {
+      return ExitCode.NODE_REMOVED.number();
+    }
     DaemonEnvironment environment = new SystemEnvironment(configuration, daemonLogger);
     TransitionPlannerLoader ruleLoader =
         new TransitionPlannerLoader(configuration.timeouts().restart());
@@ -65,6 +68,7 @@ public final class DaemonCommand implements Callable<Integer> {
         daemon
             .replicationFailed()
             .thenAccept(reason -> Runtime.getRuntime().halt(ExitCode.INPUT_OUTPUT.number()));
+    site.follow(daemon.nodes());
     return shutdown.runUntilShutdown(
         daemon, configuration.role() != PeerRole.WITNESS, daemonLogger);
   }

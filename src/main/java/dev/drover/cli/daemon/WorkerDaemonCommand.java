@@ -1,5 +1,6 @@
 package dev.drover.cli.daemon;
 
+import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.ShutdownTimeoutOption;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.daemon.SystemEnvironment;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Spec;
     name = "agent",
     description = {
       "Run a worker node, which runs resources and has no vote.",
-      "The site files of the members list it under `agents`. The node connects to all members and runs the operations that the leader assigns. While no member is reachable, its resources continue to run. On SIGTERM it moves its resources to other nodes, and then exits. If systemd restarts it, its resources keep running."
+      "`drover cluster init` or `drover cluster node add` declares it with `--agent`. The node connects to all members and runs the operations that the leader assigns. While no member is reachable, its resources continue to run. On SIGTERM it moves its resources to other nodes, and then exits. If systemd restarts it, its resources keep running."
     },
     footerHeading = "%nExample:%n",
     footer = "  drover agent --reboot-after 60")
@@ -57,12 +58,16 @@ public final class WorkerDaemonCommand implements Callable<Integer> {
           spec.commandLine(), "found `" + rebootAfterSeconds + "` seconds, expected 0 or more");
     }
     DaemonLogger daemonLogger = new DaemonLogger();
+    if (SiteOption.reportRemoval(configuration, daemonLogger)) {
+      return ExitCode.NODE_REMOVED.number();
+    }
     WorkerDaemon daemon =
         new WorkerDaemon(
             configuration,
             new SystemEnvironment(configuration, daemonLogger),
             rebootAfterSeconds == 0 ? null : Duration.ofSeconds(rebootAfterSeconds),
             daemonLogger);
+    site.follow(daemon.nodes());
     return shutdown.runUntilShutdown(daemon, true, daemonLogger);
   }
 }

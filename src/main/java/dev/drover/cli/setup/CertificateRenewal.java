@@ -1,6 +1,8 @@
 package dev.drover.cli.setup;
 
 import dev.drover.format.DurableFiles;
+import dev.drover.transport.peer.NodeList;
+import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.pki.CertificateIssuer;
 import dev.drover.transport.pki.CertificateIssuer.Credential;
@@ -91,18 +93,34 @@ final class CertificateRenewal {
               folder,
               isOperator ? NewClusterNodes.OPERATOR : ClusterFolder.NODE_FILE_NAME,
               hosts);
+      if (!isOperator) {
+        requireHolder(own, name);
+      }
       replacements.add(own);
       X509Certificate certificate = own.credential().certificate();
       renewed.add(new RenewedFolder(name, certificate, CertificateIssuer.addressesOf(certificate)));
       Path nodeOperator = folder.resolve(PeerRole.OPERATOR.text());
       if (!isOperator && Files.isDirectory(nodeOperator)) {
-        replacements.add(issue(authority, nodeOperator, NewClusterNodes.OPERATOR, List.of()));
+        Replacement operator = issue(authority, nodeOperator, NewClusterNodes.OPERATOR, List.of());
+        requireHolder(operator, NodeList.NODE_OPERATOR_PREFIX + name);
+        replacements.add(operator);
       }
     }
     for (Replacement replacement : replacements) {
       replaceFiles(replacement);
     }
     return renewed;
+  }
+
+  /** Rejects a copy of another node's directory. */
+  private static void requireHolder(Replacement replacement, String name)
+      throws GeneralSecurityException {
+    String holder = PeerIdentity.of(replacement.credential().certificate()).name();
+    if (!holder.equals(name)) {
+      throw new IllegalArgumentException(
+          "found a certificate of `%s` in %s, expected one of `%s`%nhint: delete that directory; `drover cluster node add` creates the directory of a new node"
+              .formatted(holder, replacement.folder(), name));
+    }
   }
 
   private Replacement issue(Credential authority, Path folder, String fileName, List<String> hosts)

@@ -33,9 +33,10 @@ import picocli.CommandLine.Spec;
 /** Implements {@code drover cluster}, the parent of commands about a cluster as a whole. */
 @Command(
     name = "cluster",
-    description = "Create, start, stop, verify or back up a cluster.",
+    description = "Create, start, stop, verify or back up a cluster, or change its nodes.",
     subcommands = {
       ClusterCommand.InitCommand.class,
+      ClusterNodeCommand.class,
       ClusterRenewCommand.class,
       ClusterOperatorCommand.class,
       BackupCommand.class,

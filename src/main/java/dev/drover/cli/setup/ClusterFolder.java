@@ -1,12 +1,12 @@
 package dev.drover.cli.setup;
 
+import dev.drover.cli.common.SiteFile;
 import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
-import dev.drover.transport.peer.SiteFileReader;
 import dev.drover.transport.peer.SiteFileWriter;
 import dev.drover.transport.pki.CertificateIssuer;
 import dev.drover.transport.pki.CertificateIssuer.Credential;
@@ -49,7 +49,7 @@ public record ClusterFolder(Path path) {
       """
       Anyone who has authority.key can issue certificates for any node of this cluster and for
       operators. Keep this directory where only authorized people can read it, and never copy
-      authority.key to a node. Only `drover cluster renew` and `drover cluster operator add` need it.
+      authority.key to a node. Only `drover cluster renew`, `node add`, `node replace` and `operator add` need it.
       """;
 
   /** Returns the directory of a node or of the operator. */
@@ -96,13 +96,22 @@ public record ClusterFolder(Path path) {
               .filter(entry -> entry.name().equals(site.node()))
               .flatMap(entry -> entry.hosts().stream())
               .toList();
-      PemFiles files = new PemFiles(folder);
-      files.writeAuthority(authority.certificate());
-      files.writeNode(
-          credentialFileName(site), issuer.issue(authority, site.identity(), hosts, validFor));
-      DurableFiles.createPrivate(
-          folder.resolve("site.yaml"), siteFileComment(site) + SiteFileWriter.write(site));
+      writeSite(folder, site, authority, issuer.issue(authority, site.identity(), hosts, validFor));
     }
+  }
+
+  /**
+   * Writes the certificates, the key and the site file of a node or operator into an empty
+   * directory.
+   */
+  static void writeSite(
+      Path folder, SiteConfiguration site, Credential authority, Credential credential)
+      throws IOException, GeneralSecurityException {
+    PemFiles files = new PemFiles(folder);
+    files.writeAuthority(authority.certificate());
+    files.writeNode(credentialFileName(site), credential);
+    DurableFiles.createPrivate(
+        folder.resolve("site.yaml"), siteFileComment(site) + SiteFileWriter.write(site));
   }
 
   private static String credentialFileName(SiteConfiguration site) {
@@ -112,6 +121,11 @@ public record ClusterFolder(Path path) {
   private static String siteFileComment(SiteConfiguration site) {
     return "# The site file of the %s `%s` in the cluster `%s`.%n"
         .formatted(site.role().text(), site.node(), site.cluster());
+  }
+
+  /** Returns the site file of the first operator. */
+  SiteFile operatorSite() {
+    return SiteFile.in(nodeFolder(NewClusterNodes.OPERATOR));
   }
 
   /** Returns the directory of an operator with a name. */
@@ -132,8 +146,7 @@ public record ClusterFolder(Path path) {
     if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
       throw new FileAlreadyExistsException(folder.toString());
     }
-    SiteConfiguration site =
-        SiteFileReader.read(nodeFolder(NewClusterNodes.OPERATOR).resolve("site.yaml"));
+    SiteConfiguration site = operatorSite().read();
     Credential authority = new PemFiles(path).readAuthority();
     Credential credential =
         createIssuer()
@@ -144,13 +157,8 @@ public record ClusterFolder(Path path) {
                 Duration.ofDays(days));
     Path temporaryFolder = Files.createTempDirectory(path, ".operator", OWNER_ONLY);
     try {
-      PemFiles files = new PemFiles(temporaryFolder);
-      files.writeAuthority(authority.certificate());
-      files.writeNode(NewClusterNodes.OPERATOR, credential);
-      SiteConfiguration ownSite = NewClusterNodes.operatorSite(name, site);
-      DurableFiles.createPrivate(
-          temporaryFolder.resolve("site.yaml"),
-          siteFileComment(ownSite) + SiteFileWriter.write(ownSite));
+      writeSite(temporaryFolder, NewClusterNodes.operatorSite(name, site), authority, credential);
+      SiteFile.in(temporaryFolder).follow(site.nodeList());
       Files.move(temporaryFolder, folder, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       DurableFiles.deleteWithoutSync(temporaryFolder);

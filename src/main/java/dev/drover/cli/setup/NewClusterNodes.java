@@ -1,6 +1,7 @@
 package dev.drover.cli.setup;
 
 import dev.drover.transport.peer.Address;
+import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -27,7 +28,7 @@ public final class NewClusterNodes {
   private static final int DEFAULT_NETWORK_CHECK_PORT = 7;
 
   /** The prefix of the operator that sends commands from a node. */
-  private static final String NODE_OPERATOR_PREFIX = OPERATOR + "-";
+  private static final String NODE_OPERATOR_PREFIX = NodeList.NODE_OPERATOR_PREFIX;
 
   /** With the prefix for its operator, the name of a member or witness must still be valid. */
   private static final int MAX_VOTER_NAME_LENGTH = 63 - NODE_OPERATOR_PREFIX.length();
@@ -194,7 +195,16 @@ public final class NewClusterNodes {
   }
 
   private List<SiteConfiguration.Member> createMembers() {
+    return createMembers(List.of());
+  }
+
+  /** Creates the members and witnesses, whose replication uses no address of those that exist. */
+  List<SiteConfiguration.Member> createMembers(List<SiteConfiguration.Member> existing) {
     Set<Address> portsInUse = new HashSet<>(usedAddresses);
+    for (SiteConfiguration.Member member : existing) {
+      portsInUse.addAll(member.addresses());
+      portsInUse.add(member.replicationAddress());
+    }
     List<SiteConfiguration.Member> members = new ArrayList<>();
     for (NewNode node : nodes.values()) {
       if (node.role() != PeerRole.WORKER) {
@@ -237,7 +247,7 @@ public final class NewClusterNodes {
         SiteConfiguration.DEFAULT_METRICS_ADDRESS);
   }
 
-  private static SiteConfiguration.TlsFiles tlsFiles(String name) {
+  static SiteConfiguration.TlsFiles tlsFiles(String name) {
     return new SiteConfiguration.TlsFiles(
         Path.of("authority.pem"), Path.of(name + ".pem"), Path.of(name + ".key"));
   }

@@ -6,6 +6,7 @@ import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.executor.process.TimeLimitedProgram;
 import dev.drover.executor.process.TimeLimitedProgram.Result;
 import dev.drover.format.ShellCommand;
+import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -37,9 +38,30 @@ final class NodeInstaller {
   private static final Duration LEADER_TIMEOUT = Duration.ofMinutes(1);
   private static final Duration LEADER_POLL_INTERVAL = Duration.ofMillis(500);
 
+  private static final String CHECK_PACKAGE =
+      "command -v drover >/dev/null || { echo 'found no `drover`, expected the installed package'; exit 1; }";
+
   private static final String CHECK =
-      "if [ -e %1$s ]; then echo '%1$s already exists, expected a machine without a cluster'; exit 1; fi; command -v drover >/dev/null || { echo 'found no `drover`, expected the installed package'; exit 1; }"
+      "if [ -e %1$s ]; then echo '%1$s already exists, expected a machine without a cluster'; exit 1; fi; "
+              .formatted(ClusterCommand.INSTALLATION_FOLDER)
+          + CHECK_PACKAGE;
+
+  private static final String CHECK_FORMER_NODE =
+      "site() { tr -d \"'\" <%1$s/site.yaml; }; if [ -e %1$s ] && ! { site | grep -qxF 'cluster: %2$s' && site | grep -qxF %3$s; }; then echo '%1$s belongs to another node, expected a machine without one'; exit 1; fi; "
+          + CHECK_PACKAGE;
+
+  private static final String START = "systemctl enable --quiet --now drover";
+
+  /** Keeps the files of a former node. Can be repeated after an interruption. */
+  private static final String SWITCH_FOLDER =
+      "systemctl stop drover && if [ -e %1$s ]; then rm -rf %1$s.old && mv %1$s %1$s.old; fi && mv %1$s.new %1$s"
           .formatted(ClusterCommand.INSTALLATION_FOLDER);
+
+  private static final String UNIT_FOLDER = "/etc/systemd/system/drover.service.d";
+
+  private static final String RUN_AS_WORKER =
+      "mkdir -p %1$s && printf '[Service]\\nExecStart=\\nExecStart=/usr/bin/drover agent --site %2$s/site.yaml --stop-within 1200\\n' >%1$s/agent.conf"
+          .formatted(UNIT_FOLDER, ClusterCommand.INSTALLATION_FOLDER);
 
   private final List<NewClusterNodes.NewNode> nodes;
   private final Predicate<String> isThisMachine;
@@ -76,8 +98,25 @@ final class NodeInstaller {
    * @throws IOException if that is not so; the message names the machine
    */
   void checkMachines() throws IOException {
+    check(CHECK);
+  }
+
+  /**
+   * Checks that each machine can be reached, has Drover, and is no other node than one of some.
+   *
+   * @throws IOException if that is not so; the message names the machine
+   */
+  void checkMachinesOf(String cluster, List<String> formerNames) throws IOException {
+    String names =
+        formerNames.stream()
+            .map(name -> "-e 'node: " + name + "'")
+            .collect(Collectors.joining(" "));
+    check(CHECK_FORMER_NODE.formatted(ClusterCommand.INSTALLATION_FOLDER, cluster, names));
+  }
+
+  private void check(String script) throws IOException {
     for (NewClusterNodes.NewNode node : nodes) {
-      Result result = run(shell(node, CHECK));
+      Result result = run(shell(node, script));
       if (result.exitCode() != 0) {
         throw new IOException(
             "%s (%s): %s".formatted(node.name(), host(node), describeFailure(result)));
@@ -92,8 +131,32 @@ final class NodeInstaller {
    */
   void install(ClusterFolder folder) throws IOException {
     List<List<String>> commands = new ArrayList<>();
-    nodes.forEach(node -> commands.add(copy(node, folder)));
-    nodes.forEach(node -> commands.add(shell(node, "systemctl enable --quiet --now drover")));
+    nodes.forEach(node -> commands.add(copy(node, folder, ClusterCommand.INSTALLATION_FOLDER)));
+    nodes.forEach(node -> commands.add(shell(node, START)));
+    runAll(commands);
+  }
+
+  /**
+   * Copies the files to machines that may have been nodes before, and starts Drover in their role.
+   *
+   * @throws IOException if a command fails; the message contains it and the remaining ones
+   */
+  void reinstall(ClusterFolder folder) throws IOException {
+    String target = ClusterCommand.INSTALLATION_FOLDER + ".new";
+    for (NewClusterNodes.NewNode node : nodes) {
+      String unit =
+          node.role() == PeerRole.WORKER ? RUN_AS_WORKER : "rm -f " + UNIT_FOLDER + "/agent.conf";
+      runAll(
+          List.of(
+              shell(node, "rm -rf " + target),
+              copy(node, folder, target),
+              shell(
+                  node,
+                  String.join(" && ", SWITCH_FOLDER, unit, "systemctl daemon-reload", START))));
+    }
+  }
+
+  private void runAll(List<List<String>> commands) throws IOException {
     for (int i = 0; i < commands.size(); i++) {
       Result result = run(commands.get(i));
       if (result.exitCode() != 0) {
@@ -105,17 +168,15 @@ final class NodeInstaller {
     }
   }
 
-  private List<String> copy(NewClusterNodes.NewNode node, ClusterFolder folder) {
+  private List<String> copy(NewClusterNodes.NewNode node, ClusterFolder folder, String target) {
     String source = folder.nodeFolder(node.name()).toString();
     return isThisMachine.test(host(node))
-        ? List.of("cp", "-rp", source, ClusterCommand.INSTALLATION_FOLDER)
+        ? List.of("cp", "-rp", source, target)
         : List.of(
             "scp",
             "-rpq",
             source,
-            "root@%s:%s"
-                .formatted(
-                    node.addresses().get(0).bracketedHost(), ClusterCommand.INSTALLATION_FOLDER));
+            "root@%s:%s".formatted(node.addresses().get(0).bracketedHost(), target));
   }
 
   private List<String> shell(NewClusterNodes.NewNode node, String command) {

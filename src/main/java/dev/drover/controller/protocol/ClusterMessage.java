@@ -1,6 +1,7 @@
 package dev.drover.controller.protocol;
 
 import dev.drover.model.StoredName;
+import dev.drover.transport.peer.NodeList;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -247,4 +248,10 @@ public sealed interface ClusterMessage {
       return of(UNAVAILABLE, reason);
     }
   }
+
+  /**
+   * From a member or witness to every node, at each connection and change: the latest committed
+   * list of nodes. It is sent only after the first change, which all nodes must understand.
+   */
+  record NodeListMessage(NodeList nodes) implements ClusterMessage {}
 }

@@ -50,7 +50,7 @@ public final class MessageCodec {
   /**
    * The version of this program. Version 0 is the first release, which does not report its version.
    * Since version 2, a move or ban can be limited to a role, and a cluster file can ask for the
-   * power status during a fencing delay.
+   * power status during a fencing delay, and the list of nodes can be replicated.
    */
   public static final int VERSION = 2;
 
@@ -72,14 +72,16 @@ public final class MessageCodec {
           ClusterMessage.LeaseGrant.class,
           ClusterMessage.LeaseRequest.class,
           ClusterMessage.FencedNotice.class,
-          ClusterMessage.FencingCancellation.class);
+          ClusterMessage.FencingCancellation.class,
+          ClusterMessage.NodeListMessage.class);
 
   private static final List<Class<? extends LogEntry>> ENTRY_TYPES =
       List.of(
           LogEntry.ConfigurationChange.class,
           LogEntry.OverrideChange.class,
           LogEntry.StatusChange.class,
-          LogEntry.RulesChange.class);
+          LogEntry.RulesChange.class,
+          LogEntry.NodeListChange.class);
 
   private static final int MAXIMUM_BYTES = 64 << 20;
   private static final int MAXIMUM_DEPTH = 64;

@@ -7,6 +7,9 @@ import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.format.report.ClusterStatusReport.Part;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
+import dev.drover.transport.peer.NodeList;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -732,6 +735,77 @@ public sealed interface OperatorRequest {
 
     public static ShowRecordedRules read(CommandArguments arguments) {
       return new ShowRecordedRules(arguments.require("member"), arguments.require("version"));
+    }
+  }
+
+  /**
+   * Begins to add, remove or replace a node. If that is in progress or done, nothing changes. The
+   * response is that of {@link ShowNodes}.
+   *
+   * @param leaving the node to remove; null to only add one
+   * @param arriving the node to add; null to only remove one
+   * @param isForced whether to accept a node that cannot be fenced, and a lone member with a
+   *     witness
+   * @param skipsOffline whether other nodes may be unreachable
+   */
+  record ChangeNodes(
+      @Nullable String leaving,
+      NodeList.@Nullable NewNode arriving,
+      boolean isForced,
+      boolean skipsOffline)
+      implements OperatorRequest {
+    public static final String VERB = "nodes-change";
+
+    @Override
+    public Encoded encode() {
+      return new Encoded(
+          VERB,
+          NONE.with("leaving", leaving)
+              .with(
+                  "arriving",
+                  arriving == null
+                      ? null
+                      : new String(MessageCodec.toJson(arriving), StandardCharsets.UTF_8))
+              .withFlag("force", isForced)
+              .withFlag("skip-offline", skipsOffline));
+    }
+
+    public static ChangeNodes read(CommandArguments arguments) {
+      String leaving = arguments.get("leaving");
+      String arriving = leaving == null ? arguments.require("arriving") : arguments.get("arriving");
+      try {
+        return new ChangeNodes(
+            leaving,
+            arriving == null
+                ? null
+                : MessageCodec.fromJson(
+                    arriving.getBytes(StandardCharsets.UTF_8), NodeList.NewNode.class),
+            arguments.has("force"),
+            arguments.has("skip-offline"));
+      } catch (IOException invalid) {
+        throw new IllegalArgumentException(
+            "the argument `arriving`: expected a node with its addresses", invalid);
+      }
+    }
+  }
+
+  /** Cancels the change of nodes that is in progress. A node that is being added is removed. */
+  record CancelNodeChange(boolean isForced) implements OperatorRequest {
+    public static final String VERB = "nodes-cancel";
+
+    @Override
+    public Encoded encode() {
+      return new Encoded(VERB, NONE.withFlag("force", isForced));
+    }
+  }
+
+  /** Returns the list of nodes as data. The text says what a change in progress waits for. */
+  record ShowNodes() implements OperatorRequest {
+    public static final String VERB = "nodes-show";
+
+    @Override
+    public Encoded encode() {
+      return new Encoded(VERB, NONE);
     }
   }
 

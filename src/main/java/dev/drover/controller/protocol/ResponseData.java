@@ -11,6 +11,7 @@ import dev.drover.model.plan.PlannedChange.NodeChange;
 import dev.drover.model.plan.PlannedChange.NodeChangeKind;
 import dev.drover.model.plan.PlannedChange.ResourceChange;
 import dev.drover.model.plan.PlannedChange.ResourceChangeKind;
+import dev.drover.transport.peer.NodeList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,12 +24,28 @@ import org.jspecify.annotations.Nullable;
  * @param preview what a change would cause; null if that is unknown
  * @param change the change that was committed
  * @param isUnknownCommand whether the leader does not know the verb
+ * @param nodes the nodes of the cluster, which clients follow; null if site files list them
  */
 public record ResponseData(
     @Nullable ConfigurationState configuration,
     @Nullable ChangePreview preview,
     @Nullable CommittedChange change,
-    @StoredName("unknownCommand") boolean isUnknownCommand) {
+    @StoredName("unknownCommand") boolean isUnknownCommand,
+    @Nullable NodeList nodes) {
+  /** Creates data without the list of nodes. */
+  public ResponseData(
+      @Nullable ConfigurationState configuration,
+      @Nullable ChangePreview preview,
+      @Nullable CommittedChange change,
+      boolean isUnknownCommand) {
+    this(configuration, preview, change, isUnknownCommand, null);
+  }
+
+  /** Returns the data with a list of nodes. */
+  public ResponseData withNodes(NodeList list) {
+    return new ResponseData(configuration, preview, change, isUnknownCommand, list);
+  }
+
   /** Says only that the leader has understood all arguments of this release. */
   public static final ResponseData EMPTY = new ResponseData(null, null, null, false);
 

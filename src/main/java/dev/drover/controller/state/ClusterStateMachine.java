@@ -92,6 +92,9 @@ public final class ClusterStateMachine {
     if (entry instanceof LogEntry.RulesChange change) {
       return applyRules(index, change);
     }
+    if (entry instanceof LogEntry.NodeListChange change) {
+      return applyNodes(index, change);
+    }
     if (entry instanceof LogEntry.OverrideChange change) {
       applyOverrides(index, change);
     } else if (entry instanceof LogEntry.StatusChange change) {
@@ -141,6 +144,20 @@ public final class ClusterStateMachine {
             change.files(),
             new LastChange(change.author(), change.time()),
             appendEvents(index, change.time(), List.of(event))));
+    return EntryResult.applied(index);
+  }
+
+  private EntryResult applyNodes(long index, LogEntry.NodeListChange change) {
+    if (change.expectedVersion() != snapshot.nodesVersion()) {
+      return EntryResult.rejected(
+          index, "the nodes were changed concurrently\nhint: run the command again");
+    }
+    replaceSnapshot(
+        snapshot.withNodes(
+            index,
+            change.nodes(),
+            ListedNodes.retain(snapshot.overrides(), change.nodes()),
+            appendEvents(index, change.time(), List.of(change.event()))));
     return EntryResult.applied(index);
   }
 
@@ -208,6 +225,8 @@ public final class ClusterStateMachine {
     snapshot = newSnapshot;
     state =
         new ClusterState(
-            new Overrides(snapshot.overrides()).apply(fileConfiguration), snapshot.status());
+            new Overrides(snapshot.overrides())
+                .apply(ListedNodes.applyTo(fileConfiguration, snapshot.nodes())),
+            snapshot.status());
   }
 }

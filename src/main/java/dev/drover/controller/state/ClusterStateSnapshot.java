@@ -2,6 +2,7 @@ package dev.drover.controller.state;
 
 import dev.drover.model.StoredName;
 import dev.drover.model.status.ReportedClusterStatus;
+import dev.drover.transport.peer.NodeList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param events the latest events, oldest first
  * @param fencingRecords the latest completed fencings, oldest first
  * @param lastChange the last change of configuration or rules; null if there was none
+ * @param nodes the list of nodes; null if it was never changed
  */
 public record ClusterStateSnapshot(
     long index,
@@ -32,7 +34,61 @@ public record ClusterStateSnapshot(
     ReportedClusterStatus status,
     @StoredName("news") List<ClusterEvent> events,
     @StoredName("fencings") List<FencingRecord> fencingRecords,
-    @StoredName("changed") @Nullable LastChange lastChange) {
+    @StoredName("changed") @Nullable LastChange lastChange,
+    @Nullable NodeList nodes) {
+  /** Creates the state of a cluster whose nodes were never changed. */
+  public ClusterStateSnapshot(
+      long index,
+      long configurationIndex,
+      String configurationName,
+      String configurationText,
+      List<ConfigurationOverride> overrides,
+      long rulesIndex,
+      Map<String, String> rules,
+      ReportedClusterStatus status,
+      List<ClusterEvent> events,
+      List<FencingRecord> fencingRecords,
+      @Nullable LastChange lastChange) {
+    this(
+        index,
+        configurationIndex,
+        configurationName,
+        configurationText,
+        overrides,
+        rulesIndex,
+        rules,
+        status,
+        events,
+        fencingRecords,
+        lastChange,
+        null);
+  }
+
+  /** Returns the version of the list of nodes; 0 if it was never changed. */
+  public long nodesVersion() {
+    return nodes == null ? 0 : nodes.version();
+  }
+
+  ClusterStateSnapshot withNodes(
+      long newIndex,
+      NodeList newNodes,
+      List<ConfigurationOverride> newOverrides,
+      List<ClusterEvent> newEvents) {
+    return new ClusterStateSnapshot(
+        newIndex,
+        configurationIndex,
+        configurationName,
+        configurationText,
+        newOverrides,
+        rulesIndex,
+        rules,
+        status,
+        newEvents,
+        fencingRecords,
+        lastChange,
+        newNodes);
+  }
+
   /** Returns the state of a new cluster. */
   public static ClusterStateSnapshot empty() {
     return new ClusterStateSnapshot(
@@ -77,7 +133,8 @@ public record ClusterStateSnapshot(
         status,
         newEvents,
         fencingRecords,
-        newChange);
+        newChange,
+        nodes);
   }
 
   ClusterStateSnapshot withRules(
@@ -96,7 +153,8 @@ public record ClusterStateSnapshot(
         status,
         newEvents,
         fencingRecords,
-        newChange);
+        newChange,
+        nodes);
   }
 
   ClusterStateSnapshot withStatus(
@@ -115,7 +173,8 @@ public record ClusterStateSnapshot(
         newStatus,
         newEvents,
         newFencingRecords,
-        lastChange);
+        lastChange,
+        nodes);
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.drover.controller.state;
 
 import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.model.StoredName;
+import dev.drover.transport.peer.NodeList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -115,5 +116,15 @@ public sealed interface LogEntry {
       Map<String, String> files,
       @StoredName("by") String author,
       @StoredName("at") long time)
+      implements LogEntry {}
+
+  /**
+   * Replaces the list of nodes. Members before protocol version 2 cannot read this entry.
+   *
+   * @param expectedVersion rejects the entry unless the current list has this version
+   * @param event describes the step of the change
+   * @param time in milliseconds since 1970
+   */
+  record NodeListChange(long expectedVersion, NodeList nodes, String event, long time)
       implements LogEntry {}
 }

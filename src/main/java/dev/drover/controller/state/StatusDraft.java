@@ -87,6 +87,12 @@ public final class StatusDraft {
         configuredId(name), name, remote, null, null, null, null, Map.of(), Map.of(), List.of());
   }
 
+  /** Deletes the state of a node that was removed from the cluster. */
+  public void removeNode(String name) {
+    nodes.remove(name);
+    changed.remove(name);
+  }
+
   /** Replaces the state of a node by one that was reported elsewhere. */
   public void replaceNode(NodeState node) {
     nodes.put(node.name(), node);

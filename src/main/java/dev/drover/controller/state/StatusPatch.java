@@ -27,13 +27,24 @@ import org.jspecify.annotations.Nullable;
  *     patches lack it: a leader that cannot finish the rounds ends them
  * @param memory null if the memory is empty. Older releases ignore this field too: a leader that
  *     cannot keep the memory up to date erases it
+ * @param removedNodes the nodes whose status is deleted; null if there are none
  */
 public record StatusPatch(
     boolean quorate,
     List<NodePatch> nodes,
     List<TicketState> tickets,
     @Nullable RoundPatch notifications,
-    @Nullable MemoryPatch memory) {
+    @Nullable MemoryPatch memory,
+    @Nullable List<String> removedNodes) {
+  /** Creates a patch that removes no node. */
+  public StatusPatch(
+      boolean quorate,
+      List<NodePatch> nodes,
+      List<TicketState> tickets,
+      @Nullable RoundPatch notifications,
+      @Nullable MemoryPatch memory) {
+    this(quorate, nodes, tickets, notifications, memory, null);
+  }
 
   /**
    * The changes of the notification rounds.
@@ -72,12 +83,12 @@ public record StatusPatch(
    */
   public record NodePatch(NodeState node, @StoredName("forgotten") List<String> removedResources) {}
 
-  /** Creates the patch that turns {@code before} into {@code after}. Nodes are never removed. */
+  /** Creates the patch that turns {@code before} into {@code after}. */
   public static StatusPatch between(ReportedClusterStatus before, ReportedClusterStatus after) {
     Map<String, NodeState> known = byName(before);
     List<NodePatch> nodes = new ArrayList<>();
     for (NodeState node : after.nodes()) {
-      NodeState previous = known.get(node.name());
+      NodeState previous = known.remove(node.name());
       if (!node.equals(previous)) {
         nodes.add(previous == null ? new NodePatch(node, List.of()) : between(previous, node));
       }
@@ -87,13 +98,14 @@ public record StatusPatch(
         nodes,
         after.tickets(),
         RoundPatch.between(before.notificationRounds(), after.notificationRounds()),
-        MemoryPatch.between(before.memory(), after.memory()));
+        MemoryPatch.between(before.memory(), after.memory()),
+        known.isEmpty() ? null : List.copyOf(known.keySet()));
   }
 
   /** Returns the patch with a whole memory, for members that ignored its earlier changes. */
   public StatusPatch withWholeMemory(ClusterMemory whole) {
     return new StatusPatch(
-        quorate, nodes, tickets, notifications, MemoryPatch.between(null, whole));
+        quorate, nodes, tickets, notifications, MemoryPatch.between(null, whole), removedNodes);
   }
 
   private static NodePatch between(NodeState before, NodeState after) {
@@ -112,13 +124,15 @@ public record StatusPatch(
       RoundPatch sameRounds = notifications == null ? null : notifications.part(0, 0);
       return List.of(
           new StatusPatch(quorate, List.of(), tickets, sameRounds, memory.half(true)),
-          new StatusPatch(quorate, nodes, tickets, notifications, memory.half(false)));
+          new StatusPatch(
+              quorate, nodes, tickets, notifications, memory.half(false), removedNodes));
     }
     if (notifications != null && notifications.changed.size() > 1) {
       int count = notifications.changed.size();
       return List.of(
           new StatusPatch(quorate, List.of(), tickets, notifications.part(0, count / 2), memory),
-          new StatusPatch(quorate, nodes, tickets, notifications.part(count / 2, count), memory));
+          new StatusPatch(
+              quorate, nodes, tickets, notifications.part(count / 2, count), memory, removedNodes));
     }
     if (nodes.size() > 1) {
       int middle = nodes.size() / 2;
@@ -143,7 +157,7 @@ public record StatusPatch(
   }
 
   private StatusPatch with(List<NodePatch> some) {
-    return new StatusPatch(quorate, some, tickets, notifications, memory);
+    return new StatusPatch(quorate, some, tickets, notifications, memory, removedNodes);
   }
 
   /** Returns the patch without its node changes. */
@@ -154,6 +168,9 @@ public record StatusPatch(
   /** Applies the patch to a status. */
   public ReportedClusterStatus applyTo(ReportedClusterStatus before) {
     Map<String, NodeState> known = byName(before);
+    if (removedNodes != null) {
+      removedNodes.forEach(known::remove);
+    }
     for (NodePatch patch : nodes) {
       NodeState previous = known.get(patch.node.name());
       Map<String, ResourceHistory> merged =

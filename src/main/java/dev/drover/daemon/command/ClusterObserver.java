@@ -21,9 +21,11 @@ import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.format.report.ClusterStatusData.LinkState;
 import dev.drover.format.report.ClusterStatusData.Votes;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.ClusterState;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.Address;
+import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,6 +34,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -118,6 +121,7 @@ public final class ClusterObserver {
     String rulesProblem = dependencies.rules().problem();
     Map<String, String> storedRules = replicatedState.current().snapshot().rules();
     ReplicationState replication = replication(activeLeader != null);
+    Optional<ClusterProblem> nodeChange = dependencies.nodeListUpdater().describeChange();
     return decision -> {
       Map<String, NodeCondition> nodeConditions = new HashMap<>(otherConditions);
       nodeConditions.put(context.node(), conditions.own());
@@ -135,7 +139,8 @@ public final class ClusterObserver {
           nodeConditions,
           autostartedServices,
           rulesProblem,
-          storedRulesProblems.find(storedRules));
+          Stream.concat(nodeChange.stream(), storedRulesProblems.find(storedRules).stream())
+              .toList());
     };
   }
 
@@ -193,7 +198,11 @@ public final class ClusterObserver {
     Stream<OtherNode> workerNodes =
         context.site().workerNodes().stream()
             .map(name -> new OtherNode(name, List.of(), linksTo(name)));
-    return Stream.concat(members, workerNodes).toList();
+    // The change in progress says what is wrong with its node.
+    NodeList nodes = context.site().nodeList();
+    return Stream.concat(members, workerNodes)
+        .filter(node -> !nodes.isChanging(node.name()))
+        .toList();
   }
 
   /** Returns the links to another node. */
@@ -237,7 +246,12 @@ public final class ClusterObserver {
                         || dependencies.messaging().linkStates().isAnyUp(voter))
             .count();
     return new Votes(
-        (int) reachable, voters.size(), without(voters, listed), without(listed, voters));
+        (int) reachable,
+        voters.size(),
+        without(voters, listed),
+        without(listed, voters).stream()
+            .filter(name -> !context.site().nodeList().isChanging(name))
+            .toList());
   }
 
   private static List<String> without(List<String> names, List<String> others) {

@@ -7,6 +7,7 @@ import dev.drover.daemon.execution.AgentQuestionHandler;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.execution.StopRequestHandler;
 import dev.drover.daemon.leader.LeadershipManager;
+import dev.drover.daemon.leader.NodeListUpdater;
 import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.messaging.Messaging;
 import dev.drover.daemon.noquorum.TwoMemberFailover;
@@ -22,6 +23,7 @@ public record CommandDependencies(
     Messaging messaging,
     LeadershipManager leadershipManager,
     TwoMemberFailover failover,
+    NodeListUpdater nodeListUpdater,
     LocalNode localNode) {
 
   /** The parts that know this node's agents, devices, process and disk. */

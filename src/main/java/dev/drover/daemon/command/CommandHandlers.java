@@ -36,6 +36,7 @@ final class CommandHandlers {
   final AttributeCommandHandler attributes;
   final TicketCommandHandler tickets;
   final NodeStopHandler nodeStops;
+  final NodeChangeHandler nodeChanges;
   final FencingConfirmationHandler fencingConfirmation;
   final PowerOffConfirmation leaderlessConfirmation;
   final FencingDeviceTester deviceTester;
@@ -76,7 +77,8 @@ final class CommandHandlers {
             rules,
             replicatedState.configurationReader(),
             new ClusterFileCompatibilityCheck(
-                context.site().members().stream().map(SiteConfiguration.Member::name).toList(),
+                () ->
+                    context.site().members().stream().map(SiteConfiguration.Member::name).toList(),
                 versions),
             versions,
             new AgentAvailabilityCheck(survey),
@@ -101,6 +103,7 @@ final class CommandHandlers {
     attributes = new AttributeCommandHandler(context, leadership);
     tickets = new TicketCommandHandler(context);
     nodeStops = new NodeStopHandler(dependencies);
+    nodeChanges = new NodeChangeHandler(dependencies);
     fencingConfirmation =
         new FencingConfirmationHandler(
             context,

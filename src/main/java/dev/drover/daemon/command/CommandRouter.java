@@ -17,6 +17,7 @@ import dev.drover.daemon.messaging.NodeConnections;
 import dev.drover.daemon.messaging.PendingRequests;
 import dev.drover.model.status.ClusterState;
 import dev.drover.transport.Connection;
+import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import java.time.Duration;
@@ -117,7 +118,10 @@ public final class CommandRouter {
                   from, command.command(), response, replicatedState.current().state());
           reply.accept(
               new CommandResponse(
-                  command.requestId(), visible.exitCode(), visible.text(), response.data()));
+                  command.requestId(),
+                  visible.exitCode(),
+                  visible.text(),
+                  dataFor(from, response)));
         };
     boolean isOriginalSender = from.role().isOperator() || from.role() == PeerRole.WORKER;
     String requestedBy = isOriginalSender ? from.name() : command.requester();
@@ -145,7 +149,25 @@ public final class CommandRouter {
         respond);
   }
 
+  /** Adds the list of nodes, so that the site files of operators follow it. */
+  private @Nullable ResponseData dataFor(PeerIdentity receiver, CommandResponse response) {
+    NodeList nodes = context.site().replicatedNodes();
+    return nodes == null || !receiver.role().isOperator() || response.result().nodes() != null
+        ? response.data()
+        : response.result().withNodes(nodes);
+  }
+
   private boolean isRemoved(String operator, @Nullable Long certifiedAt) {
+    if (certifiedAt != null
+        && PeerIdentity.isValidName(operator)
+        && context
+            .site()
+            .revokes(
+                new PeerIdentity(context.site().cluster(), PeerRole.OPERATOR, operator),
+                Instant.ofEpochMilli(certifiedAt))) {
+      return true;
+    }
+
     return certifiedAt != null
         && OperatorRevocation.isRevoked(
             replicatedState.current().snapshot().overrides(),

@@ -5,7 +5,9 @@ import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.CommandArguments;
 import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ApplyRules;
+import dev.drover.controller.protocol.OperatorRequest.CancelNodeChange;
 import dev.drover.controller.protocol.OperatorRequest.ChangeLocation;
+import dev.drover.controller.protocol.OperatorRequest.ChangeNodes;
 import dev.drover.controller.protocol.OperatorRequest.CheckPolicySupport;
 import dev.drover.controller.protocol.OperatorRequest.CleanUpResource;
 import dev.drover.controller.protocol.OperatorRequest.ConfirmConfigurationIndex;
@@ -26,6 +28,7 @@ import dev.drover.controller.protocol.OperatorRequest.ShowAttributes;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfigurationIndex;
 import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
+import dev.drover.controller.protocol.OperatorRequest.ShowNodes;
 import dev.drover.controller.protocol.OperatorRequest.ShowRecordedRules;
 import dev.drover.controller.protocol.OperatorRequest.ShowRecording;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
@@ -174,6 +177,13 @@ final class CommandTable {
         arguments -> new ExportMigrationState(),
         all -> all.migration::export);
     onLeader(FinishMigration.VERB, ADMINISTER, FinishMigration::read, all -> all.migration::finish);
+    onLeader(ShowNodes.VERB, READ, arguments -> new ShowNodes(), all -> all.nodeChanges::show);
+    onLeader(ChangeNodes.VERB, ADMINISTER, ChangeNodes::read, all -> all.nodeChanges::change);
+    onLeader(
+        CancelNodeChange.VERB,
+        ADMINISTER,
+        arguments -> new CancelNodeChange(arguments.has("force")),
+        all -> all.nodeChanges::cancel);
     onLeader(SkipWaits.VERB, ADMINISTER, SkipWaits::read, all -> all.waits::skip);
     onLeader(SetTicket.VERB, ADMINISTER, SetTicket::read, all -> all.tickets::set);
     onLeader(PreviewRules.VERB, ADMINISTER, PreviewRules::read, all -> all.rulesUpdate::preview);

@@ -15,6 +15,7 @@ import dev.drover.controller.state.ClusterStateMachine;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Overrides;
+import dev.drover.controller.state.ListedNodes;
 import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
@@ -175,7 +176,10 @@ final class ConfigurationCommandHandler {
       Configuration configuration,
       List<ConfigurationOverride> changes,
       LeaderCommandContext request) {
-    Configuration overridden = new Overrides(overridesWith(changes)).apply(configuration);
+    Configuration overridden =
+        new Overrides(overridesWith(changes))
+            .apply(
+                ListedNodes.applyTo(configuration, replicatedState.current().snapshot().nodes()));
     return new ClusterState(overridden, request.state().status());
   }
 

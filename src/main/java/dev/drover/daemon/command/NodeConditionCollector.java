@@ -6,15 +6,14 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.messaging.PendingRequests;
-import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Asks all nodes for their condition while this member leads, so that the status contains it
@@ -64,10 +63,10 @@ final class NodeConditionCollector {
       conditions.clear();
       return;
     }
+    List<String> listed = context.site().nodeList().names();
+    conditions.keySet().retainAll(Set.copyOf(listed));
     List<String> nodes =
-        Stream.concat(
-                context.site().members().stream().map(SiteConfiguration.Member::name),
-                context.site().workerNodes().stream())
+        listed.stream()
             .filter(node -> !node.equals(context.node()))
             .filter(node -> protocolVersions.isUnderstoodBy(node, REQUIRED_PROTOCOL_VERSION))
             .sorted(Comparator.comparing(node -> lastRequests.getOrDefault(node, 0L)))

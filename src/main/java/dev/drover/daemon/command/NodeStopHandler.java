@@ -6,8 +6,6 @@ import dev.drover.controller.protocol.OperatorRequest.StopNodes;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.execution.StopRequestHandler;
 import dev.drover.daemon.leader.LeadershipTransfer;
-import dev.drover.transport.peer.SiteConfiguration;
-import dev.drover.transport.peer.SiteConfiguration.Member;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,7 +16,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Has the daemons of nodes stopped for an operator. Each of them moves its resources elsewhere
@@ -70,10 +67,7 @@ final class NodeStopHandler {
   }
 
   private void checkNames(List<String> nodes) {
-    SiteConfiguration site = dependencies.context().site();
-    List<String> known =
-        Stream.concat(site.members().stream().map(Member::name), site.workerNodes().stream())
-            .toList();
+    List<String> known = dependencies.context().site().nodeList().names();
     nodes.forEach(node -> NameCheck.check("node", node, known));
   }
 

@@ -35,7 +35,8 @@ final class StateExporter {
                 status.quorate(), status.leader(), null, List.of(), status.tickets()),
             List.of(),
             List.of(),
-            snapshot.lastChange());
+            snapshot.lastChange(),
+            snapshot.nodes());
     request.respondOk(new String(MessageCodec.encode(exported), StandardCharsets.UTF_8));
   }
 }

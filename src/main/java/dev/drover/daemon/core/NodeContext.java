@@ -9,7 +9,7 @@ import java.time.InstantSource;
  * @param statistics what the daemon counts for its metrics
  */
 public record NodeContext(
-    SiteConfiguration site,
+    NodeDirectory nodes,
     NodeEventLoop loop,
     Machine machine,
     DaemonLogger logger,
@@ -19,16 +19,21 @@ public record NodeContext(
   public NodeContext(
       SiteConfiguration site, NodeEventLoop loop, Machine machine, DaemonLogger logger) {
     this(
-        site,
+        new NodeDirectory(site, logger),
         loop,
         machine,
         logger,
         new DaemonStatistics(machine.clock(), machine.monotonicClock()));
   }
 
+  /** The site file with the present nodes. Do not keep the result, because the nodes can change. */
+  public SiteConfiguration site() {
+    return nodes.site();
+  }
+
   /** The name of this node. */
   public String node() {
-    return site.node();
+    return site().node();
   }
 
   /** The wall clock, which may be changed while the daemon runs. */

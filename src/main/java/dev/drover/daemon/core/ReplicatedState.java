@@ -54,6 +54,11 @@ public final class ReplicatedState implements ReplicatedStateMachine {
     return tentative == null ? current : tentative;
   }
 
+  /** Returns the state after the committed entries that were applied, without assumed ones. */
+  public ClusterStateSnapshot applied() {
+    return current.snapshot();
+  }
+
   public ClusterStateMachine.ConfigurationReader configurationReader() {
     return reader;
   }

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param conditions what nodes reported about their machines, by node name
  * @param autostartedServices the services that nodes start at boot by themselves, by node name
  * @param rulesProblem why the cluster's rules are not used; null if they are
- * @param storedRulesProblems what the cluster's own rules lack in this release
+ * @param otherProblems what the cluster's own rules lack in this release, and a change of nodes in
+ *     progress
  */
 public record ClusterObservation(
     Instant now,
@@ -47,7 +48,7 @@ public record ClusterObservation(
     Map<String, NodeCondition> conditions,
     Map<String, Set<String>> autostartedServices,
     @Nullable String rulesProblem,
-    List<ClusterProblem> storedRulesProblems) {
+    List<ClusterProblem> otherProblems) {
   private static final int MAX_NAMES = 5;
 
   /**

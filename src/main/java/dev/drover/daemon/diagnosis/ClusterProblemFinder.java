@@ -18,7 +18,7 @@ public final class ClusterProblemFinder {
             new AutostartProblems(observation).find(),
             new ResourceProblems(observation).find(),
             new LocationProblems(observation).find(),
-            observation.storedRulesProblems())
+            observation.otherProblems())
         .flatMap(List::stream)
         .sorted(Comparator.comparing(ClusterProblem::severity))
         .toList();

@@ -54,6 +54,11 @@ public final class StopRequestHandler {
     return true;
   }
 
+  /** Has this daemon stop without a request. */
+  public void stop() {
+    stopRequested.complete(null);
+  }
+
   /** Completes when this daemon is to stop. Its resources still run then. */
   public CompletableFuture<Void> stopRequested() {
     return stopRequested;

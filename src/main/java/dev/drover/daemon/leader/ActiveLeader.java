@@ -23,6 +23,7 @@ import dev.drover.model.plan.FencingDeviceAccess;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.raft.replica.RaftReplica;
+import dev.drover.transport.peer.NodeList;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -48,7 +49,7 @@ public final class ActiveLeader
   /**
    * What a leader uses of its node.
    *
-   * @param memberCount the number of members and witnesses in the site file
+   * @param nodes the present list of nodes
    * @param reachableNodes the reachable nodes that can run resources
    * @param fencingMembers the reachable members, which can fence others
    * @param lossConfirmation decides whether an unreachable node is lost for the majority as well
@@ -62,7 +63,7 @@ public final class ActiveLeader
    */
   record Dependencies(
       String node,
-      int memberCount,
+      Supplier<NodeList> nodes,
       NodeEventLoop loop,
       MessageSender messageSender,
       Supplier<Set<String>> reachableNodes,
@@ -280,6 +281,10 @@ public final class ActiveLeader
                 });
             return;
           }
+          if (isKeptOut(report.node())) {
+            reportCollector.reported(report.node());
+            return;
+          }
           if (clusterController.isOutdated(report)) {
             announceLeadership(report.node());
             return;
@@ -293,6 +298,15 @@ public final class ActiveLeader
           watchdogFencing.nodeReported(report);
           clusterController.nodeReported(report, dependencies.clock().instant());
         });
+  }
+
+  /** Whether a node must not join again, because its removal relies on it running nothing. */
+  private boolean isKeptOut(String node) {
+    NodeList nodes = dependencies.nodes().get();
+    return nodes.wasRemoved(node)
+        || (nodes.isIn(NodeList.Phase.LEAVING, node)
+            && !node.equals(dependencies.node())
+            && NodeListUpdater.runsNothing(state(), node));
   }
 
   /** Handles a node's request for a watchdog lease. */

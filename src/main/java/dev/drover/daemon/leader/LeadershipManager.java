@@ -304,7 +304,7 @@ public final class LeadershipManager implements PausableLeadership {
       ActiveLeader.Dependencies dependencies =
           new ActiveLeader.Dependencies(
               context.node(),
-              context.site().members().size(),
+              () -> context.site().nodeList(),
               context.loop(),
               messageSender,
               reachableNodes::names,

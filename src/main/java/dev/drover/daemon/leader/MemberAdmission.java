@@ -7,6 +7,7 @@ import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.noquorum.TwoMemberFailover;
 import dev.drover.raft.replica.RaftReplica;
+import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.util.HashSet;
 import java.util.Optional;
@@ -60,9 +61,18 @@ public final class MemberAdmission {
       context.logger().log(from + " was removed from the members, and is notified again");
       messageSender.send(from, new ClusterMessage.ShutdownConfirmation(from, true));
     }
-    if (status.asksToJoin() && membersBeingAdded.add(from)) {
+    if (status.asksToJoin() && mayVote(from) && membersBeingAdded.add(from)) {
       addMember(replica, member.get());
     }
+  }
+
+  /**
+   * After a reboot, this member must know from its disk of each member that may have had a vote.
+   */
+  private boolean mayVote(String member) {
+    NodeList nodes = context.site().nodeList();
+    return (!nodes.isChanging(member) || nodes.isIn(NodeList.Phase.JOINING, member))
+        && context.nodes().ensureStored();
   }
 
   private static boolean isVoter(RaftReplica replica, ClusterMessage.LogStatus status) {

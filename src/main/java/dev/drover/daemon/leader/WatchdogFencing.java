@@ -258,7 +258,7 @@ final class WatchdogFencing implements WatchdogLeaseGranter.Leader {
 
   /** Counts also members that have lost their log, and get their vote back. */
   private int voteCount() {
-    return Math.max(voters().size(), dependencies.memberCount());
+    return Math.max(voters().size(), dependencies.nodes().get().intendedVoters(replica::hasVote));
   }
 
   /** Returns whether leases are required. Until the first decision, that stays as it was. */

@@ -42,7 +42,7 @@ public final class BlockedLogDetector {
   /** Returns whether the log is blocked. A pair fences a member without a log instead. */
   public boolean isBlocked() {
     RaftReplica replica = membership.log().replica();
-    if (replica == null || votersWithoutLog.isEmpty() || context.site().members().size() <= 2) {
+    if (replica == null || votersWithoutLog.isEmpty() || membership.log().intendedVoters() <= 2) {
       return false;
     }
     Instant now = context.monotonicClock().instant();

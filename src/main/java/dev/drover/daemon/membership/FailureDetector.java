@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +39,7 @@ public final class FailureDetector {
 
   private record Probe(Instant start, CompletableFuture<Result> result) {}
 
-  private final SiteConfiguration site;
+  private final Supplier<SiteConfiguration> site;
   private final NodeEventLoop loop;
   private final InstantSource monotonicClock;
   private final HostProbe hostProbe;
@@ -69,7 +70,7 @@ public final class FailureDetector {
    * @param onLost receives a node that was reachable and is lost now
    */
   public FailureDetector(
-      SiteConfiguration site,
+      Supplier<SiteConfiguration> site,
       NodeEventLoop loop,
       InstantSource monotonicClock,
       HostProbe hostProbe,
@@ -81,7 +82,7 @@ public final class FailureDetector {
     this.hostProbe = hostProbe;
     this.daemonLogger = daemonLogger;
     this.onLost = onLost;
-    this.heartbeatTimeout = site.heartbeat().timeout();
+    this.heartbeatTimeout = site.get().heartbeat().timeout();
   }
 
   /** Returns how long heartbeats may be missing before a node is unreachable. */
@@ -92,7 +93,7 @@ public final class FailureDetector {
   /** Checks at each heartbeat interval which nodes are late. */
   public void watchHeartbeats(Function<PeerIdentity, Duration> timeSinceLastMessage) {
     loop.repeat(
-        site.heartbeat().interval(),
+        site.get().heartbeat().interval(),
         () -> {
           for (PeerIdentity peer : reachable) {
             if (timeSinceLastMessage.apply(peer).compareTo(heartbeatTimeout.dividedBy(2)) >= 0) {
@@ -112,7 +113,7 @@ public final class FailureDetector {
   /** Handles a new connection, which either node may have opened. */
   public void connected(PeerIdentity peer, String host) {
     endedDaemons.remove(peer);
-    if (site.member(peer.name()).isPresent() || !Address.isHost(host)) {
+    if (site.get().member(peer.name()).isPresent() || !Address.isHost(host)) {
       return;
     }
     Set<String> hosts = lastHosts.computeIfAbsent(peer, first -> new LinkedHashSet<>());
@@ -188,7 +189,7 @@ public final class FailureDetector {
     if (reachable.contains(peer) || absences.getOrDefault(peer, 0) != absence) {
       return;
     }
-    boolean isListener = site.member(peer.name()).isPresent();
+    boolean isListener = site.get().member(peer.name()).isPresent();
     if (isListener && result == Result.REFUSED) {
       endedDaemons.add(peer);
     }
@@ -199,7 +200,7 @@ public final class FailureDetector {
       daemon = previous;
     }
     Duration waited = daemon.hasReplacedHungOne(previous) ? Duration.ZERO : waitedBefore;
-    Duration returnTimeout = daemon.returnTimeout(site.timeouts());
+    Duration returnTimeout = daemon.returnTimeout(site.get().timeouts());
     if (waited.compareTo(returnTimeout) >= 0) {
       onLost.accept(peer);
       return;
@@ -233,7 +234,8 @@ public final class FailureDetector {
 
   /** Returns the addresses at which a member listens, or from which a worker node connected. */
   private List<Address> probeAddresses(PeerIdentity peer) {
-    return site.member(peer.name())
+    return site.get()
+        .member(peer.name())
         .map(SiteConfiguration.Member::addresses)
         .orElseGet(
             () ->

@@ -105,7 +105,10 @@ public final class LogStatusExchange {
       dropLogAndRestart("`%s` has a later log, of epoch `%d`".formatted(from, status.epoch()));
       return false;
     }
-    blockedElections = blocksElectionOf(status) ? blockedElections + 1 : 0;
+    RaftReplica replica = logSelection.replica();
+    if (replica == null || replica.hasVote(from) || !context.site().nodeList().isChanging(from)) {
+      blockedElections = blocksElectionOf(status) ? blockedElections + 1 : 0;
+    }
     // A status arrives once a second.
     if (blockedElections
         >= context
@@ -133,7 +136,7 @@ public final class LogStatusExchange {
     RaftReplica replica = logSelection.replica();
     return replica != null
         && replica.isTwoMemberCluster()
-        && context.site().members().size() == 2
+        && logSelection.intendedVoters() == 2
         && !logSelection.isMember()
         && !logSelection.isJoining()
         && !hasLeader.getAsBoolean()

@@ -34,6 +34,18 @@ final class MemberLogStates {
     }
   }
 
+  void forget(String member) {
+    latest.remove(member);
+    withoutLog.remove(member);
+    withoutEntry.remove(member);
+  }
+
+  /** Returns whether a member has reported a log. */
+  boolean hasLog(String member) {
+    ClusterMessage.LogStatus status = latest.get(member);
+    return status != null && status.epoch() > 0;
+  }
+
   /** Returns whether no member has sent its status yet. */
   boolean isEmpty() {
     return latest.isEmpty();

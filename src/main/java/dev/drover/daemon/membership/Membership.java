@@ -13,11 +13,11 @@ public record Membership(
   /** Creates the parts of a member that has opened no log, and knows no other node. */
   public static Membership create(NodeContext context, LogStore store) {
     SiteConfiguration site = context.site();
-    StartupLogSelection log = new StartupLogSelection(site, store, context.logger());
-    VoterReachability voters = new VoterReachability(site, log);
+    StartupLogSelection log = new StartupLogSelection(context::site, store, context.logger());
+    VoterReachability voters = new VoterReachability(context::site, log);
     return new Membership(
         log,
-        new ReachableNodes(site),
+        new ReachableNodes(context::site),
         voters,
         new NodeLossConfirmation(
             site.node(), voters, site.timeouts().boot(), context.monotonicClock()));

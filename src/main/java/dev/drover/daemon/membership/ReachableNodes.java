@@ -5,13 +5,14 @@ import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Tracks the reachable nodes that can run resources. On the event loop only. */
 public final class ReachableNodes {
-  private final SiteConfiguration site;
+  private final Supplier<SiteConfiguration> site;
   private final Set<String> others = new HashSet<>();
 
-  public ReachableNodes(SiteConfiguration site) {
+  public ReachableNodes(Supplier<SiteConfiguration> site) {
     this.site = site;
   }
 
@@ -30,8 +31,8 @@ public final class ReachableNodes {
   /** Returns the reachable nodes, with this one unless it is a witness. */
   public Set<String> names() {
     Set<String> names = new HashSet<>(others);
-    if (site.role() != PeerRole.WITNESS) {
-      names.add(site.node());
+    if (site.get().role() != PeerRole.WITNESS) {
+      names.add(site.get().node());
     }
     return names;
   }
@@ -39,7 +40,7 @@ public final class ReachableNodes {
   /** Returns the reachable nodes that are members, which can fence others. */
   public Set<String> members() {
     Set<String> members = names();
-    members.removeIf(node -> site.member(node).isEmpty());
+    members.removeIf(node -> site.get().member(node).isEmpty());
     return members;
   }
 

@@ -14,6 +14,7 @@ import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.replica.LogStore;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.Address;
+import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.net.BindException;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * log with the highest epoch wins. A member that reaches no other one waits.
  */
 public final class StartupLogSelection implements OpenLog {
-  private final SiteConfiguration site;
+  private final Supplier<SiteConfiguration> site;
   private final LogStore store;
   private final DaemonLogger daemonLogger;
   private final MemberLogStates otherMembers = new MemberLogStates();
@@ -45,7 +47,8 @@ public final class StartupLogSelection implements OpenLog {
   private boolean hasEntry;
 
   /** Creates a selection that has opened no log yet. */
-  public StartupLogSelection(SiteConfiguration site, LogStore store, DaemonLogger daemonLogger) {
+  public StartupLogSelection(
+      Supplier<SiteConfiguration> site, LogStore store, DaemonLogger daemonLogger) {
     this.site = site;
     this.store = store;
     this.daemonLogger = daemonLogger;
@@ -65,7 +68,7 @@ public final class StartupLogSelection implements OpenLog {
   ClusterMessage.LogStatus logStatus() throws IOException {
     Optional<LogIdentity> ownLog = ownLog();
     return new ClusterMessage.LogStatus(
-        site.node(),
+        site.get().node(),
         ownLog.map(LogIdentity::epoch).orElse(-1L),
         ownLog.map(logIdentity -> logIdentity.id().toString()).orElse(""),
         replica != null,
@@ -99,7 +102,7 @@ public final class StartupLogSelection implements OpenLog {
   /** Returns whether this member is a voter according to its own log. */
   boolean isMember() {
     return replica != null
-        && replica.members().stream().anyMatch(member -> member.name().equals(site.node()));
+        && replica.members().stream().anyMatch(member -> member.name().equals(site.get().node()));
   }
 
   /** Returns whether this member waits to be added to the cluster. */
@@ -123,13 +126,19 @@ public final class StartupLogSelection implements OpenLog {
 
   private boolean mayCreateCluster() {
     return !store.folder().hasDamagedLog()
+        && names().contains(site.get().node())
         && otherMembers.mayCreateCluster(
-            otherNames(), LogIdentity.initial(site.cluster()).id().toString());
+            otherNames(), LogIdentity.initial(site.get().cluster()).id().toString());
   }
 
   /** Returns whether another member has continued without this one, whose log is open. */
   boolean isOlderThan(ClusterMessage.LogStatus other) {
     return replica != null && other.epoch() > replica.logIdentity().epoch();
+  }
+
+  /** Forgets the status of a member that was removed or replaced. */
+  public void forget(String member) {
+    otherMembers.forget(member);
   }
 
   /** Marks this member's log as invalid, so that the next process joins without a log. */
@@ -148,7 +157,7 @@ public final class StartupLogSelection implements OpenLog {
     try {
       openChosenLog();
     } catch (DamagedLogException e) {
-      if (site.members().size() == 1) {
+      if (otherNames().isEmpty()) {
         throw e;
       }
       Path damagedLog = store.folder().archiveDamagedLog();
@@ -175,7 +184,7 @@ public final class StartupLogSelection implements OpenLog {
     } else if (ownLog.isEmpty() && mayCreateCluster()) {
       daemonLogger.log("creating a new cluster of " + names());
       createdCluster = true;
-      open(store.createCluster(LogIdentity.initial(site.cluster()), members()));
+      open(store.createCluster(LogIdentity.initial(site.get().cluster()), members()));
     } else if (highestStatus.isPresent() && !otherMembers.noneHasEntry()) {
       join(ownLog, highestStatus.get());
     } else {
@@ -185,7 +194,7 @@ public final class StartupLogSelection implements OpenLog {
 
   private void openOwnLog(LogIdentity ownLog, Optional<ClusterMessage.LogStatus> highestStatus)
       throws IOException {
-    unopenedLog = UnopenedLog.maybeOutdated(otherNames());
+    unopenedLog = UnopenedLog.maybeOutdated(awaitedNames());
     boolean conflict =
         highestStatus.isPresent()
             && highestStatus.get().epoch() == ownLog.epoch()
@@ -195,16 +204,14 @@ public final class StartupLogSelection implements OpenLog {
       daemonLogger.warn(
           "`%s` has a different log of the same epoch `%d`: no log is opened%nhint: if one of them was restored from a backup, empty its directory `%s`"
               .formatted(highestStatus.get().node(), ownLog.epoch(), store.folder().folder()));
-    } else if (site.members().size() == 1
-        || !otherMembers.isEmpty()
-        || storedPeerContact() != PeerContactSinceBoot.NONE) {
+    } else if (knowsLatestEpoch() || storedPeerContact() != PeerContactSinceBoot.NONE) {
       continuesKilledProcess = storedPeerContact() == PeerContactSinceBoot.ESTABLISHED;
       open(store.open());
     } else if (!isWaiting) {
       isWaiting = true;
       daemonLogger.log(
           "waiting for one of %s: another member may have continued while this one was down"
-              .formatted(otherNames()));
+              .formatted(awaitedNames()));
     }
   }
 
@@ -257,24 +264,57 @@ public final class StartupLogSelection implements OpenLog {
     }
   }
 
+  /** Returns the members that may have had a vote. */
   private List<RaftMember> members() {
-    return site.members().stream().map(StartupLogSelection::raftMember).toList();
+    NodeList nodes = site.get().nodeList();
+    return nodes.members().stream()
+        .filter(member -> !nodes.isIn(NodeList.Phase.AWAITED, member.name()))
+        .map(StartupLogSelection::raftMember)
+        .toList();
+  }
+
+  /**
+   * Returns whether a later epoch would have been reported by now. After a change of nodes, only
+   * the partner in a former pair is certain to know of one.
+   */
+  private boolean knowsLatestEpoch() {
+    NodeList nodes = site.get().nodeList();
+    if (nodes.version() == 0) {
+      return otherNames().isEmpty() || !otherMembers.isEmpty();
+    }
+    List<String> awaited = awaitedNames();
+    return otherMembers.silentAmong(awaited).isEmpty()
+        || awaited.stream().anyMatch(otherMembers::hasLog);
+  }
+
+  /** Returns the members for whose status this one waits before it opens its log. */
+  public List<String> awaitedNames() {
+    NodeList nodes = site.get().nodeList();
+    List<String> established =
+        otherNames().stream().filter(name -> !nodes.isChanging(name)).toList();
+    return established.isEmpty() ? otherNames() : established;
+  }
+
+  /** Counts the voters that the cluster should have now. */
+  public int intendedVoters() {
+    return site.get().nodeList().intendedVoters(name -> replica != null && replica.hasVote(name));
   }
 
   private List<String> names() {
-    return site.members().stream().map(SiteConfiguration.Member::name).toList();
+    return members().stream().map(RaftMember::name).toList();
   }
 
   private List<String> otherNames() {
-    return names().stream().filter(name -> !name.equals(site.node())).toList();
+    return names().stream().filter(name -> !name.equals(site.get().node())).toList();
   }
 
   /** Collects what the replication of a member needs. */
   public static ReplicaDependencies replicaDependencies(
-      SiteConfiguration site,
+      Supplier<SiteConfiguration> present,
       ReplicatedStateMachine stateMachine,
       LeadershipListener leadershipListener,
       String bootId) {
+    SiteConfiguration site = present.get();
     RaftSettings defaults = RaftSettings.defaults(site.dataFolder().resolve("log"));
     RaftSettings settings =
         new RaftSettings(
@@ -287,7 +327,14 @@ public final class StartupLogSelection implements OpenLog {
             defaults.maxPendingAppends());
     RaftMember self = raftMember(site.member(site.node()).orElseThrow());
     return new ReplicaDependencies(
-        self, settings, stateMachine, leadershipListener, site::isVoter, otherHosts(site), bootId);
+        self,
+        settings,
+        stateMachine,
+        leadershipListener,
+        (peer, certificateTime) ->
+            present.get().isVoter(peer) && !present.get().revokes(peer, certificateTime),
+        () -> otherHosts(present.get()),
+        bootId);
   }
 
   /** Returns the further hosts of each member. Replication uses all links, with the same port. */

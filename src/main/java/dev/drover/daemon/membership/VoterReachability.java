@@ -7,15 +7,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Lists the voters in this member's log, and how long each of them has been reachable. */
 public final class VoterReachability implements NodeLossConfirmation.Voters {
-  private final SiteConfiguration site;
+  private final Supplier<SiteConfiguration> site;
   private final OpenLog log;
   private Function<PeerIdentity, Duration> reachableTimes = peer -> Duration.ZERO;
 
   /** Creates an instance for which no voter is reachable yet. */
-  public VoterReachability(SiteConfiguration site, OpenLog log) {
+  public VoterReachability(Supplier<SiteConfiguration> site, OpenLog log) {
     this.site = site;
     this.log = log;
   }
@@ -31,7 +32,7 @@ public final class VoterReachability implements NodeLossConfirmation.Voters {
 
   /** Returns whether a node has a vote in the log although the site file does not list it. */
   public boolean isUnlistedVoter(String node) {
-    return site.member(node).isEmpty() && names().contains(node);
+    return site.get().member(node).isEmpty() && names().contains(node);
   }
 
   @Override
@@ -50,6 +51,10 @@ public final class VoterReachability implements NodeLossConfirmation.Voters {
 
   @Override
   public Duration reachableTime(String voter) {
-    return site.member(voter).map(site::identityOf).map(reachableTimes).orElse(Duration.ZERO);
+    return site.get()
+        .member(voter)
+        .map(site.get()::identityOf)
+        .map(reachableTimes)
+        .orElse(Duration.ZERO);
   }
 }

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -37,14 +38,15 @@ public final class LinkStates {
     private Instant since = Instant.MIN;
   }
 
-  private final SiteConfiguration site;
+  private final Supplier<SiteConfiguration> site;
   private final InstantSource clock;
   private final DaemonLogger daemonLogger;
   private final Instant startedAt;
   private final Map<Key, State> states = new HashMap<>();
 
   /** Creates an instance in which all links are down. */
-  public LinkStates(SiteConfiguration site, InstantSource clock, DaemonLogger daemonLogger) {
+  public LinkStates(
+      Supplier<SiteConfiguration> site, InstantSource clock, DaemonLogger daemonLogger) {
     this.site = site;
     this.clock = clock;
     this.daemonLogger = daemonLogger;
@@ -92,7 +94,8 @@ public final class LinkStates {
    * nodes belong to the same link, and so on, unless one node has more of them.
    */
   private List<Address> addressesOfOther(String node, List<Address> connectedAddresses) {
-    return site.member(node)
+    return site.get()
+        .member(node)
         .map(SiteConfiguration.Member::addresses)
         .filter(own -> own.size() == connectedAddresses.size())
         .orElse(connectedAddresses);
@@ -125,9 +128,10 @@ public final class LinkStates {
 
   /** Returns the addresses of the node that accepts the connections of both. */
   private List<Address> addresses(String node) {
-    return site.member(node)
+    return site.get()
+        .member(node)
         .filter(new SiteAdmission(site)::initiatesConnectionTo)
-        .or(() -> site.member(site.node()))
+        .or(() -> site.get().member(site.get().node()))
         .map(SiteConfiguration.Member::addresses)
         .orElse(List.of());
   }

@@ -15,7 +15,10 @@ public final class MessageAuthorization {
   /** A witness and a worker node may send an answer; without a request it is ignored. */
   private static final Set<Class<? extends ClusterMessage>> WITNESS_MESSAGES =
       Set.of(
-          ClusterMessage.LogStatus.class, ClusterMessage.LeaseRequest.class, CommandResponse.class);
+          ClusterMessage.LogStatus.class,
+          ClusterMessage.NodeListMessage.class,
+          ClusterMessage.LeaseRequest.class,
+          CommandResponse.class);
 
   private static final Set<Class<? extends ClusterMessage>> WORKER_MESSAGES =
       Set.of(

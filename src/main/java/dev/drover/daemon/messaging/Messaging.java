@@ -17,7 +17,7 @@ public record Messaging(
    */
   public static Messaging create(
       NodeContext context, NodeConnections.NodeListener listener, Duration responseTimeout) {
-    LinkStates linkStates = new LinkStates(context.site(), context.clock(), context.logger());
+    LinkStates linkStates = new LinkStates(context::site, context.clock(), context.logger());
     NodeConnections connections =
         new NodeConnections(context.loop(), context.logger(), linkStates, listener);
     MessageSender sender =
@@ -27,6 +27,6 @@ public record Messaging(
         connections,
         sender,
         new PendingRequests(context.loop(), sender, responseTimeout),
-        new NodeProtocolVersions(context.node()));
+        new NodeProtocolVersions(context.node(), () -> context.site().replicatedNodes() != null));
   }
 }

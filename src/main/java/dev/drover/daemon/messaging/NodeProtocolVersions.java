@@ -4,6 +4,7 @@ import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.MessageCodec;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,11 +12,24 @@ import org.jspecify.annotations.Nullable;
  * counts as version 0. On the event loop only.
  */
 public final class NodeProtocolVersions {
+  /** The version since which the list of nodes can be replicated. */
+  public static final int NODE_LIST_VERSION = 2;
+
   private final String self;
+  private final BooleanSupplier isNodeListReplicated;
   private final Map<String, Integer> versions = new HashMap<>();
 
   public NodeProtocolVersions(String self) {
+    this(self, () -> false);
+  }
+
+  /**
+   * Creates an instance for which all nodes understand a replicated list of nodes once there is
+   * one.
+   */
+  NodeProtocolVersions(String self, BooleanSupplier isNodeListReplicated) {
     this.self = self;
+    this.isNodeListReplicated = isNodeListReplicated;
   }
 
   /** Records the sender's version if the message contains it. */
@@ -35,7 +49,9 @@ public final class NodeProtocolVersions {
   public boolean isUnderstoodBy(String node, int version) {
     return node.equals(self)
         ? version <= MessageCodec.VERSION
-        : version <= versions.getOrDefault(node, 0);
+        : version
+            <= versions.getOrDefault(
+                node, isNodeListReplicated.getAsBoolean() ? NODE_LIST_VERSION : 0);
   }
 
   /** Returns whether a node has reported a version before the given one. */

@@ -4,6 +4,7 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.transport.Admission;
 import dev.drover.transport.Backoff;
+import dev.drover.transport.Connection.ConnectionListener;
 import dev.drover.transport.Connector;
 import dev.drover.transport.Disconnection.DisconnectReason;
 import dev.drover.transport.HeartbeatMonitor;
@@ -16,9 +17,14 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +33,7 @@ public final class NodeTransport implements AutoCloseable {
 
   private static final Duration FIRST_RETRY_INTERVAL = Duration.ofMillis(50);
 
-  private final SiteConfiguration site;
+  private final Supplier<SiteConfiguration> site;
   private final ScheduledExecutorService timer;
   private final NodeEventLoop loop;
   private final NodeConnections nodeConnections;
@@ -36,6 +42,8 @@ public final class NodeTransport implements AutoCloseable {
   private final Connector connector;
   private final RandomGenerator random;
   private final Deque<AutoCloseable> parts = new ConcurrentLinkedDeque<>();
+  private final Map<SiteConfiguration.Member, List<AutoCloseable>> dialers = new LinkedHashMap<>();
+  private final ConnectionListener listener;
   private volatile boolean isClosed;
 
   /**
@@ -48,7 +56,7 @@ public final class NodeTransport implements AutoCloseable {
       Connector connector,
       NodeConnections nodeConnections,
       BiConsumer<PeerIdentity, Boolean> onReachabilityChanged) {
-    this.site = context.site();
+    this.site = context::site;
     this.loop = context.loop();
     this.random = context.machine().random();
     this.timer = context.machine().newThread("heartbeats");
@@ -57,13 +65,14 @@ public final class NodeTransport implements AutoCloseable {
     this.onReachabilityChanged = onReachabilityChanged;
     this.heartbeats =
         new HeartbeatService(
-            site.heartbeat().interval(),
-            site.heartbeat().missed(),
+            context.site().heartbeat().interval(),
+            context.site().heartbeat().missed(),
             context.monotonicClock(),
             random,
             timer,
             this::heartbeatsChanged,
             nodeConnections);
+    this.listener = new RevocationFilter(site, heartbeats);
     parts.push(timer::shutdownNow);
     parts.push(heartbeats);
   }
@@ -80,16 +89,48 @@ public final class NodeTransport implements AutoCloseable {
   }
 
   /**
-   * Connects to each address of a member, and reconnects whenever a connection ends.
+   * Connects to each address of some members, and reconnects whenever a connection ends. Closes the
+   * connections that an earlier call opened to other members or addresses.
    *
    * @param maxRetryInterval the maximum time between two attempts
    */
-  public void connectTo(SiteConfiguration.Member member, Duration maxRetryInterval) {
-    for (Address address : member.addresses()) {
-      Backoff backoff = new Backoff(FIRST_RETRY_INTERVAL, maxRetryInterval, random);
-      parts.push(
-          connector.connect(
-              socketAddress(address), site.identityOf(member), heartbeats, backoff, timer));
+  public void connectTo(List<SiteConfiguration.Member> members, Duration maxRetryInterval) {
+    synchronized (parts) {
+      if (isClosed) {
+        return;
+      }
+      for (SiteConfiguration.Member former : List.copyOf(dialers.keySet())) {
+        if (!members.contains(former)) {
+          Objects.requireNonNull(dialers.remove(former)).forEach(this::closeDialer);
+        }
+      }
+      for (SiteConfiguration.Member member : members) {
+        dialers.computeIfAbsent(
+            member,
+            added ->
+                added.addresses().stream()
+                    .map(address -> dial(added, address, maxRetryInterval))
+                    .toList());
+      }
+    }
+  }
+
+  private AutoCloseable dial(
+      SiteConfiguration.Member member, Address address, Duration maxRetryInterval) {
+    Backoff backoff = new Backoff(FIRST_RETRY_INTERVAL, maxRetryInterval, random);
+    AutoCloseable dialer =
+        connector.connect(
+            socketAddress(address), site.get().identityOf(member), listener, backoff, timer);
+    parts.push(dialer);
+    return dialer;
+  }
+
+  private void closeDialer(AutoCloseable dialer) {
+    parts.remove(dialer);
+    try {
+      dialer.close();
+    } catch (Exception e) {
+      throw new IllegalStateException("a connection cannot be closed", e);
     }
   }
 
@@ -112,7 +153,7 @@ public final class NodeTransport implements AutoCloseable {
     InetSocketAddress socketAddress = socketAddress(address);
     synchronized (parts) {
       if (!isClosed) {
-        parts.push(connector.listen(socketAddress, admission, heartbeats));
+        parts.push(connector.listen(socketAddress, admission, listener));
       }
     }
     return socketAddress;
@@ -141,16 +182,17 @@ public final class NodeTransport implements AutoCloseable {
    * the other direction, or with this node's own certificate, does not come from that node's
    * daemon.
    */
-  public record SiteAdmission(SiteConfiguration site) implements Admission {
+  public record SiteAdmission(Supplier<SiteConfiguration> site) implements Admission {
     @Override
     public @Nullable DisconnectReason rejectionReason(PeerIdentity peer) {
-      if (!peer.cluster().equals(site.cluster())) {
+      if (!peer.cluster().equals(site.get().cluster())) {
         return DisconnectReason.OTHER_CLUSTER;
       }
       boolean isExpected =
           switch (peer.role()) {
-            case MEMBER, WITNESS -> site.isVoter(peer) && peer.name().compareTo(site.node()) < 0;
-            case WORKER -> acceptsCommands() && site.workerNodes().contains(peer.name());
+            case MEMBER, WITNESS ->
+                site.get().isVoter(peer) && peer.name().compareTo(site.get().node()) < 0;
+            case WORKER -> acceptsCommands() && site.get().workerNodes().contains(peer.name());
             case OPERATOR, LIMITED_OPERATOR, READER -> acceptsCommands() && !isNode(peer.name());
           };
       return isExpected ? null : DisconnectReason.NOT_ADMITTED;
@@ -161,16 +203,16 @@ public final class NodeTransport implements AutoCloseable {
      * one.
      */
     public boolean initiatesConnectionTo(SiteConfiguration.Member other) {
-      return site.node().compareTo(other.name()) < 0;
+      return site.get().node().compareTo(other.name()) < 0;
     }
 
     /** Returns whether this node handles commands, which witnesses do not. */
     private boolean acceptsCommands() {
-      return site.role() == PeerRole.MEMBER;
+      return site.get().role() == PeerRole.MEMBER;
     }
 
     private boolean isNode(String name) {
-      return site.member(name).isPresent() || site.workerNodes().contains(name);
+      return site.get().member(name).isPresent() || site.get().workerNodes().contains(name);
     }
   }
 }

@@ -15,9 +15,10 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the metrics of a node in the text format of Prometheus. Not thread-safe. */
@@ -27,6 +28,7 @@ final class NodeMetrics {
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final @Nullable ClusterMetrics clusterMetrics;
+  private final Set<String> countedNodes = ConcurrentHashMap.newKeySet();
   private Optional<NodeHealth> health = Optional.empty();
 
   /**
@@ -39,6 +41,7 @@ final class NodeMetrics {
     this.clusterMetrics = hasClusterState ? new ClusterMetrics(registry, context.clock()) : null;
     registerState(context, condition);
     registerHeartbeatLosses(context.statistics(), context.site());
+    context.nodes().onChange(list -> registerHeartbeatLosses(context.statistics(), context.site()));
     if (hasClusterState) {
       registerStatistics(context.statistics());
     }
@@ -112,10 +115,8 @@ final class NodeMetrics {
   }
 
   private void registerHeartbeatLosses(DaemonStatistics statistics, SiteConfiguration site) {
-    Stream.concat(
-            site.members().stream().map(SiteConfiguration.Member::name),
-            site.workerNodes().stream())
-        .filter(node -> !node.equals(site.node()))
+    site.nodeList().names().stream()
+        .filter(node -> !node.equals(site.node()) && countedNodes.add(node))
         .forEach(
             node ->
                 FunctionCounter.builder(

@@ -11,6 +11,7 @@ import dev.drover.daemon.membership.VoterReachability;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.PeerRole;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +67,7 @@ public final class PowerOffConfirmation {
       return null;
     }
     requireUnreachable(node, reachableNodes);
-    if (logSelection.replica() == null && context.site().members().size() != 2) {
+    if (logSelection.replica() == null && !logSelection.awaitedNames().equals(List.of(node))) {
       return null;
     }
     RaftReplica replica = isLossAccepted ? openLogWithoutOthers() : logSelection.replica();
@@ -80,10 +81,14 @@ public final class PowerOffConfirmation {
     if (isLossAccepted && replica.isOnlyVoter()) {
       return CommandResponse.ok(""); // the open log lets this member lead
     }
-    if (!replica.isTwoMemberCluster() || !replica.hasVote(node)) {
+    boolean isChangingPair = replica.isChangingPairWith(node);
+    if (!isChangingPair && (!replica.isTwoMemberCluster() || !replica.hasVote(node))) {
       return null;
     }
-    Optional<String> problem = replica.continueAloneProblem();
+    Optional<String> problem =
+        isChangingPair
+            ? Optional.of("it failed while a third member was gaining or losing its vote")
+            : replica.continueAloneProblem();
     if (problem.isPresent() && !isLossAccepted) {
       throw new IllegalArgumentException(rejectionMessage(node, problem.get()));
     }

@@ -61,8 +61,8 @@ public final class TwoMemberFailover {
 
   private PairState state = new PairState.Together();
 
-  /** Whether this process has reached the other member, or has given it up. */
-  private boolean isPeerDecided;
+  /** The nodes that this process has reached, or has given up. */
+  private final Set<String> decidedNodes = new HashSet<>();
 
   private int noLogReports;
   private String lastContactProblem = "";
@@ -119,13 +119,37 @@ public final class TwoMemberFailover {
    */
   public boolean isTwoMemberCluster() {
     RaftReplica replica = logSelection.replica();
-    return replica != null && context.site().members().size() <= 2 && replica.isTwoMemberCluster();
+    return replica != null && logSelection.intendedVoters() <= 2 && replica.isTwoMemberCluster();
   }
 
-  /** Handles the loss of the other member. */
-  public void memberLost(String peer) {
+  /**
+   * Returns whether a node is the other member of a pair, and not a third one that comes or goes.
+   */
+  public boolean isPartner(String node) {
+    RaftReplica replica = logSelection.replica();
+    return replica != null && isTwoMemberCluster() && replica.hasVote(node);
+  }
+
+  /**
+   * Handles the loss of a member.
+   *
+   * @return whether it is the other member of a pair, which this class deals with
+   */
+  public boolean memberLost(String peer) {
     reachableNodes.remove(peer);
-    giveUp(new PairState.Loss(peer, PairState.Cause.UNREACHABLE));
+    boolean isPartner = isPartner(peer);
+    if (isPartner) {
+      giveUp(new PairState.Loss(peer, PairState.Cause.UNREACHABLE));
+    }
+    return isPartner;
+  }
+
+  /** Gives up a member that was lost before this one learned that the two are a pair. */
+  public void nodesChanged() {
+    decidedNodes.stream()
+        .filter(node -> !reachableNodes.contains(node) && isPartner(node))
+        .findFirst()
+        .ifPresent(this::reportAbsent);
   }
 
   private void giveUp(PairState.Loss loss) {
@@ -142,6 +166,9 @@ public final class TwoMemberFailover {
    * @return whether the other member has no log, and still counts as a voter
    */
   public boolean logStatusReceived(String peer, boolean asksToJoin, boolean isBeingAdded) {
+    if (isTwoMemberCluster() && !isPartner(peer)) {
+      return false;
+    }
     boolean isVoterWithoutLog = asksToJoin && isTwoMemberCluster();
     noLogReports = isVoterWithoutLog ? noLogReports + 1 : 0;
     int limit = isBeingAdded ? NO_LOG_REPORT_LIMIT_WHILE_ADDED : NO_LOG_REPORT_LIMIT;
@@ -159,7 +186,7 @@ public final class TwoMemberFailover {
 
   /** Handles that heartbeats of a node arrive. */
   public void nodeReachable(String node) {
-    isPeerDecided |= context.site().member(node).isPresent();
+    decidedNodes.add(node);
     reachableNodes.add(node);
     if (new PairState.Loss(node, PairState.Cause.UNREACHABLE).equals(state.currentLoss())
         && !(state instanceof PairState.SwitchingLog)) {
@@ -227,19 +254,19 @@ public final class TwoMemberFailover {
    * only if the process before was killed, and after the other member had time to boot.
    */
   private void giveUpAbsentMember() {
-    if (isPeerDecided
-        || nodeWorker.isShutdownRequested()
+    if (nodeWorker.isShutdownRequested()
         || leadership.leader() != null
         || !logSelection.continuesKilledProcess()) {
       return;
     }
     context.site().members().stream()
         .filter(member -> !member.name().equals(context.node()))
+        .filter(member -> isPartner(member.name()) && !decidedNodes.contains(member.name()))
         .filter(member -> lossConfirmation.hadTimeToConnect(member.name()))
         .findFirst()
         .ifPresent(
             member -> {
-              isPeerDecided = true;
+              decidedNodes.add(member.name());
               reportAbsent(member.name());
             });
   }
@@ -267,7 +294,7 @@ public final class TwoMemberFailover {
   private void tryToFence(PairState.Waiting waiting) {
     RaftReplica replica = logSelection.replica();
     PairState.Loss loss = waiting.loss();
-    if (replica == null || !isTwoMemberCluster()) {
+    if (replica == null || !isPartner(loss.member())) {
       state = new PairState.Together();
       return;
     }

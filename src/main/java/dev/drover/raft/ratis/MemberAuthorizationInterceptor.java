@@ -2,12 +2,14 @@ package dev.drover.raft.ratis;
 
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
+import dev.drover.transport.pki.CertificateIssuer;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.EnumSet;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.apache.ratis.grpc.server.GrpcServices;
@@ -25,7 +27,6 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Rejects gRPC calls that do not come from another listed member of this cluster. A member can send
@@ -40,15 +41,18 @@ final class MemberAuthorizationInterceptor implements ServerInterceptor, GrpcSer
 
   private static final Set<PeerRole> MEMBER_ROLES = EnumSet.of(PeerRole.MEMBER, PeerRole.WITNESS);
 
+  private static final String NOT_A_MEMBER = "not a member of this cluster";
+
   private final PeerIdentity self;
-  private final Predicate<PeerIdentity> isListed;
+  private final BiPredicate<PeerIdentity, Instant> isListed;
 
   /**
    * Creates the interceptor of one member.
    *
    * @param isListed whether a peer is a member now
    */
-  MemberAuthorizationInterceptor(X509Certificate ownCertificate, Predicate<PeerIdentity> isListed) {
+  MemberAuthorizationInterceptor(
+      X509Certificate ownCertificate, BiPredicate<PeerIdentity, Instant> isListed) {
     this.isListed = isListed;
     this.self = memberIdentity(ownCertificate);
   }
@@ -66,17 +70,29 @@ final class MemberAuthorizationInterceptor implements ServerInterceptor, GrpcSer
       return reject(call, "this service is not available");
     }
     SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-    Optional<PeerIdentity> peer = remoteIdentity(session);
-    return peer.filter(this::isMember).isPresent()
-        ? new VerifiedCall<>(call, next.startCall(call, headers), peer.get().name())
-        : reject(call, "not a member of this cluster");
+    PeerIdentity peer;
+    Instant certificateTime;
+    try {
+      if (session == null) {
+        return reject(call, NOT_A_MEMBER);
+      }
+      peer = PeerIdentity.ofRemote(session);
+      certificateTime =
+          CertificateIssuer.creationTime((X509Certificate) session.getPeerCertificates()[0]);
+    } catch (SSLPeerUnverifiedException | CertificateParsingException e) {
+      return reject(call, NOT_A_MEMBER);
+    }
+    BooleanSupplier isMember = () -> isMember(peer, certificateTime);
+    return isMember.getAsBoolean()
+        ? new VerifiedCall<>(call, next.startCall(call, headers), peer.name(), isMember)
+        : reject(call, NOT_A_MEMBER);
   }
 
-  private boolean isMember(PeerIdentity peer) {
+  private boolean isMember(PeerIdentity peer, Instant certificateTime) {
     return MEMBER_ROLES.contains(peer.role())
         && peer.cluster().equals(self.cluster())
         && !peer.equals(self)
-        && isListed.test(peer);
+        && isListed.test(peer, certificateTime);
   }
 
   /**
@@ -86,18 +102,30 @@ final class MemberAuthorizationInterceptor implements ServerInterceptor, GrpcSer
   private static final class VerifiedCall<Q, R> extends SimpleForwardingServerCallListener<Q> {
     private final ServerCall<Q, R> call;
     private final String sender;
+    private final BooleanSupplier isMember;
     private boolean isRejected;
 
-    private VerifiedCall(ServerCall<Q, R> call, ServerCall.Listener<Q> next, String sender) {
+    private VerifiedCall(
+        ServerCall<Q, R> call,
+        ServerCall.Listener<Q> next,
+        String sender,
+        BooleanSupplier isMember) {
       super(next);
       this.call = call;
       this.sender = sender;
+      this.isMember = isMember;
     }
 
     @Override
     public void onMessage(Q message) {
       String claimedSender = readClaimedSender(message);
       if (isRejected) {
+        return;
+      }
+      if (!isMember.getAsBoolean()) {
+        // A stream can outlast the membership of its sender.
+        isRejected = true;
+        call.close(Status.PERMISSION_DENIED.withDescription(NOT_A_MEMBER), new Metadata());
         return;
       }
       if (sender.equals(claimedSender)) {
@@ -142,17 +170,6 @@ final class MemberAuthorizationInterceptor implements ServerInterceptor, GrpcSer
   private static <Q, R> ServerCall.Listener<Q> reject(ServerCall<Q, R> call, String reason) {
     call.close(Status.PERMISSION_DENIED.withDescription(reason), new Metadata());
     return new ServerCall.Listener<>() {};
-  }
-
-  private static Optional<PeerIdentity> remoteIdentity(@Nullable SSLSession session) {
-    if (session == null) {
-      return Optional.empty();
-    }
-    try {
-      return Optional.of(PeerIdentity.ofRemote(session));
-    } catch (SSLPeerUnverifiedException | CertificateParsingException e) {
-      return Optional.empty();
-    }
   }
 
   private static PeerIdentity memberIdentity(X509Certificate ownCertificate) {

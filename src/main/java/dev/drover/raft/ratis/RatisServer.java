@@ -34,6 +34,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerRpcWithProxy;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.ExitUtils;
@@ -55,6 +56,7 @@ public final class RatisServer implements Closeable {
   private final AtomicLong lastCallId = new AtomicLong();
   private final RaftProperties properties;
   private final RaftServer server;
+  private final PeerAddressUpdater addressUpdater;
   private final List<String> missingListenAddresses;
 
   /** Opens one group, and listens for the other members. */
@@ -70,14 +72,8 @@ public final class RatisServer implements Closeable {
       throw new BindException(listenFailureMessage(listenAddresses.unavailable()));
     }
     missingListenAddresses = listenAddresses.unavailable();
-    replicaDependencies
-        .additionalHosts()
-        .forEach(
-            (member, hosts) -> {
-              if (!member.equals(replicaDependencies.self())) {
-                MemberAddresses.register(member, hosts);
-              }
-            });
+    addressUpdater = new PeerAddressUpdater(replicaDependencies);
+    addressUpdater.registerLinks();
     properties = RatisProperties.of(replicaDependencies, logFolder, listenAddresses);
     server =
         RaftServer.newBuilder()
@@ -93,6 +89,7 @@ public final class RatisServer implements Closeable {
             .build();
     try {
       server.start();
+      updateAddresses();
     } catch (ExitUtils.ExitException e) {
       server.close();
       BindException failure =
@@ -138,6 +135,11 @@ public final class RatisServer implements Closeable {
     } finally {
       Thread.interrupted();
     }
+  }
+
+  /** Uses the present addresses of all members. */
+  void updateAddresses() {
+    addressUpdater.update((RaftServerRpcWithProxy<?, ?>) server.getServerRpc(), this::reconnect);
   }
 
   public RatisGroupView group(LogIdentity logIdentity) throws IOException {
@@ -186,6 +188,7 @@ public final class RatisServer implements Closeable {
 
   /** Changes the members, and waits until that is committed. */
   public void setMembers(RatisGroupView group, List<RaftMember> voters) throws IOException {
+    updateAddresses();
     throwIfFailed(
         server.setConfiguration(
             new SetConfigurationRequest(

@@ -2,7 +2,8 @@ package dev.drover.raft.ratis;
 
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.tls.TlsCredentials;
-import java.util.function.Predicate;
+import java.time.Instant;
+import java.util.function.BiPredicate;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
@@ -21,7 +22,7 @@ final class RatisTls {
    *
    * @param isListed whether a peer is a member now
    */
-  static Parameters of(TlsCredentials credentials, Predicate<PeerIdentity> isListed) {
+  static Parameters of(TlsCredentials credentials, BiPredicate<PeerIdentity, Instant> isListed) {
     GrpcTlsConfig.Builder tls = GrpcTlsConfig.newBuilder();
     tls.setMutualTls(true);
     tls.setSslProvider(SslProvider.JDK);

@@ -51,6 +51,7 @@ final class ReplicationLinkFailover implements AutoCloseable {
     }
     List<RaftMember> silent;
     try {
+      ratisServer.updateAddresses();
       silent = openGroup.silentVoters(silenceLimit);
     } catch (RuntimeException e) {
       // the group is closing

@@ -5,6 +5,7 @@ import dev.drover.raft.engine.GroupView;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Decides whether one of two members may continue without the other.
@@ -70,5 +71,21 @@ final class ContinueAloneCheck {
         .findFirst()
         .orElseThrow(
             () -> new IllegalStateException("`" + self.name() + "` is already the only member"));
+  }
+
+  /**
+   * Checks whether a pair was interrupted while it grew to three voters, or shrank from three. No
+   * leader can be elected without both of the pair, but the third voter may have later entries.
+   */
+  static boolean isChangingPair(GroupView group, RaftMember self, String other) {
+    return group.currentAndPreviousVoters().size() == 3
+        && !group.previousVoters().isEmpty()
+        && Stream.of(group.voters(), group.previousVoters())
+            .anyMatch(
+                voters ->
+                    voters.size() == 2
+                        && voters.contains(self)
+                        && voters.stream().noneMatch(RaftMember::isWitness)
+                        && voters.stream().anyMatch(voter -> voter.name().equals(other)));
   }
 }

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
@@ -58,6 +59,9 @@ public final class RaftReplica implements AutoCloseable {
 
   private @Nullable RecordedContact recordedContact;
 
+  /** The log whose voters this member is changing; null if there is none. */
+  private final AtomicReference<@Nullable LogIdentity> changingLog = new AtomicReference<>();
+
   RaftReplica(LogStore store, LogOrigin origin) throws IOException {
     this.replicaDependencies = store.dependencies();
     this.logFolder = store.folder();
@@ -86,6 +90,46 @@ public final class RaftReplica implements AutoCloseable {
   private @Nullable GroupView group() {
     RaftNode openNode = node;
     return openNode == null ? null : openNode.group();
+  }
+
+  /** Runs one change at a time, because each computes the new voters from those at its start. */
+  private CompletableFuture<Void> changeVoters(
+      Function<MembershipChanges, CompletableFuture<Void>> change) {
+    LogIdentity log = logIdentity;
+    if (log.equals(changingLog.getAndSet(log))) {
+      return CompletableFuture.failedFuture(
+          new IOException("another change of voters is in progress"));
+    }
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    var unused =
+        change(change)
+            .whenComplete(
+                (result, failure) -> {
+                  changingLog.compareAndSet(log, null);
+                  if (failure == null) {
+                    done.complete(null);
+                  } else {
+                    done.completeExceptionally(failure);
+                  }
+                });
+    return done;
+  }
+
+  /** Checks whether a member is gaining or losing its vote. */
+  public boolean isChangingVoters() {
+    GroupView openGroup = group();
+    return logIdentity.equals(changingLog.get())
+        || (openGroup != null && !openGroup.previousVoters().isEmpty());
+  }
+
+  /**
+   * Checks whether a change of voters has not ended, before or after which this member and another
+   * one are a pair.
+   */
+  public boolean isChangingPairWith(String member) {
+    GroupView openGroup = group();
+    return openGroup != null
+        && ContinueAloneCheck.isChangingPair(openGroup, replicaDependencies.self(), member);
   }
 
   private CompletableFuture<Void> change(
@@ -210,7 +254,7 @@ public final class RaftReplica implements AutoCloseable {
    * @return completes when the new member votes, or exceptionally with an {@link IOException}
    */
   public CompletableFuture<Void> addMember(RaftMember member) {
-    return change(changes -> changes.add(member));
+    return changeVoters(changes -> changes.add(member));
   }
 
   /**
@@ -219,7 +263,7 @@ public final class RaftReplica implements AutoCloseable {
    * @return completes when the removal is committed, or exceptionally with an {@link IOException}
    */
   public CompletableFuture<Void> remove(String member) {
-    return change(changes -> changes.remove(member));
+    return changeVoters(changes -> changes.remove(member));
   }
 
   /**
@@ -232,7 +276,7 @@ public final class RaftReplica implements AutoCloseable {
    *     or with an {@link IllegalStateException} if the members are not these two
    */
   public CompletableFuture<Void> removeOther(String member) {
-    return change(changes -> changes.removeOther(member));
+    return changeVoters(changes -> changes.removeOther(member));
   }
 
   /** Checks whether the only voters are this member and another one, and neither is a witness. */
@@ -329,7 +373,10 @@ public final class RaftReplica implements AutoCloseable {
     try {
       GroupView previousGroup = group();
       Optional<String> problem = continueAloneProblem();
-      if (previousGroup != null && problem.isPresent() && isLossAccepted) {
+      boolean leavesChangingPair = isLossAccepted && isChangingPairWith(fenced);
+      if (leavesChangingPair) {
+        problem = Optional.empty();
+      } else if (previousGroup != null && problem.isPresent() && isLossAccepted) {
         problem = ContinueAloneCheck.problemDespiteLoss(previousGroup, replicaDependencies.self());
       }
       if (previousGroup == null || problem.isPresent()) {
@@ -337,7 +384,7 @@ public final class RaftReplica implements AutoCloseable {
       }
       String otherMember =
           ContinueAloneCheck.otherMember(previousGroup, replicaDependencies.self()).name();
-      if (!otherMember.equals(fenced)) {
+      if (!otherMember.equals(fenced) && !leavesChangingPair) {
         throw new IllegalStateException(
             "`" + fenced + "` was fenced, expected `" + otherMember + "`");
       }

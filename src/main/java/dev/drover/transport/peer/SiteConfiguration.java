@@ -2,7 +2,9 @@ package dev.drover.transport.peer;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param metricsAddress where this node's daemon answers monitoring programs, or null if it does
  *     not
  * @param recordingLimits how many of its decisions this member keeps
+ * @param replicatedNodes the list that members and worker nodes come from; null for the site file
  */
 public record SiteConfiguration(
     String cluster,
@@ -44,7 +47,8 @@ public record SiteConfiguration(
     @Nullable Path watchdogDevice,
     List<String> workerNodes,
     @Nullable Address metricsAddress,
-    RecordingLimits recordingLimits) {
+    RecordingLimits recordingLimits,
+    @Nullable NodeList replicatedNodes) {
   /** Where a daemon answers monitoring programs by default: only on its own machine. */
   public static final Address DEFAULT_METRICS_ADDRESS = new Address("127.0.0.1", 9664);
 
@@ -138,7 +142,8 @@ public record SiteConfiguration(
         watchdogDevice,
         workerNodes,
         metricsAddress,
-        RecordingLimits.DEFAULT);
+        RecordingLimits.DEFAULT,
+        null);
   }
 
   /**
@@ -287,11 +292,50 @@ public record SiteConfiguration(
         resourceAgents,
         networkCheckAddresses,
         watchdogDevice,
-        workerNodes);
+        workerNodes,
+        metricsAddress,
+        recordingLimits,
+        replicatedNodes);
   }
 
   /** Finds a member by its name. */
   public Optional<Member> member(String name) {
     return members.stream().filter(member -> member.name().equals(name)).findFirst();
+  }
+
+  /** Returns the nodes of the cluster. */
+  public NodeList nodeList() {
+    return replicatedNodes != null
+        ? replicatedNodes
+        : new NodeList(0, members, workerNodes, Map.of(), null);
+  }
+
+  /** Returns the configuration with the nodes of a replicated list. */
+  public SiteConfiguration withNodes(NodeList nodes) {
+    return new SiteConfiguration(
+        cluster,
+        node,
+        role,
+        dataFolder,
+        nodes.members(),
+        tls,
+        heartbeat,
+        electionTimeout,
+        timeouts,
+        resourceAgents,
+        networkCheckAddresses,
+        watchdogDevice,
+        nodes.workerNodes(),
+        metricsAddress,
+        recordingLimits,
+        nodes);
+  }
+
+  /**
+   * Returns whether a certificate is that of a removed or replaced node, or of that node's
+   * operator.
+   */
+  public boolean revokes(PeerIdentity peer, Instant certificateTime) {
+    return replicatedNodes != null && replicatedNodes.revokes(peer, certificateTime);
   }
 }

@@ -43,7 +43,6 @@ public final class SiteFileReader {
       Map.of("patience", "grace-periods", "standstill", "hang", "at-once", "max-concurrent");
 
   private static final int MAX_NETWORK_CHECK_ADDRESSES = 16;
-  private static final int MAX_WORKER_NODES = 1000;
 
   /** The port of the echo service. Even if it is closed, a running host answers. */
   private static final int ECHO_PORT = 7;
@@ -141,7 +140,8 @@ public final class SiteFileReader {
         watchdogDevice,
         workerNodes,
         metricsAddress,
-        recordingLimits);
+        recordingLimits,
+        null);
   }
 
   private String readName(String key) {
@@ -204,11 +204,11 @@ public final class SiteFileReader {
         problemCollector.add(text.position(), name, "each agent once", null);
       }
     }
-    if (names.size() > MAX_WORKER_NODES) {
+    if (names.size() > NodeList.MAX_WORKER_NODES) {
       problemCollector.add(
           mapReader.valuePosition("agents"),
           names.size() + " agents",
-          "at most " + MAX_WORKER_NODES,
+          "at most " + NodeList.MAX_WORKER_NODES,
           null);
     }
     return List.copyOf(names);

@@ -1,6 +1,7 @@
 package dev.drover.transport.pki;
 
 import dev.drover.transport.peer.PeerIdentity;
+import dev.drover.transport.tls.TlsCredentials;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -40,11 +41,7 @@ public final class CertificateIssuer {
     }
   }
 
-  /**
-   * Certificates are valid from this long before now, because the clock of another node may be
-   * behind.
-   */
-  static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
+  static final Duration CLOCK_SKEW = TlsCredentials.CLOCK_SKEW;
 
   private final Clock clock;
   private final SecureRandom random;
@@ -169,7 +166,7 @@ public final class CertificateIssuer {
 
   /** Returns when a certificate was created, in whole seconds. */
   public static Instant creationTime(X509Certificate certificate) {
-    return certificate.getNotBefore().toInstant().plus(CLOCK_SKEW);
+    return TlsCredentials.creationTime(certificate);
   }
 
   /** Returns the DNS names and IP addresses in a certificate, in their order. */

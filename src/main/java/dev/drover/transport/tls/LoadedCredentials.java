@@ -79,13 +79,7 @@ record LoadedCredentials(
    *     people
    */
   void checkReplacementOf(LoadedCredentials previous, Instant now) throws IOException {
-    PeerIdentity identity = identity();
-    PeerIdentity expected = previous.identity();
-    if (!identity.equals(expected)) {
-      throw new IOException(
-          "`%s` is a certificate of `%s`, expected one of `%s`%nhint: check whether the files of two nodes were swapped"
-              .formatted(files.certificate(), identity.uri(), expected.uri()));
-    }
+    checkIdentity(previous.identity());
     try {
       certificate.checkValidity(Date.from(now));
       trustManager.checkClientTrusted(
@@ -95,6 +89,15 @@ record LoadedCredentials(
           "`%s` is not valid for the authority `%s`: %s%nhint: check whether it has expired, or was issued by another authority"
               .formatted(files.certificate(), files.authority(), e.getMessage()),
           e);
+    }
+  }
+
+  void checkIdentity(PeerIdentity expected) throws IOException {
+    PeerIdentity identity = identity();
+    if (!identity.equals(expected)) {
+      throw new IOException(
+          "`%s` is a certificate of `%s`, expected one of `%s`%nhint: check whether the files of two nodes were swapped"
+              .formatted(files.certificate(), identity.uri(), expected.uri()));
     }
   }
 

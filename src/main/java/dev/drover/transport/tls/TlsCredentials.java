@@ -1,5 +1,6 @@
 package dev.drover.transport.tls;
 
+import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.tls.LoadedCredentials.TlsFileContents;
 import java.io.IOException;
@@ -7,9 +8,12 @@ import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.BiPredicate;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.KeyStoreBuilderParameters;
 import javax.net.ssl.SSLEngine;
@@ -27,6 +31,9 @@ public final class TlsCredentials {
    */
   public static final List<String> CIPHERS =
       List.of("TLS_CHACHA20_POLY1305_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_AES_128_GCM_SHA256");
+
+  /** Certificates are valid from this long before their creation, because a clock may be behind. */
+  public static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
 
   private final SiteConfiguration.TlsFiles files;
   private final X509ExtendedKeyManager keyManager;
@@ -89,6 +96,32 @@ public final class TlsCredentials {
     return true;
   }
 
+  /**
+   * Fails all later handshakes with removed nodes, which it knows by identity and creation time.
+   */
+  public void rejectRevoked(BiPredicate<PeerIdentity, Instant> isRevoked) {
+    trustManager.isRevoked = isRevoked;
+  }
+
+  /**
+   * Checks that the certificate belongs to the node of a site file.
+   *
+   * @throws IOException if it does not; the message is for people
+   */
+  public void checkBelongsTo(SiteConfiguration site) throws IOException {
+    current.checkIdentity(site.identity());
+    if (site.revokes(site.identity(), creationTime(certificate()))) {
+      throw new IOException(
+          "`%s` is the certificate of an earlier node named `%s`%nhint: copy the directory that `drover cluster node` created for this one"
+              .formatted(files.certificate(), site.node()));
+    }
+  }
+
+  /** Returns when a certificate was created, in whole seconds. */
+  public static Instant creationTime(X509Certificate certificate) {
+    return certificate.getNotBefore().toInstant().plus(CLOCK_SKEW);
+  }
+
   /** Returns the node's certificate in use. */
   public X509Certificate certificate() {
     return current.certificate();
@@ -127,9 +160,24 @@ public final class TlsCredentials {
   /** Checks certificates against the newest trusted authority. */
   private static final class ReloadableTrustManager extends X509ExtendedTrustManager {
     private volatile X509ExtendedTrustManager current;
+    private volatile BiPredicate<PeerIdentity, Instant> isRevoked = (peer, time) -> false;
 
     ReloadableTrustManager(X509ExtendedTrustManager initial) {
       current = initial;
+    }
+
+    /** Operators get an answer that explains their revocation instead. */
+    private void checkNotRevoked(X509Certificate certificate) throws CertificateException {
+      PeerIdentity peer;
+      try {
+        peer = PeerIdentity.of(certificate);
+      } catch (CertificateParsingException e) {
+        return; // rejected with its own reason after the handshake
+      }
+      if (!peer.role().isOperator() && isRevoked.test(peer, creationTime(certificate))) {
+        throw new CertificateException(
+            "the certificate of `%s` belongs to a node that was removed".formatted(peer.uri()));
+      }
     }
 
     void replace(X509ExtendedTrustManager next) {
@@ -141,6 +189,7 @@ public final class TlsCredentials {
         X509Certificate[] chain, String authenticationType, Socket socket)
         throws CertificateException {
       current.checkClientTrusted(chain, authenticationType, socket);
+      checkNotRevoked(chain[0]);
     }
 
     @Override
@@ -148,6 +197,7 @@ public final class TlsCredentials {
         X509Certificate[] chain, String authenticationType, Socket socket)
         throws CertificateException {
       current.checkServerTrusted(chain, authenticationType, socket);
+      checkNotRevoked(chain[0]);
     }
 
     @Override
@@ -155,6 +205,7 @@ public final class TlsCredentials {
         X509Certificate[] chain, String authenticationType, SSLEngine engine)
         throws CertificateException {
       current.checkClientTrusted(chain, authenticationType, engine);
+      checkNotRevoked(chain[0]);
     }
 
     @Override
@@ -162,18 +213,21 @@ public final class TlsCredentials {
         X509Certificate[] chain, String authenticationType, SSLEngine engine)
         throws CertificateException {
       current.checkServerTrusted(chain, authenticationType, engine);
+      checkNotRevoked(chain[0]);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authenticationType)
         throws CertificateException {
       current.checkClientTrusted(chain, authenticationType);
+      checkNotRevoked(chain[0]);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authenticationType)
         throws CertificateException {
       current.checkServerTrusted(chain, authenticationType);
+      checkNotRevoked(chain[0]);
     }
 
     @Override

@@ -39,7 +39,8 @@ class CommandPermissionsTest {
       operate: config-index-confirmed config-verify locate clear cleanup attribute-set fence-test
       administer: fence-confirm node-stop ticket-set policy-plan policy-apply state-export agent
       administer: policy-support
-      administer: skip-wait
+      read: nodes-show
+      administer: nodes-change nodes-cancel skip-wait
       administer: migration-state migration-finish
       """;
 

@@ -2,6 +2,7 @@ package dev.drover.daemon.membership;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.base.Suppliers;
 import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeEventLoop;
@@ -37,7 +38,7 @@ class FailureDetectorTest {
     try (NodeEventLoop loop = new NodeEventLoop(DaemonThreads.scheduler("a"), daemonLogger)) {
       FailureDetector detector =
           new FailureDetector(
-              site(),
+              Suppliers.ofInstance(site()),
               loop,
               InstantSource.fixed(Instant.EPOCH),
               (address, timeout) -> CompletableFuture.completedFuture(HostProbe.Result.REFUSED),

@@ -49,7 +49,7 @@ class LinkStatesTest {
             List.of(),
             null,
             List.of("box"));
-    return new LinkStates(site, () -> now, new DaemonLogger(new PrintWriter(log, true)));
+    return new LinkStates(() -> site, () -> now, new DaemonLogger(new PrintWriter(log, true)));
   }
 
   private static Connection connection(PeerRole role, String node, Address called, String id) {

@@ -4,6 +4,7 @@ import dev.drover.daemon.Daemon;
 import dev.drover.daemon.DaemonEnvironment;
 import dev.drover.daemon.command.socket.CommandSocketServer;
 import dev.drover.daemon.core.Machine;
+import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.membership.HostProbe;
 import dev.drover.executor.InstalledAgents;
@@ -236,5 +237,10 @@ final class DaemonProcess implements DaemonEnvironment {
   @Override
   public void close() {
     machine.services.killAgents();
+  }
+
+  @Override
+  public void rejectRemovedNodes(NodeDirectory nodes) {
+    /* There is no handshake, as if each session were resumed. */
   }
 }

@@ -176,7 +176,8 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
         null,
         has(Feature.RECORDINGS)
             ? SiteConfiguration.RecordingLimits.DEFAULT
-            : SiteConfiguration.RecordingLimits.OFF);
+            : SiteConfiguration.RecordingLimits.OFF,
+        null);
   }
 
   private SiteConfiguration.Member member(String name) {

@@ -182,10 +182,10 @@ class MemberAuthorizationInterceptorTest {
     IllegalArgumentException failure =
         assertThrows(
             IllegalArgumentException.class,
-            () -> RatisTls.of(TlsCredentials.read(agent), peer -> true));
+            () -> RatisTls.of(TlsCredentials.read(agent), (peer, time) -> true));
     assertEquals(
         "the certificate of `O=shop, OU=agent, CN=x`: expected one of a member or witness",
         failure.getMessage());
-    RatisTls.of(TlsCredentials.read(leader.tlsFiles), peer -> true);
+    RatisTls.of(TlsCredentials.read(leader.tlsFiles), (peer, time) -> true);
   }
 }

@@ -49,7 +49,7 @@ public final class ClusterDocument {
   }
 
   /** Returns the configuration before the change, with the ids that a CIB has. */
-  Configuration stored() {
+  public Configuration stored() {
     return stored;
   }
 

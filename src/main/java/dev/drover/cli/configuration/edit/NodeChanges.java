@@ -8,8 +8,9 @@ import dev.drover.model.config.RemoteNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
-/** Changes the attributes and capacities of the nodes in a cluster file. */
+/** Changes the nodes in a cluster file, and their attributes and capacities. */
 public final class NodeChanges {
   public static final String ATTRIBUTES = "attributes";
   public static final String UTILIZATION = "utilization";
@@ -21,6 +22,32 @@ public final class NodeChanges {
 
   public NodeChanges(ClusterDocument document) {
     this.document = document;
+  }
+
+  /** Adds a node without settings, unless the file has it. */
+  public void add(String node) {
+    if (!names().contains(node)) {
+      document.setSection(
+          SECTION,
+          document.section(SECTION) instanceof YamlNode.Mapping map
+              ? YamlNodes.with(map, node, YamlNodes.text(""))
+              : listOf(Stream.concat(names().stream(), Stream.of(node))));
+    }
+  }
+
+  /** Removes a node with its settings, if the file has it. */
+  public void remove(String node) {
+    if (names().contains(node)) {
+      document.setSection(
+          SECTION,
+          document.section(SECTION) instanceof YamlNode.Mapping map
+              ? YamlNodes.without(map, node)
+              : listOf(names().stream().filter(name -> !name.equals(node))));
+    }
+  }
+
+  private static YamlNode listOf(Stream<String> names) {
+    return YamlNodes.list(names.<YamlNode>map(YamlNodes::text).toList());
   }
 
   /** Changes attributes. An empty value removes one. */

@@ -21,6 +21,7 @@ import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -44,7 +45,7 @@ public final class ClusterFileCompatibilityCheck {
   private static final Pattern CIB_TIME_ZONE =
       Pattern.compile("<date_spec\\b(?:[^>\"']|\"[^\"]*\"|'[^']*')*?\\szone\\s*=");
 
-  private final List<String> members;
+  private final Supplier<List<String>> members;
   private final NodeProtocolVersions protocolVersions;
 
   /**
@@ -53,8 +54,8 @@ public final class ClusterFileCompatibilityCheck {
    * @param members the names of all members, which must be able to read each file
    */
   public ClusterFileCompatibilityCheck(
-      List<String> members, NodeProtocolVersions protocolVersions) {
-    this.members = List.copyOf(members);
+      Supplier<List<String>> members, NodeProtocolVersions protocolVersions) {
+    this.members = members;
     this.protocolVersions = protocolVersions;
   }
 
@@ -172,7 +173,7 @@ public final class ClusterFileCompatibilityCheck {
   }
 
   private List<String> membersBefore(int version) {
-    return members.stream()
+    return members.get().stream()
         .filter(member -> !protocolVersions.isUnderstoodBy(member, version))
         .toList();
   }

@@ -3,18 +3,21 @@ package dev.drover.daemon.command.client;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.OperatorRequest;
 import dev.drover.daemon.command.socket.CommandSocket;
+import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Sends an operator's command to the first member that answers. */
 public final class CommandClient {
   private final SiteConfiguration site;
   private final @Nullable CommandSocket socket;
+  private final Consumer<NodeList> onLaterNodes;
 
   /**
    * Creates a client with the certificate that the site file names.
@@ -28,6 +31,13 @@ public final class CommandClient {
 
   /** Creates a client that prefers the daemon of this machine, if it has a socket. */
   public CommandClient(SiteConfiguration site, @Nullable CommandSocket socket) {
+    this(site, socket, nodes -> {});
+  }
+
+  /** Creates a client that reports a list of nodes if it is later than that of its site file. */
+  public CommandClient(
+      SiteConfiguration site, @Nullable CommandSocket socket, Consumer<NodeList> onLaterNodes) {
+    this.onLaterNodes = onLaterNodes;
     if (site.role() != PeerRole.OPERATOR) {
       throw new IllegalArgumentException(
           "the role `" + site.role().text() + "`: expected `operator`");
@@ -47,7 +57,7 @@ public final class CommandClient {
    * @throws IOException if the certificate cannot be read
    */
   public CommandSession open() throws IOException {
-    return new CommandSession(site, socket);
+    return new CommandSession(site, socket, onLaterNodes);
   }
 
   /**
@@ -70,10 +80,13 @@ public final class CommandClient {
 
     private final SiteConfiguration site;
     private final @Nullable CommandSocket socket;
+    private final Consumer<NodeList> onLaterNodes;
     private @Nullable NetworkSession network;
 
-    private CommandSession(SiteConfiguration site, @Nullable CommandSocket socket)
+    private CommandSession(
+        SiteConfiguration site, @Nullable CommandSocket socket, Consumer<NodeList> onLaterNodes)
         throws IOException {
+      this.onLaterNodes = onLaterNodes;
       this.site = site;
       // The network reports unreadable credentials at once, before a command could be retried.
       boolean hasCredentials =
@@ -107,7 +120,14 @@ public final class CommandClient {
                   site.tls().certificate(),
                   new ClusterMessage.CommandRequest(0, site.node(), verb, arguments),
                   RESPONSE_TIMEOUT);
-      return response != null ? response : network().send(verb, arguments, RESPONSE_TIMEOUT);
+      if (response == null) {
+        response = network().send(verb, arguments, RESPONSE_TIMEOUT);
+      }
+      NodeList nodes = response.result().nodes();
+      if (nodes != null && nodes.version() > site.nodeList().version()) {
+        onLaterNodes.accept(nodes);
+      }
+      return response;
     }
 
     private synchronized NetworkSession network() throws IOException {

@@ -43,9 +43,10 @@ final class NetworkSession implements AutoCloseable {
     this.site = site;
     ConnectionFactory connectionFactory;
     try {
+      TlsCredentials credentials = TlsCredentials.read(site.tls());
+      credentials.rejectRevoked(site::revokes);
       connectionFactory =
-          new ConnectionFactory(
-              TlsCredentials.read(site.tls()), ConnectionLimits.defaults(), networkThreads);
+          new ConnectionFactory(credentials, ConnectionLimits.defaults(), networkThreads);
     } catch (IOException e) {
       timer.shutdownNow();
       networkThreads.close();

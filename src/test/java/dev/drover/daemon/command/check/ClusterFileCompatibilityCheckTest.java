@@ -52,7 +52,7 @@ class ClusterFileCompatibilityCheckTest {
   })
   void rejectsWordsThatTheFirstReleaseCannotRead(String text, String problem) throws Exception {
     ClusterFileCompatibilityCheck check =
-        new ClusterFileCompatibilityCheck(List.of("a", "b"), new NodeProtocolVersions("a"));
+        new ClusterFileCompatibilityCheck(() -> List.of("a", "b"), new NodeProtocolVersions("a"));
     Configuration configuration = ClusterFileReader.read(text, "test").configuration();
     String rejection =
         assertThrows(
@@ -70,7 +70,7 @@ class ClusterFileCompatibilityCheckTest {
             .configuration();
     NodeProtocolVersions versions = new NodeProtocolVersions("a");
     ClusterFileCompatibilityCheck check =
-        new ClusterFileCompatibilityCheck(List.of("a", "b"), versions);
+        new ClusterFileCompatibilityCheck(() -> List.of("a", "b"), versions);
     versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, 1, true));
     String rejection =
         assertThrows(
@@ -107,7 +107,7 @@ class ClusterFileCompatibilityCheckTest {
         """;
     NodeProtocolVersions versions = new NodeProtocolVersions("a");
     ClusterFileCompatibilityCheck check =
-        new ClusterFileCompatibilityCheck(List.of("a", "b"), versions);
+        new ClusterFileCompatibilityCheck(() -> List.of("a", "b"), versions);
     Configuration configuration = ClusterFileReader.read(text, "test").configuration();
     String rejection =
         assertThrows(

@@ -1,0 +1,43 @@
+package dev.drover.cli.configuration;
+
+import dev.drover.cli.configuration.edit.ConfigurationEdit;
+import dev.drover.cli.configuration.edit.NodeChanges;
+import dev.drover.controller.state.ListedNodes;
+import dev.drover.daemon.command.client.CommandClient;
+import dev.drover.format.InputException;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * Makes the configuration of a running cluster name the nodes that it has. The cluster does not
+ * need that, but constraints and commands can only refer to such nodes.
+ */
+public record ConfiguredNodes(CommandClient client) {
+  /** Adds a node unless a resource defines it, and returns why that has failed. */
+  public Optional<String> add(String node) throws IOException {
+    return edit(
+        document -> {
+          if (!ListedNodes.remoteNodes(document.stored()).contains(node)) {
+            new NodeChanges(document).add(node);
+          }
+        });
+  }
+
+  /** Removes a node, and returns why that has failed. */
+  public Optional<String> remove(String node) throws IOException {
+    return edit(document -> new NodeChanges(document).remove(node));
+  }
+
+  private Optional<String> edit(ConfigurationEdit edit) throws IOException {
+    try (ClusterStore store = new ClusterStore(client, true)) {
+      if (store.isEmpty()) {
+        return Optional.empty();
+      }
+      ConfigurationChange.Result result =
+          new ConfigurationChange(store, ConfigurationChange.Mode.PLAIN).run(edit);
+      return result.exitCode() == 0 ? Optional.empty() : Optional.of(result.message());
+    } catch (InputException invalid) {
+      return Optional.of(String.valueOf(invalid.getMessage()));
+    }
+  }
+}

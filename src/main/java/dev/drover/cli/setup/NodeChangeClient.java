@@ -1,0 +1,195 @@
+package dev.drover.cli.setup;
+
+import dev.drover.cli.common.Diagnostics;
+import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.FailedCommandException;
+import dev.drover.cli.configuration.ConfiguredNodes;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest;
+import dev.drover.daemon.command.client.CommandClient;
+import dev.drover.daemon.command.client.CommandClient.CommandSession;
+import dev.drover.transport.peer.NodeList;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends a change of nodes to a cluster, waits for its steps, and has the cluster's directory follow
+ * them.
+ */
+final class NodeChangeClient implements AutoCloseable {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+  private final CommandClient client;
+  private final CommandSession session;
+  private final @Nullable NodeFolders folders;
+  private final Duration timeout;
+  private final PrintWriter out;
+  private final PrintWriter err;
+  private NodeList nodes;
+  private String progress = "";
+
+  /**
+   * Connects to a cluster, and reads its nodes.
+   *
+   * @param folders null if the cluster's directory is not on this machine
+   * @param timeout the limit of each wait
+   */
+  NodeChangeClient(
+      CommandClient client,
+      @Nullable NodeFolders folders,
+      Duration timeout,
+      PrintWriter out,
+      PrintWriter err)
+      throws IOException, GeneralSecurityException {
+    this.client = client;
+    this.folders = folders;
+    this.timeout = timeout;
+    this.out = out;
+    this.err = err;
+    this.nodes = client.site().nodeList();
+    this.session = client.open();
+    try {
+      send(new OperatorRequest.ShowNodes());
+    } catch (IOException | GeneralSecurityException e) {
+      session.close();
+      throw e;
+    }
+  }
+
+  /** Returns the nodes after the latest response. */
+  NodeList nodes() {
+    return nodes;
+  }
+
+  /** Returns what the change in progress waits for; empty if there is none. */
+  String progress() {
+    return progress;
+  }
+
+  /** Sends a request that is answered with the nodes. */
+  void send(OperatorRequest request) throws IOException, GeneralSecurityException {
+    CommandResponse response = session.send(request);
+    if (response.result().isUnknownCommand()) {
+      throw new FailedCommandException(
+          CommandResponse.rejected(
+              "the leader runs an older release that cannot change nodes\nhint: upgrade all nodes first"));
+    }
+    use(FailedCommandException.requireSuccess(response));
+  }
+
+  private void use(CommandResponse response) throws IOException, GeneralSecurityException {
+    NodeList list = response.result().nodes();
+    if (list == null) {
+      throw new FailedCommandException(
+          CommandResponse.rejected(
+              "a member runs an older release that cannot change nodes\nhint: upgrade all nodes first"));
+    }
+    // A leader that was just deposed may know less than the previous response.
+    if (list.version() >= nodes.version()) {
+      nodes = list;
+      progress = response.text();
+      if (folders != null) {
+        folders.follow(list);
+      }
+    }
+  }
+
+  /**
+   * Prints what the change waits for until a condition holds. Leaders and connections may change
+   * meanwhile.
+   */
+  void await(Predicate<NodeList> isReached)
+      throws IOException, GeneralSecurityException, InterruptedException {
+    long end = System.nanoTime() + timeout.toNanos();
+    String printed = "";
+    while (!isReached.test(nodes)) {
+      if (System.nanoTime() - end > 0) {
+        throw new FailedCommandException(
+            CommandResponse.of(
+                ExitCode.TIMED_OUT.number(),
+                "the change has not ended within %d s, and continues in the cluster%nhint: see `drover status`; run this command again to finish the change"
+                    .formatted(timeout.toSeconds())));
+      }
+      Thread.sleep(POLL_INTERVAL.toMillis());
+      String before = progress;
+      Optional<CommandResponse> response = poll();
+      if (response.isPresent()) {
+        use(response.get());
+      }
+      // Steps that end at once are not worth a line.
+      if (progress.equals(before) && !progress.equals(printed)) {
+        printed = progress;
+        err.println(progress);
+        err.flush();
+      }
+    }
+  }
+
+  private Optional<CommandResponse> poll() {
+    try {
+      return Optional.of(session.send(new OperatorRequest.ShowNodes()))
+          .filter(CommandResponse::succeeded);
+    } catch (IOException memberHasLeft) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Waits until a node has left, and deletes it from the configuration unless another one has its
+   * name.
+   *
+   * @param hasLeft whether a list shows that the node was removed or replaced
+   */
+  void awaitRemoval(String node, Predicate<NodeList> hasLeft)
+      throws IOException, GeneralSecurityException, InterruptedException {
+    await(list -> !list.isIn(NodeList.Phase.LEAVING, node));
+    if (!hasLeft.test(nodes)) {
+      throw new FailedCommandException(
+          CommandResponse.rejected("the removal of `%s` was cancelled".formatted(node)));
+    }
+    if (nodes.wasRemoved(node)) {
+      configuredNodes()
+          .remove(node)
+          .ifPresent(
+              problem ->
+                  Diagnostics.warning(
+                      err,
+                      "the configuration still names `%s`, which the cluster ignores: %s%nhint: delete or change the constraints and fencing levels that name it, and then delete it under `nodes`"
+                          .formatted(node, problem)));
+      print(
+          "Removed `%s`; its certificate is rejected. If its machine is still in use, run `systemctl disable drover` there."
+              .formatted(node));
+    }
+  }
+
+  /** Adds a node to the configuration. */
+  void configure(String node) throws IOException {
+    configuredNodes()
+        .add(node)
+        .ifPresent(
+            problem ->
+                Diagnostics.warning(
+                    err,
+                    "the configuration does not name `%s` yet: %s%nhint: add it under `nodes`, so that constraints can name it"
+                        .formatted(node, problem)));
+  }
+
+  private ConfiguredNodes configuredNodes() {
+    return new ConfiguredNodes(new CommandClient(client.site().withNodes(nodes)));
+  }
+
+  void print(String line) {
+    out.println(line);
+    out.flush();
+  }
+
+  @Override
+  public void close() {
+    session.close();
+  }
+}

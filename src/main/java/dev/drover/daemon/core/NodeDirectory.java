@@ -1,0 +1,121 @@
+package dev.drover.daemon.core;
+
+import dev.drover.raft.log.LogFolder;
+import dev.drover.transport.peer.NodeList;
+import dev.drover.transport.peer.SiteConfiguration;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+
+/**
+ * Holds this node's site configuration with the latest committed list of nodes that it has seen, in
+ * its log or from another node. Any thread reads it, and the event loop changes it.
+ */
+public final class NodeDirectory {
+  private final DaemonLogger logger;
+
+  private final List<Consumer<NodeList>> listeners = new CopyOnWriteArrayList<>();
+  private final CompletableFuture<Void> removed = new CompletableFuture<>();
+  private volatile SiteConfiguration site;
+  private boolean isStored = true;
+
+  /** Creates a directory that has read no file. */
+  NodeDirectory(SiteConfiguration site, DaemonLogger logger) {
+    this.site = site;
+    this.logger = logger;
+  }
+
+  /**
+   * Combines a site file with the list in the data directory, before the log is opened.
+   *
+   * @throws IOException if this node was removed, or the list cannot be read or written
+   */
+  public static NodeDirectory open(SiteConfiguration given, DaemonLogger logger)
+      throws IOException {
+    Optional<String> removal = findRemoval(given);
+    if (removal.isPresent()) {
+      throw new IOException(removal.get());
+    }
+    NodeListFile file = NodeListFile.in(given.dataFolder());
+    NodeList list = given.nodeList();
+    if (list.isIn(NodeList.Phase.AWAITED, given.node())
+        && file.read().map(NodeList::version).orElse(0L) < list.version()) {
+      // The machine may have belonged to the cluster before. A new node has no vote, and needs no
+      // log.
+      new LogFolder(given.dataFolder().resolve("log")).delete();
+      file.write(list);
+    }
+    return new NodeDirectory(file.applyTo(given), logger);
+  }
+
+  /**
+   * Explains why the node of a site file must not start; empty unless it is known to be removed.
+   */
+  public static Optional<String> findRemoval(SiteConfiguration given) throws IOException {
+    return NodeListFile.in(given.dataFolder())
+            .applyTo(given)
+            .nodeList()
+            .keeps(given.node(), given.nodeList())
+        ? Optional.empty()
+        : Optional.of(describeRemoval(given));
+  }
+
+  private static String describeRemoval(SiteConfiguration site) {
+    return "`%s` was removed from the cluster `%s`%nhint: run `systemctl disable drover` here, or add this machine again with `drover cluster node add`"
+        .formatted(site.node(), site.cluster());
+  }
+
+  public SiteConfiguration site() {
+    return site;
+  }
+
+  /** Calls a listener with each later list that still contains this node. */
+  public void onChange(Consumer<NodeList> listener) {
+    listeners.add(listener);
+  }
+
+  /** Completes when this node learns that it was removed. No resource runs on it then. */
+  public CompletableFuture<Void> removed() {
+    return removed;
+  }
+
+  /** Uses a committed list unless this node has a later one. */
+  public void adopt(NodeList list) {
+    NodeList present = site.nodeList();
+    if (list.version() <= present.version() || removed.isDone()) {
+      return;
+    }
+    store(list);
+    if (list.keeps(site.node(), present)) {
+      site = site.withNodes(list);
+      listeners.forEach(listener -> listener.accept(list));
+    } else {
+      logger.warn(describeRemoval(site));
+      removed.complete(null);
+    }
+  }
+
+  /** Writes the list again if that has failed, and returns whether the next process finds it. */
+  public boolean ensureStored() {
+    if (!isStored && !removed.isDone()) {
+      store(site.nodeList());
+    }
+    return isStored;
+  }
+
+  private void store(NodeList list) {
+    NodeListFile file = NodeListFile.in(site.dataFolder());
+    try {
+      file.write(list);
+      isStored = true;
+    } catch (IOException e) {
+      if (isStored) {
+        logger.warn("`%s` cannot be written: %s".formatted(file.path(), e.getMessage()));
+      }
+      isStored = false;
+    }
+  }
+}

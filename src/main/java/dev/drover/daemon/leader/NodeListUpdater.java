@@ -1,0 +1,401 @@
+package dev.drover.daemon.leader;
+
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.MessageCodec;
+import dev.drover.controller.state.ClusterStateMachine.EntryResult;
+import dev.drover.controller.state.LogEntry;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.execution.StopRequestHandler;
+import dev.drover.daemon.membership.OpenLog;
+import dev.drover.daemon.messaging.Messaging;
+import dev.drover.format.ShellCommand;
+import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
+import dev.drover.raft.AppendResult;
+import dev.drover.raft.RaftMember;
+import dev.drover.raft.replica.RaftReplica;
+import dev.drover.transport.peer.NodeList;
+import dev.drover.transport.peer.NodeList.Change;
+import dev.drover.transport.peer.NodeList.Phase;
+import dev.drover.transport.peer.PeerRole;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries out the change of nodes that is in progress, while this member leads. Each step follows
+ * from the replicated state, so the next leader continues it. On the event loop only.
+ */
+public final class NodeListUpdater {
+  /** A voter answers the leader's log several times a second. */
+  private static final Duration MAX_SILENCE = Duration.ofSeconds(3);
+
+  private final NodeContext context;
+  private final ReplicatedState replicatedState;
+  private final OpenLog log;
+  private final Messaging messaging;
+  private final LeadershipManager leadershipManager;
+
+  /** The leader whose entry is not applied yet; null if there is none. */
+  private @Nullable ActiveLeader appendingLeader;
+
+  public NodeListUpdater(
+      NodeContext context,
+      ReplicatedState replicatedState,
+      OpenLog log,
+      Messaging messaging,
+      LeadershipManager leadershipManager) {
+    this.context = context;
+    this.replicatedState = replicatedState;
+    this.log = log;
+    this.messaging = messaging;
+    this.leadershipManager = leadershipManager;
+  }
+
+  /**
+   * What a change waits for, and the step that this member can take.
+   *
+   * @param command helps if the wait does not end; null if the cluster ends it
+   */
+  private record Step(String obstacle, @Nullable String command, Runnable action) {
+    static Step waitFor(String obstacle, @Nullable String command) {
+      return new Step(obstacle, command, () -> {});
+    }
+  }
+
+  /** Takes the next step, if one is possible. */
+  public void proceed() {
+    ActiveLeader leader = leadershipManager.activeLeader();
+    RaftReplica replica = log.replica();
+    NodeList list = context.site().replicatedNodes();
+    if (leader == null || replica == null || list == null || leader == appendingLeader) {
+      return;
+    }
+    long logged = replicatedState.applied().nodesVersion();
+    if (list.version() > logged) {
+      // Entries were lost, or the cluster was created again.
+      append(
+          leader,
+          logged,
+          list,
+          "the list of nodes is restored from " + context.node(),
+          response -> {});
+      return;
+    }
+    deleteStatusOfRemovedNodes(leader, list);
+    Change change = list.change();
+    if (change != null) {
+      nextStep(leader, replica, list, change).action().run();
+    }
+  }
+
+  /** Describes the change in progress, and what it waits for; empty if there is none. */
+  public Optional<ClusterProblem> describeChange() {
+    NodeList list = context.site().nodeList();
+    Change change = list.change();
+    ActiveLeader leader = leadershipManager.activeLeader();
+    RaftReplica replica = log.replica();
+    if (change == null) {
+      return Optional.empty();
+    }
+    Step step =
+        leader == null || replica == null
+            ? Step.waitFor("a leader", null)
+            : nextStep(leader, replica, list, change);
+    return Optional.of(
+        ClusterProblem.warning(
+            change.node(),
+            "%s (requested by %s). The change waits for %s. To cancel it, run `drover cluster node cancel`."
+                .formatted(change.describe(), change.author(), step.obstacle()),
+            step.command()));
+  }
+
+  private Step nextStep(ActiveLeader leader, RaftReplica replica, NodeList list, Change change) {
+    String node = change.node();
+    boolean isWitness = list.roleOf(node) == PeerRole.WITNESS;
+    if (change.phase() == Phase.LEAVING) {
+      return isWitness || runsNothing(leader.state(), node)
+          ? nextRemovalStep(leader, replica, list, change)
+          : nextDrainStep(leader, node);
+    }
+    boolean hasArrived =
+        isConnected(node)
+            && (isWitness
+                || statusOf(leader.state(), node).filter(NodeState::belongsToCluster).isPresent());
+    boolean isVoter = list.member(node).isPresent();
+    boolean hasVote = replica.hasVote(node) && !replica.isChangingVoters();
+    if (hasVote || (hasArrived && !isVoter)) {
+      return commit(leader, list, list.withChange(null), node + " was added to the cluster");
+    }
+    if (!hasArrived) {
+      return Step.waitFor(
+          "its daemon: copy its directory to /etc/drover on that machine, and start Drover there",
+          ShellCommand.onNode(node, "systemctl enable --now drover"));
+    }
+    return change.phase() == Phase.AWAITED
+        ? commit(
+            leader,
+            list,
+            list.withChange(change.next(Phase.JOINING, node)),
+            node + " has arrived, and gets its vote")
+        : Step.waitFor(
+            "it to receive the log: if that does not end, check that no firewall blocks "
+                + list.member(node).orElseThrow().replicationAddress(),
+            null);
+  }
+
+  private Step nextDrainStep(ActiveLeader leader, String node) {
+    Optional<NodeState> status = statusOf(leader.state(), node);
+    String confirm = "drover fence confirm --it-is-off " + ShellCommand.quote(node);
+    if (status.filter(NodeState::hasLeftWithRunningResources).isPresent()) {
+      return Step.waitFor(
+          "the end of the unmanaged services that it left running: power it off, and confirm that",
+          confirm);
+    }
+    if (!isConnected(node) || status.filter(NodeState::belongsToCluster).isEmpty()) {
+      return Step.waitFor(
+          "it to be fenced: if that fails, power it off, and confirm that", confirm);
+    }
+    if (LeadershipTransfer.nodesShuttingDown(leader.state()).contains(node)) {
+      return Step.waitFor("its services to stop", null);
+    }
+    return findQuorumProblem(leader, node)
+        .map(NodeListUpdater::waitForVoters)
+        .orElseGet(
+            () ->
+                new Step(
+                    "its daemon to stop",
+                    null,
+                    () ->
+                        messaging
+                            .pendingRequests()
+                            .send(
+                                node,
+                                StopRequestHandler.request(node, context.node()),
+                                response -> {})));
+  }
+
+  private static Step waitForVoters(String problem) {
+    return Step.waitFor("the other members, because " + problem, null);
+  }
+
+  private Step nextRemovalStep(
+      ActiveLeader leader, RaftReplica replica, NodeList list, Change change) {
+    String node = change.node();
+    if (node.equals(context.node())) {
+      return Step.waitFor("another leader", null);
+    }
+    if (replica.isChangingVoters()) {
+      return Step.waitFor("a change of the votes", null);
+    }
+    if (replica.hasVote(node)) {
+      return findQuorumProblem(leader, node)
+          .map(NodeListUpdater::waitForVoters)
+          .orElseGet(
+              () ->
+                  new Step(
+                      "the removal of its vote", null, () -> removeVote(leader, replica, node)));
+    }
+    if (leader.runningFencing().keySet().stream()
+        .anyMatch(fencing -> fencing.target().equals(node))) {
+      return Step.waitFor("the end of its fencing", null);
+    }
+    NodeList.NewNode successor = change.successor();
+    String event = node + " was removed from the cluster";
+    return successor == null
+        ? commit(leader, list, list.without(node).withChange(null), event)
+        : commit(
+            leader,
+            list,
+            list.without(node)
+                .with(successor)
+                .withChange(change.next(Phase.AWAITED, successor.name())),
+            event + "; " + successor.name() + " is being added");
+  }
+
+  /**
+   * The node's shutdown or fencing must be committed first, because it may know of nothing else.
+   */
+  private void removeVote(ActiveLeader leader, RaftReplica replica, String node) {
+    leader.whenCommitted(
+        isCommitted -> {
+          if (isCommitted
+              && replica.hasVote(node)
+              && !replica.isChangingVoters()
+              && context.site().nodeList().isIn(Phase.LEAVING, node)) {
+            var unused =
+                replica
+                    .remove(node)
+                    .whenComplete(
+                        (done, problem) ->
+                            context
+                                .loop()
+                                .execute(
+                                    () -> {
+                                      if (problem == null) {
+                                        proceed();
+                                      } else {
+                                        context
+                                            .logger()
+                                            .warn(
+                                                node
+                                                    + " keeps its vote for now: "
+                                                    + problem.getMessage());
+                                      }
+                                    }));
+          }
+        });
+  }
+
+  /** Explains why the cluster would lose its quorum without a node; empty if it would not. */
+  public Optional<String> findQuorumProblem(ActiveLeader leader, String node) {
+    RaftReplica replica = log.replica();
+    if (replica == null || !replica.hasVote(node)) {
+      return Optional.empty();
+    }
+    Set<String> stopping = LeadershipTransfer.nodesShuttingDown(leader.state());
+    List<RaftMember> others =
+        replica.members().stream().filter(voter -> !voter.name().equals(node)).toList();
+    List<RaftMember> present =
+        others.stream()
+            .filter(voter -> !stopping.contains(voter.name()) && isVoting(replica, voter.name()))
+            .toList();
+    if (present.stream().allMatch(RaftMember::isWitness)) {
+      return Optional.of("no other member could lead without " + node);
+    }
+    // A witness, and one of a pair, vote for their own removal.
+    boolean votesToTheEnd =
+        replica.isTwoMemberCluster()
+            || (context.site().nodeList().roleOf(node) == PeerRole.WITNESS
+                && isVoting(replica, node));
+    int needed = (others.size() + (votesToTheEnd ? 0 : 1)) / 2 + 1;
+    return present.size() >= needed
+        ? Optional.empty()
+        : Optional.of(
+            "the cluster would lose its quorum without %s: it needs %d other votes, and has %d"
+                .formatted(node, needed, present.size()));
+  }
+
+  private boolean isVoting(RaftReplica replica, String voter) {
+    return voter.equals(context.node())
+        || (isConnected(voter) && replica.hasResponded(voter, MAX_SILENCE));
+  }
+
+  /** Returns whether a node is this one, or has a link to it. */
+  public boolean isConnected(String node) {
+    return node.equals(context.node()) || messaging.linkStates().isAnyUp(node);
+  }
+
+  /** Returns whether a node was shut down, fenced or confirmed off, or was never used. */
+  public static boolean runsNothing(ClusterState state, String node) {
+    Optional<NodeState> status = statusOf(state, node);
+    return status
+            .filter(known -> known.wentOffline() && !known.hasLeftWithRunningResources())
+            .isPresent()
+        || (state.configuration().nodes().stream()
+                .noneMatch(configured -> configured.name().equals(node))
+            && status
+                .filter(known -> known.belongsToCluster() || !known.history().isEmpty())
+                .isEmpty());
+  }
+
+  private static Optional<NodeState> statusOf(ClusterState state, String node) {
+    return state.status().nodes().stream().filter(known -> known.name().equals(node)).findFirst();
+  }
+
+  private void deleteStatusOfRemovedNodes(ActiveLeader leader, NodeList list) {
+    for (NodeState status : leader.state().status().nodes()) {
+      String node = status.name();
+      if (list.wasRemoved(node)
+          && !status.remote()
+          && leader.state().configuration().nodes().stream()
+              .noneMatch(each -> each.name().equals(node))) {
+        leader
+            .clusterController()
+            .changeStatusWithoutPlanning(
+                draft -> draft.removeNode(node), context.clock().instant());
+      }
+    }
+  }
+
+  private Step commit(ActiveLeader leader, NodeList present, NodeList next, String event) {
+    return new Step(
+        "its next step to be committed",
+        null,
+        () -> append(leader, present.version(), next, event, response -> {}));
+  }
+
+  /**
+   * Replaces the list of nodes, after all changes of the status that it relies on are committed.
+   */
+  public void append(
+      ActiveLeader leader,
+      long expectedVersion,
+      NodeList next,
+      String event,
+      Consumer<CommandResponse> respond) {
+    appendingLeader = leader;
+    Change change = next.change();
+    if (change != null
+        && change.phase() == Phase.AWAITED
+        && next.roleOf(change.node()) != PeerRole.WITNESS
+        && statusOf(leader.state(), change.node()).isEmpty()) {
+      // The rules fence a node that they know nothing about.
+      leader
+          .clusterController()
+          .changeStatus(
+              status -> status.node(change.node()).markOffline(),
+              change.node() + ": offline until its first start",
+              context.clock().instant());
+    }
+    Consumer<CommandResponse> finish =
+        response -> {
+          if (appendingLeader == leader) {
+            appendingLeader = null;
+          }
+          if (response.succeeded()) {
+            context.logger().log(event);
+            context.nodes().adopt(next);
+          }
+          respond.accept(response);
+        };
+    leader.whenCommitted(
+        isCommitted -> {
+          RaftReplica replica = log.replica();
+          if (!isCommitted || replica == null || leadershipManager.activeLeader() != leader) {
+            finish.accept(toResponse(null));
+            return;
+          }
+          LogEntry entry =
+              new LogEntry.NodeListChange(
+                  expectedVersion, next, event, context.currentTimeMillis());
+          var unused =
+              replica
+                  .append(MessageCodec.encode(entry))
+                  .whenComplete(
+                      (result, problem) ->
+                          context.loop().execute(() -> finish.accept(toResponse(result))));
+        });
+  }
+
+  private static CommandResponse toResponse(@Nullable AppendResult result) {
+    if (result == null) {
+      return CommandResponse.unavailable(
+          "the leader has changed, so the change may not have begun\nhint: run the command again");
+    }
+    try {
+      EntryResult entryResult = MessageCodec.decodeEntryResult(result.reply());
+      return entryResult.applied()
+          ? CommandResponse.ok("")
+          : CommandResponse.unavailable(entryResult.message());
+    } catch (IOException e) {
+      return CommandResponse.unavailable("the reply cannot be read: " + e.getMessage());
+    }
+  }
+}
