@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 /** The groups in which {@code drover --help} lists the commands. */
 enum CommandGroup {
   SET_UP("Set up and run a cluster", "demo", "cluster", "migrate", "daemon", "agent"),
-  INSPECT("Inspect a cluster", "status", "why", "events", "history", "quorum"),
+  INSPECT("Inspect a cluster", "status", "why", "events", "history", "quorum", "console"),
   OPERATE("Manage resources and nodes", "resource", "group", "op", "node", "attribute", "ticket"),
   CONFIGURE("Configure a cluster", "config", "constraint", "property", "tag", "alert"),
   FENCE("Fence nodes", "stonith", "fence"),

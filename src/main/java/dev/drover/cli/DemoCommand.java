@@ -3,6 +3,8 @@ package dev.drover.cli;
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.FailedCommandException;
+import dev.drover.cli.common.SiteOption;
+import dev.drover.cli.console.Console;
 import dev.drover.cli.demo.DemoCluster;
 import dev.drover.cli.demo.DemoCluster.CommandRunner;
 import dev.drover.cli.demo.DemoFolder;
@@ -137,7 +139,32 @@ final class DemoCommand implements Callable<Integer> {
   }
 
   /** Runs commands against the demo cluster as an operator's command line would. */
-  private record CommandLineRunner(CommandClient client, Path siteFile) implements CommandRunner {
+  private final class CommandLineRunner implements CommandRunner {
+    private final CommandClient client;
+    private final Path siteFile;
+
+    /** Runs until this process exits. */
+    private @Nullable Console console;
+
+    CommandLineRunner(CommandClient client, Path siteFile) {
+      this.client = client;
+      this.siteFile = siteFile;
+    }
+
+    @Override
+    public String startConsole() throws IOException {
+      try {
+        if (console == null) {
+          console =
+              ConsoleCommand.start(
+                  SiteOption.of(siteFile, spec), true, 0, spec.commandLine().getErr());
+        }
+        return console.address();
+      } catch (InputException invalid) {
+        throw new IOException(invalid.getMessage(), invalid);
+      }
+    }
+
     @Override
     public int run(List<String> arguments, PrintWriter out) {
       List<String> commandLine = new ArrayList<>(arguments);

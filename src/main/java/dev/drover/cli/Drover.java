@@ -58,6 +58,7 @@ import picocli.CommandLine.Spec;
       ClusterCommand.class,
       CompletionNamesCommand.class,
       ConfigCommand.class,
+      ConsoleCommand.class,
       ConstraintCommand.class,
       DaemonCommand.class,
       DemoCommand.class,

@@ -29,6 +29,7 @@ class CommandTreeTest {
               "cluster start",
               "starts a service of this machine; ClusterStartCommandTest tests it"),
           Map.entry("cluster stop", "ends the cluster; RealFailoverTest runs it"),
+          Map.entry("console", "runs until it is stopped; ConsoleTest tests it"),
           Map.entry("daemon", "runs until it is stopped"),
           Map.entry("demo", "runs until it is stopped; DemoClusterIT tests it"),
           Map.entry("migrate back", "ends the management; MigrateCommandTest runs it"),

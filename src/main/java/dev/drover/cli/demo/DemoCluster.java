@@ -44,6 +44,9 @@ public final class DemoCluster implements AutoCloseable {
      * @throws IOException if no member answers or no member leads
      */
     String events(long afterIndex) throws IOException;
+
+    /** Starts the web console unless it runs already, and returns its address. */
+    String startConsole() throws IOException;
   }
 
   /** The nodes that run resources. */
@@ -185,6 +188,10 @@ public final class DemoCluster implements AutoCloseable {
     prompt.addCommand("break-fencing", unused -> setFencingWorks(false));
     prompt.addCommand("fix-fencing", unused -> setFencingWorks(true));
     prompt.addCommand("mend-fencing", unused -> setFencingWorks(true)); // the former name
+    prompt.addCommand(
+        "console",
+        unused ->
+            terminal.print("Open this address in a browser: " + commandRunner.startConsole()));
     prompt.addCommand("help", unused -> terminal.print(DemoPrompt.help()));
     prompt.run();
   }

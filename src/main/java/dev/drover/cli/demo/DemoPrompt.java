@@ -140,7 +140,7 @@ final class DemoPrompt {
           start pcmk1               starts the node again: Peer stays where it is, and Ctz starts on pcmk1
           freeze pcmk2              suspends all processes of a node: they could continue at any time,
                                     so the node is fenced before Peer starts elsewhere
-        `help` lists all commands, `quit` stops and removes the cluster.
+        `console` shows the cluster in a browser, `help` lists all commands, `quit` stops and removes the cluster.
         """
         .formatted(folder.root(), folder.siteFile("operator"));
   }
@@ -150,6 +150,7 @@ final class DemoPrompt {
     return """
         status                 show the state of the cluster
         events                 list all events with their reasons; new events are printed as they happen
+        console                print the address of a web page that shows the cluster
         kill NODE              power a node off: SIGKILL for all its processes
         freeze NODE            freeze a node: SIGSTOP for all its processes, until fencing or `kill` kills them
         start NODE             power a node on

@@ -8,14 +8,17 @@ import dev.drover.cli.common.ShownConfiguration;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.TransitionPlanner;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.protocol.OperatorRequest.ExportState;
+import dev.drover.controller.protocol.OperatorRequest.ShowState;
 import dev.drover.controller.state.ClusterStateMachine;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.command.check.ObservationCollector;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.daemon.recording.RecordingFormat;
 import dev.drover.daemon.rules.DecisionTimeLimit;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.format.InputException;
@@ -38,6 +41,7 @@ import dev.drover.simulator.reader.FeatureReader;
 import dev.drover.simulator.reader.InvariantsFile;
 import dev.drover.simulator.reader.ScenarioReader;
 import dev.drover.transport.peer.SiteConfiguration;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -45,6 +49,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -120,11 +125,7 @@ record ExploredCluster(
     ClusterStateSnapshot snapshot;
     ClusterState state;
     try (CommandSession session = site.createSender().openSession()) {
-      snapshot =
-          MessageCodec.decodeSnapshot(
-              FailedCommandException.requireSuccess(session.send(new ExportState()))
-                  .text()
-                  .getBytes(StandardCharsets.UTF_8));
+      snapshot = readSnapshot(session);
       ClusterStateMachine replicated = new ClusterStateMachine(ConfigurationTextReader::read);
       replicated.restore(snapshot);
       state =
@@ -155,6 +156,22 @@ record ExploredCluster(
                 state,
                 rulesFolder == null ? new StoredRules(snapshot.rules()).toFiles() : Map.of()))
         .withVotersOf(operator);
+  }
+
+  /** Reads the present state. An older leader exports only its configuration and rules. */
+  private static ClusterStateSnapshot readSnapshot(CommandSession session)
+      throws IOException, InputException {
+    CommandResponse response = session.send(new ShowState());
+    if (response.result().isUnknownCommand()) {
+      return MessageCodec.decodeSnapshot(
+          FailedCommandException.requireSuccess(session.send(new ExportState()))
+              .text()
+              .getBytes(StandardCharsets.UTF_8));
+    }
+    byte[] compressed =
+        Base64.getDecoder().decode(FailedCommandException.requireSuccess(response).text());
+    return RecordingFormat.decode(
+        new ByteArrayInputStream(compressed), "the state", ClusterStateSnapshot.class);
   }
 
   private ExploredCluster withVotersOf(SiteConfiguration site) {

@@ -809,6 +809,16 @@ public sealed interface OperatorRequest {
     }
   }
 
+  /** Shows the present state with the rules in use, for a simulation. */
+  record ShowState() implements OperatorRequest {
+    public static final String VERB = "state-show";
+
+    @Override
+    public Encoded encode() {
+      return new Encoded(VERB, NONE);
+    }
+  }
+
   /** Exports what a backup contains. */
   record ExportState() implements OperatorRequest {
     public static final String VERB = "state-export";

@@ -57,8 +57,8 @@ final class CommandHandlers {
     replicatedState = dependencies.replicatedState();
     status = new StatusReporter(dependencies, observer, queryThread);
     explanations = new ExplanationHandler(context, replicatedState, rules, queryThread);
-    exporter = new StateExporter(replicatedState);
     migration = new MigrationHandler(dependencies, appender);
+    exporter = new StateExporter(replicatedState, rules, queryThread);
     AgentParameterCheck parameterCheck = new AgentParameterCheck(survey);
     recordings = new RecordingHandler(context, rules.recorder(), parameterCheck);
     locations =

@@ -31,6 +31,7 @@ import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
 import dev.drover.controller.protocol.OperatorRequest.ShowNodes;
 import dev.drover.controller.protocol.OperatorRequest.ShowRecordedRules;
 import dev.drover.controller.protocol.OperatorRequest.ShowRecording;
+import dev.drover.controller.protocol.OperatorRequest.ShowState;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.controller.protocol.OperatorRequest.SkipWaits;
 import dev.drover.controller.protocol.OperatorRequest.StopNodes;
@@ -193,6 +194,7 @@ final class CommandTable {
         ADMINISTER,
         arguments -> new CheckPolicySupport(),
         all -> all.rulesUpdate::checkPolicySupport);
+    onLeader(ShowState.VERB, OPERATE, arguments -> new ShowState(), all -> all.exporter::show);
     onLeader(
         ExportState.VERB, ADMINISTER, arguments -> new ExportState(), all -> all.exporter::export);
     onLeader(

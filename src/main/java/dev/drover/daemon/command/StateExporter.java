@@ -1,20 +1,30 @@
 package dev.drover.daemon.command;
 
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.protocol.OperatorRequest.ExportState;
+import dev.drover.controller.protocol.OperatorRequest.ShowState;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.recording.RecordingFormat;
+import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.model.status.ReportedClusterStatus;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 
-/** Returns what the cluster knows and should outlive its nodes, for a backup. */
+/** Returns what the cluster knows, for a backup or a simulation. */
 final class StateExporter {
 
   private final ReplicatedState replicatedState;
+  private final ClusterRules rules;
+  private final QueryThread queryThread;
 
-  StateExporter(ReplicatedState replicatedState) {
+  StateExporter(ReplicatedState replicatedState, ClusterRules rules, QueryThread queryThread) {
+    this.rules = rules;
+    this.queryThread = queryThread;
     this.replicatedState = replicatedState;
   }
 
@@ -38,5 +48,34 @@ final class StateExporter {
             snapshot.lastChange(),
             snapshot.nodes());
     request.respondOk(new String(MessageCodec.encode(exported), StandardCharsets.UTF_8));
+  }
+
+  /** Responds with a snapshot that says what runs where, compressed and in Base64. */
+  void show(ShowState command, LeaderCommandContext request) {
+    ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
+    ClusterStateSnapshot present =
+        new ClusterStateSnapshot(
+            snapshot.index(),
+            snapshot.configurationIndex(),
+            snapshot.configurationName(),
+            snapshot.configurationText(),
+            snapshot.overrides(),
+            snapshot.rulesIndex(),
+            rules.filesForReports(),
+            request.state().status(),
+            List.of(),
+            List.of(),
+            null);
+    queryThread.answer(
+        () -> {
+          try {
+            return CommandResponse.ok(
+                Base64.getEncoder().encodeToString(RecordingFormat.compress(present)));
+          } catch (IOException tooLarge) {
+            return CommandResponse.unavailable(
+                "the state cannot be sent: " + tooLarge.getMessage());
+          }
+        },
+        request.respond());
   }
 }

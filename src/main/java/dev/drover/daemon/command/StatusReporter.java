@@ -1,5 +1,6 @@
 package dev.drover.daemon.command;
 
+import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.controller.protocol.ResponseData;
@@ -111,13 +112,18 @@ final class StatusReporter {
   private Supplier<ClusterStatusData> statusData(
       ShowStatus command, ClusterState state, @Nullable ActiveLeader activeLeader) {
     String leader = activeLeader == null ? null : context.node();
-    Decision decision =
-        dependencies.rules().planner().plan(state, context.clock().instant()).decision();
+    Instant now = context.clock().instant();
+    // The leader's own decisions have proven its rules, so the event loop need not decide again.
+    TransitionPlanner planner = dependencies.rules().plannerForReports();
+    Decision withoutLeader =
+        activeLeader != null ? null : dependencies.rules().planner().plan(state, now).decision();
     Function<Decision, ClusterObservation> observe = observer.observe(state, leader, activeLeader);
     ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
     List<DaemonState> daemons = daemons(command);
     List<String> warnings = warnings();
     return () -> {
+      Decision decision =
+          withoutLeader != null ? withoutLeader : planner.plan(state, now).decision();
       ClusterObservation observation = observe.apply(decision);
       Map<String, String> errors = snapshot.findFencingErrors();
       DecisionExplanation explanation = decision.explanation().withFencingErrors(errors);

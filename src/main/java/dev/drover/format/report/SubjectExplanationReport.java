@@ -8,6 +8,7 @@ import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.model.plan.SubjectExplanation.Advice;
 import dev.drover.model.plan.SubjectExplanation.Cause;
+import dev.drover.model.plan.SubjectExplanation.CitedRule;
 import dev.drover.model.plan.SubjectExplanation.Effect;
 import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
 import dev.drover.model.plan.SubjectExplanation.ScorePart;
@@ -197,6 +198,7 @@ public final class SubjectExplanationReport {
       json.writeList("nodes", explanation.nodes(), this::write);
       json.writeList("causes", explanation.causes(), this::write);
       json.writeTexts("parts", explanation.parts());
+      json.writeList("scoreRules", explanation.scoreRules(), this::write);
     }
 
     private void writeChange(List<StateReference> together) throws IOException {
@@ -245,6 +247,14 @@ public final class SubjectExplanationReport {
       StateReference reference = cause.reference();
       if (reference != null) {
         writeMembers(reference);
+      }
+      CitedRule rule = cause.rule();
+      if (rule != null) {
+        json.startObject("rule");
+        json.writeText("file", rule.file());
+        json.writeNumber("line", rule.line());
+        json.writeText("text", rule.text());
+        json.endObject();
       }
       json.writeList("causes", cause.causes(), this::write);
     }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param causes the rules and facts behind the sentence
  * @param parts the explanations of the other resources in a group, clone or bundle, one sentence
  *     each; for a node, those of its resources
+ * @param scoreRules the rules that have concluded the parts of the scores
  */
 public record SubjectExplanation(
     String subject,
@@ -26,7 +27,21 @@ public record SubjectExplanation(
     List<Advice> advice,
     List<NodeSuitability> nodes,
     List<Cause> causes,
-    List<String> parts) {
+    List<String> parts,
+    List<Cause> scoreRules) {
+  /** Creates an explanation without scores. */
+  public SubjectExplanation(
+      String subject,
+      String sentence,
+      Effect goal,
+      List<List<StateReference>> changes,
+      List<Advice> advice,
+      List<NodeSuitability> nodes,
+      List<Cause> causes,
+      List<String> parts) {
+    this(subject, sentence, goal, changes, advice, nodes, causes, parts, List.of());
+  }
+
   /** Lists what changes can achieve for the subject. */
   public enum Effect {
     RUN,
@@ -74,6 +89,23 @@ public record SubjectExplanation(
    * @param text the name of a rule, or the fact in words
    * @param reference the part of the cluster state that contains the fact; null for a rule, and for
    *     facts that the cluster found out
+   * @param rule null unless the cause is a rule
    */
-  public record Cause(String text, @Nullable StateReference reference, List<Cause> causes) {}
+  public record Cause(
+      String text,
+      @Nullable StateReference reference,
+      List<Cause> causes,
+      @Nullable CitedRule rule) {
+    /** Creates a cause that is not a rule. */
+    public Cause(String text, @Nullable StateReference reference, List<Cause> causes) {
+      this(text, reference, causes, null);
+    }
+  }
+
+  /**
+   * A rule as it is written.
+   *
+   * @param file its file below the rules directory
+   */
+  public record CitedRule(String file, int line, String text) {}
 }

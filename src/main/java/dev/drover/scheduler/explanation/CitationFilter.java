@@ -29,7 +29,7 @@ final class CitationFilter {
       List<Cause> behind = filter(cause.causes());
       boolean hasLostAll = behind.isEmpty() && !cause.causes().isEmpty();
       if (reference == null ? !hasLostAll : isDecisive(reference)) {
-        remaining.add(new Cause(cause.text(), reference, behind));
+        remaining.add(new Cause(cause.text(), reference, behind, cause.rule()));
       }
     }
     return remaining;

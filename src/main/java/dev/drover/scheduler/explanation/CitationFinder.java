@@ -19,6 +19,7 @@ import dev.drover.model.fact.TicketUnusable;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
 import dev.drover.model.plan.SubjectExplanation.Cause;
+import dev.drover.model.plan.SubjectExplanation.CitedRule;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.rules.Conclusion;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
@@ -45,7 +46,7 @@ final class CitationFinder {
   private final ConclusionIndex conclusions;
   private final UnaryOperator<String> nodeName;
   private final Map<String, String> defaults;
-  private final Map<String, String> ruleTexts = new HashMap<>();
+  private final Map<String, CitedRule> rules = new HashMap<>();
 
   /** The text that follows the name of a rule if it is a policy's own. */
   private final Map<String, String> policyPositions = new HashMap<>();
@@ -75,7 +76,7 @@ final class CitationFinder {
                     .rules()
                     .forEach(rule -> constraintsByRule.put(rule.id(), constraint.id())));
     for (RuleDescription rule : tracer.rules().rules()) {
-      ruleTexts.put(rule.name(), rule.text());
+      rules.put(rule.name(), new CitedRule(rule.file(), rule.line(), rule.text()));
       if (rule.isFromPolicy()) {
         policyPositions.put(rule.name(), " (%s:%d)".formatted(rule.file(), rule.line()));
       }
@@ -128,10 +129,15 @@ final class CitationFinder {
             .filter(cause -> !cause.causes().isEmpty())
             .forEach(behind::add);
       }
-      String rule = conclusion.rule() + policyPositions.getOrDefault(conclusion.rule(), "");
-      causes.add(new Cause(rule, null, behind.stream().distinct().toList()));
+      causes.add(cite(conclusion, behind.stream().distinct().toList()));
     }
     return causes;
+  }
+
+  /** Cites the rule of a conclusion. */
+  Cause cite(Conclusion conclusion, List<Cause> behind) {
+    String rule = conclusion.rule();
+    return new Cause(rule + policyPositions.getOrDefault(rule, ""), null, behind, rules.get(rule));
   }
 
   /** Cites a concluded fact that stands for something that is missing in the cluster state. */
@@ -226,7 +232,8 @@ final class CitationFinder {
 
   /** Cites the configured options of a resource whose names occur in a rule. */
   private Stream<Cause> citeOptions(String resource, HasOptions fact, String rule) {
-    String text = ruleTexts.getOrDefault(rule, "");
+    CitedRule cited = rules.get(rule);
+    String text = cited == null ? "" : cited.text();
     return fact.options().entrySet().stream()
         .filter(option -> text.contains('"' + option.getKey() + '"'))
         .flatMap(

@@ -149,7 +149,8 @@ final class ResourceExplainer {
             .filter(primitive -> primitive != main || promotable.isPresent())
             .limit(MAX_PARTS)
             .map(primitive -> answer(primitive).sentence())
-            .toList());
+            .toList(),
+        withTrials ? new ScoreWording(context).findRules(main) : List.of());
   }
 
   /** Begins with a warning if a change or an obstacle is a ban of the promoted role. */

@@ -6,6 +6,7 @@ import dev.drover.model.fact.NodeScoreForAllResources;
 import dev.drover.model.fact.StickinessOnNode;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.plan.SubjectExplanation.Cause;
 import dev.drover.model.plan.SubjectExplanation.ScorePart;
 import dev.drover.scheduler.explanation.LocationWording.AppliedLocation;
 import dev.drover.scheduler.placement.PlacementInput.PromotionScore;
@@ -87,6 +88,17 @@ final class ScoreWording {
         history.total(primitive.id(), node.id()).orElse(Score.MINUS_INFINITY),
         history.changes(primitive.id()),
         true);
+  }
+
+  /** Returns the rules that have concluded the parts of a primitive's scores. */
+  List<Cause> findRules(ResourceAssessment primitive) {
+    return context.decision.assessment().nodes().stream()
+        .flatMap(node -> placementScore(primitive, node).parts().stream())
+        .flatMap(part -> part.causes().stream())
+        .flatMap(fact -> context.conclusions.conclusionsOf(fact).stream())
+        .map(conclusion -> context.citations.cite(conclusion, List.of()))
+        .distinct()
+        .toList();
   }
 
   /** Returns the score with which an instance of a clone was considered for promotion. */

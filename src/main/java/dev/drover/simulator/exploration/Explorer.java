@@ -23,6 +23,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -91,6 +92,16 @@ public final class Explorer {
       StartingPoint startingPoint,
       Limits limits,
       ProgressListener listener) {
+    return explore(planner, startingPoint, limits, listener, fault -> true);
+  }
+
+  /** Explores only the sequences whose first fault is selected. */
+  public static Exploration explore(
+      TransitionPlanner planner,
+      StartingPoint startingPoint,
+      Limits limits,
+      ProgressListener listener,
+      Predicate<Fault> isSelected) {
     long startNanos = System.nanoTime();
     Scenario start = startingPoint.scenario();
     ScenarioSimulator simulator =
@@ -128,7 +139,7 @@ public final class Explorer {
             startNanos);
     explorer.gaps.addAll(startingPoint.gaps());
     explorer.findings.add(FaultSequence.EMPTY, violations);
-    int completed = explorer.searchFrom(simulator, settled);
+    int completed = explorer.searchFrom(simulator, settled, isSelected);
     return new Exploration(
         start.name(),
         FaultTable.of(settled.configuration(), explorer.entries),
@@ -154,7 +165,8 @@ public final class Explorer {
   }
 
   /** Returns the length up to which all sequences were tried. */
-  private int searchFrom(ScenarioSimulator simulator, StepReport settled) {
+  private int searchFrom(
+      ScenarioSimulator simulator, StepReport settled, Predicate<Fault> isSelected) {
     MachineSnapshot machines = simulator.machines();
     if (!settled.errors().isEmpty()) {
       gaps.add("No fault was tried, because the cluster does not settle without one.");
@@ -169,8 +181,8 @@ public final class Explorer {
       gaps.add("No fault was tried on remote nodes, guest nodes and the containers of bundles.");
     }
     knownStates.add(StateFingerprint.of(settled, machines, simulator.activeFaults()));
-    catalogue
-        .whileIdle(machines, simulator.monitoredServices(), FaultSequence.EMPTY)
+    catalogue.whileIdle(machines, simulator.monitoredServices(), FaultSequence.EMPTY).stream()
+        .filter(isSelected)
         .forEach(fault -> enqueue(FaultSequence.EMPTY.plus(fault)));
     ExecutorService threads =
         Executors.newFixedThreadPool(limits.threads(), DaemonThreads.named("explore"));

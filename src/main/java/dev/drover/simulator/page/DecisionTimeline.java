@@ -2,7 +2,6 @@ package dev.drover.simulator.page;
 
 import dev.drover.controller.transition.RecordedResourceNames;
 import dev.drover.controller.transition.Transition;
-import dev.drover.format.report.AssessmentReport;
 import dev.drover.model.plan.Action.ExecutedAction;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.ClusterAssessment;
@@ -14,9 +13,7 @@ import dev.drover.simulator.preview.SimulatedDecision;
 import dev.drover.simulator.preview.TransitionPreview;
 import dev.drover.simulator.report.SimulatedDecisionReport;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 
 /** Creates the timeline of one decision: the states before and after its actions. */
@@ -70,31 +67,8 @@ final class DecisionTimeline {
   }
 
   private void addState(ClusterAssessment assessment) {
-    RecordedResourceNames names = new RecordedResourceNames(assessment);
     recorder.startPeriod(0);
     recorder.addResources(assessment);
-    Map<String, Map<String, String>> running = new LinkedHashMap<>();
-    AssessmentReport.nodeStates(assessment)
-        .forEach(
-            (node, state) -> {
-              recorder.setNodeState(0, node, state);
-              running.put(node, new LinkedHashMap<>());
-            });
-    assessment
-        .primitives()
-        .forEach(
-            primitive ->
-                primitive
-                    .roles()
-                    .forEach(
-                        (node, role) ->
-                            running
-                                .computeIfAbsent(node, name -> new LinkedHashMap<>())
-                                .put(
-                                    names.agentName(primitive.id()),
-                                    primitive.failures().nodes().contains(node)
-                                        ? "Failed"
-                                        : role.label())));
-    recorder.setServices(0, running, null);
+    Placement.of(assessment).recordIn(recorder, 0, null);
   }
 }

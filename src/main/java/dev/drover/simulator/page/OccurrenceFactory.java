@@ -51,7 +51,7 @@ final class OccurrenceFactory {
    *
    * @param service the name under which nodes know the resource; null if there is none
    * @param outcome what a failure is called; null if the action succeeded
-   * @param decision the decision that led to it
+   * @param decision the decision that led to it; null if the page gets its explanations later
    */
   static Occurrence ofAction(
       int period,
@@ -60,7 +60,7 @@ final class OccurrenceFactory {
       Action action,
       @Nullable String service,
       @Nullable String outcome,
-      Decision decision) {
+      @Nullable Decision decision) {
     boolean isFencing = isFencing(action);
     return new Occurrence(
         period,

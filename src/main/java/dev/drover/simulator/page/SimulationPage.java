@@ -52,7 +52,7 @@ public final class SimulationPage {
 
   private static String create(Timeline timeline, PageSource source) {
     String style = read("page.css");
-    String script = read("page.js");
+    String script = read("explanation.js") + read("page.js");
     String data =
         JsonObjectWriter.toJsonLine(json -> new TimelineJson(json, source).write(timeline));
     Map<String, String> parts =
@@ -86,8 +86,12 @@ public final class SimulationPage {
   }
 
   static String read(String name) {
-    try (InputStream text =
-        Objects.requireNonNull(SimulationPage.class.getResourceAsStream(name), name)) {
+    return read(SimulationPage.class, name);
+  }
+
+  /** Returns a style, script or template that lies next to a class. */
+  public static String read(Class<?> owner, String name) {
+    try (InputStream text = Objects.requireNonNull(owner.getResourceAsStream(name), name)) {
       return new String(text.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);

@@ -17,51 +17,88 @@ import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
-import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Answers GET requests over plain HTTP, one after the other on a thread of its own. Each connection
- * ends after one answer. Time, size and number of connections are limited.
+ * Answers requests over plain HTTP, and ignores their bodies. Each connection ends after one
+ * answer. Time, size and number of connections are limited.
  */
 public final class HttpServer implements AutoCloseable {
   static final int MAX_CONNECTIONS = 20;
 
-  private static final int MAX_LINE_LENGTH = 1024;
-  private static final int MAX_HEADERS_LENGTH = 8192;
   private static final int MAX_CHUNK_LENGTH = 8192;
 
-  /** The time for a whole connection, so that a slow client does not keep its place. */
-  private static final Duration MAX_CONNECTION_TIME = Duration.ofSeconds(10);
+  /** The time to send a request, so that a slow client does not keep its place. */
+  private static final Duration MAX_REQUEST_TIME = Duration.ofSeconds(10);
+
+  private static final Limits PAGE_LIMITS =
+      new Limits(MAX_CONNECTIONS, 1024, 8192, MAX_REQUEST_TIME);
+
+  /**
+   * The limits of a server.
+   *
+   * @param connectionTime the time for a whole connection, including the answer
+   */
+  public record Limits(
+      int connections, int lineLength, int headersLength, Duration connectionTime) {}
+
+  /**
+   * A request.
+   *
+   * @param port the port at which it has arrived
+   * @param path as it was sent, without the query
+   * @param parameters the first value of each parameter in the query
+   * @param headers by name in lower case; commas join the values of a repeated header
+   */
+  public record Request(
+      int port,
+      String method,
+      String path,
+      Map<String, String> parameters,
+      Map<String, String> headers) {}
 
   /**
    * An answer.
    *
    * @param status the HTTP status code, such as 200
    * @param contentType the type of the text, such as {@code text/plain}
+   * @param headers further headers
    */
-  public record Response(int status, String contentType, String text) {
-    static Response ofText(HttpResponseStatus status, String text) {
-      return new Response(status.code(), "text/plain; charset=utf-8", text + "\n");
+  public record Response(int status, String contentType, String text, Map<String, String> headers) {
+    public Response(int status, String contentType, String text) {
+      this(status, contentType, text, Map.of());
+    }
+
+    /** Creates an answer with a line of plain text. */
+    public static Response ofText(int status, String text) {
+      return new Response(status, "text/plain; charset=utf-8", text + "\n");
     }
   }
 
-  private final Map<String, Supplier<Response>> pages;
+  private final Limits limits;
+  private final Function<Request, Response> handler;
+  private final Executor executor;
   private final Consumer<Throwable> onError;
   private final EventLoopGroup thread =
       new MultiThreadIoEventLoopGroup(
@@ -72,7 +109,7 @@ public final class HttpServer implements AutoCloseable {
   private int connectionCount;
 
   /**
-   * Starts to listen.
+   * Starts to answer GET requests for fixed paths, one after the other.
    *
    * @param address port 0 chooses a free port
    * @param pages creates the answer for each path
@@ -82,7 +119,26 @@ public final class HttpServer implements AutoCloseable {
   public HttpServer(
       InetSocketAddress address, Map<String, Supplier<Response>> pages, Consumer<Throwable> onError)
       throws IOException {
-    this.pages = new TreeMap<>(pages);
+    this(address, PAGE_LIMITS, request -> findPage(pages, request), Runnable::run, onError);
+  }
+
+  /**
+   * Starts to answer all requests.
+   *
+   * @param executor runs the handler; the status is 503 if it rejects that
+   * @param onError receives errors of the handler
+   * @throws IOException if the address is not available
+   */
+  public HttpServer(
+      InetSocketAddress address,
+      Limits limits,
+      Function<Request, Response> handler,
+      Executor executor,
+      Consumer<Throwable> onError)
+      throws IOException {
+    this.limits = limits;
+    this.handler = handler;
+    this.executor = executor;
     this.onError = onError;
     ChannelFuture bound =
         new ServerBootstrap()
@@ -109,42 +165,51 @@ public final class HttpServer implements AutoCloseable {
   }
 
   private void setUpConnection(Channel channel) {
-    if (connectionCount == MAX_CONNECTIONS) {
+    if (connectionCount == limits.connections()) {
       channel.close();
       return;
     }
     connectionCount++;
-    ScheduledFuture<?> timeout =
-        channel
-            .eventLoop()
-            .schedule(() -> channel.close(), MAX_CONNECTION_TIME.toMillis(), TimeUnit.MILLISECONDS);
-    channel
-        .closeFuture()
-        .addListener(
-            closed -> {
-              connectionCount--;
-              timeout.cancel(false);
-            });
+    channel.closeFuture().addListener(closed -> connectionCount--);
+    closeAfter(channel, limits.connectionTime());
     channel
         .pipeline()
         .addLast(
             new HttpServerCodec(
                 new HttpDecoderConfig()
-                    .setMaxInitialLineLength(MAX_LINE_LENGTH)
-                    .setMaxHeaderSize(MAX_HEADERS_LENGTH)
+                    .setMaxInitialLineLength(limits.lineLength())
+                    .setMaxHeaderSize(limits.headersLength())
                     .setMaxChunkSize(MAX_CHUNK_LENGTH)),
-            new RequestHandler());
+            new RequestHandler(closeAfter(channel, MAX_REQUEST_TIME)));
+  }
+
+  private static ScheduledFuture<?> closeAfter(Channel channel, Duration time) {
+    ScheduledFuture<?> timeout =
+        channel.eventLoop().schedule(() -> channel.close(), time.toMillis(), TimeUnit.MILLISECONDS);
+    channel.closeFuture().addListener(closed -> timeout.cancel(false));
+    return timeout;
   }
 
   /** Answers the first request of a connection, and ignores all that follows. */
   private final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
+    private final ScheduledFuture<?> requestTimeout;
     private boolean isAnswered;
+
+    RequestHandler(ScheduledFuture<?> requestTimeout) {
+      this.requestTimeout = requestTimeout;
+    }
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
       if (part instanceof HttpRequest request && !isAnswered) {
         isAnswered = true;
-        context.writeAndFlush(encode(respond(request))).addListener(ChannelFutureListener.CLOSE);
+        requestTimeout.cancel(false);
+        int port = ((InetSocketAddress) context.channel().localAddress()).getPort();
+        respond(
+            request,
+            port,
+            response ->
+                context.writeAndFlush(encode(response)).addListener(ChannelFutureListener.CLOSE));
       }
     }
 
@@ -154,27 +219,52 @@ public final class HttpServer implements AutoCloseable {
     }
   }
 
-  private Response respond(HttpRequest request) {
-    if (request.decoderResult().isFailure()) {
-      return Response.ofText(HttpResponseStatus.BAD_REQUEST, "expected an HTTP request");
-    }
-    if (!request.method().equals(HttpMethod.GET)) {
-      return Response.ofText(
-          HttpResponseStatus.METHOD_NOT_ALLOWED,
-          "found the method %s, expected GET".formatted(request.method()));
-    }
-    Supplier<Response> page = pages.get(request.uri().replaceFirst("\\?.*", ""));
-    if (page == null) {
-      return Response.ofText(
-          HttpResponseStatus.NOT_FOUND, "expected one of " + String.join(", ", pages.keySet()));
-    }
+  private void respond(HttpRequest received, int port, Consumer<Response> send) {
     try {
-      return page.get();
+      Request request = decode(received, port);
+      executor.execute(() -> send.accept(handle(request)));
+    } catch (IllegalArgumentException invalid) {
+      send.accept(Response.ofText(400, "expected an HTTP request"));
+    } catch (RejectedExecutionException busy) {
+      send.accept(Response.ofText(503, "too many requests are pending"));
+    }
+  }
+
+  private static Request decode(HttpRequest request, int port) {
+    if (request.decoderResult().isFailure()) {
+      throw new IllegalArgumentException(request.decoderResult().cause());
+    }
+    QueryStringDecoder target = new QueryStringDecoder(request.uri());
+    Map<String, String> parameters = new HashMap<>();
+    target.parameters().forEach((name, values) -> parameters.put(name, values.get(0)));
+    Map<String, String> headers = new HashMap<>();
+    for (Map.Entry<String, String> header : request.headers()) {
+      headers.merge(
+          header.getKey().toLowerCase(Locale.ROOT),
+          header.getValue(),
+          (one, other) -> one + "," + other);
+    }
+    return new Request(port, request.method().name(), target.rawPath(), parameters, headers);
+  }
+
+  private Response handle(Request request) {
+    try {
+      return handler.apply(request);
     } catch (RuntimeException error) {
       onError.accept(error);
-      return Response.ofText(
-          HttpResponseStatus.INTERNAL_SERVER_ERROR, "internal error, see the log of the daemon");
+      return Response.ofText(500, "internal error, see the log of the server");
     }
+  }
+
+  private static Response findPage(Map<String, Supplier<Response>> pages, Request request) {
+    if (!request.method().equals("GET")) {
+      return Response.ofText(405, "found the method %s, expected GET".formatted(request.method()));
+    }
+    Supplier<Response> page = pages.get(request.path());
+    return page != null
+        ? page.get()
+        : Response.ofText(
+            404, "expected one of " + String.join(", ", new TreeSet<>(pages.keySet())));
   }
 
   private static FullHttpResponse encode(Response response) {
@@ -189,6 +279,7 @@ public final class HttpServer implements AutoCloseable {
         .set(HttpHeaderNames.CONTENT_TYPE, response.contentType())
         .set(HttpHeaderNames.CONTENT_LENGTH, body.length)
         .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+    response.headers().forEach(encoded.headers()::set);
     return encoded;
   }
 

@@ -1,40 +1,13 @@
 'use strict';
 
-const data = JSON.parse(document.getElementById('data').textContent);
-const hasTimes = data.clock !== undefined;
-data.occurrences.forEach((occurrence, index) => { occurrence.id = `event-${index + 1}`; });
+// The timeline. It follows explanation.js.
 
-/** Creates an element. Texts of users become text nodes, and never HTML. */
-function element(name, properties = {}, ...children) {
-  const created = document.createElement(name);
-  for (const [key, value] of Object.entries(properties)) {
-    if (key === 'class') {
-      created.className = value;
-    } else {
-      created.setAttribute(key, value);
-    }
-  }
-  created.append(...children.filter((child) => child !== undefined && child !== null));
-  return created;
-}
+let data;
+let hasTimes;
+let scale;
 
-function list(items) {
-  return element('ul', {}, ...items.map((item) => element('li', {}, ...[item].flat())));
-}
-
-function joinNames(names) {
-  return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
-}
-
-function duration(milliseconds) {
-  const seconds = milliseconds / 1000;
-  if (seconds < 60) {
-    return `${+seconds.toFixed(1)} s`;
-  }
-  const units = [['d', Math.floor(seconds / 86400)], ['h', Math.floor(seconds / 3600) % 24],
-    ['min', Math.floor(seconds / 60) % 60], ['s', Math.floor(seconds) % 60]];
-  return units.filter(([, count]) => count > 0).map(([unit, count]) => `${count} ${unit}`).join(' ');
-}
+/** For the history of a running cluster: `timeText(time)`, and `explain(period, subject, node)`. */
+let live;
 
 function timeRange(from, to) {
   return from === to ? `at ${duration(from)}` : `from ${duration(from)} to ${duration(to)}`;
@@ -42,6 +15,9 @@ function timeRange(from, to) {
 
 function periodName(index) {
   const title = data.periods[index].title;
+  if (live) {
+    return `${live.timeText(data.periods[index].from)} ${title}`;
+  }
   return hasTimes ? `Step ${index + 1}: ${title}` : title;
 }
 
@@ -83,8 +59,6 @@ function createScale() {
   });
   return {length, periods};
 }
-
-const scale = createScale();
 
 function place(target, from, to) {
   target.style.left = `${100 * from / scale.length}%`;
@@ -158,64 +132,19 @@ function select(target) {
   document.querySelectorAll('[aria-selected="true"]').forEach((other) => {
     other.setAttribute('aria-selected', 'false');
   });
-  document.querySelector('[aria-current]')?.removeAttribute('aria-current');
+  document.querySelector('#events [aria-current]')?.removeAttribute('aria-current');
   target.cell?.setAttribute('aria-selected', 'true');
   target.button?.setAttribute('aria-current', 'true');
   const answer = document.getElementById('answer');
   answer.replaceChildren(...target.showAnswer().filter((part) => part));
-  history.replaceState(null, '', `#${encodeURIComponent(target.id)}`);
+  if (!live) {
+    history.replaceState(null, '', `#${encodeURIComponent(target.id)}`);
+  }
   target.cell?.scrollIntoView({block: 'nearest', inline: 'nearest'});
   answer.scrollIntoView({block: 'nearest'});
 }
 
 // Answers: the same explanations as those of `drover why`.
-
-function scoreSum(node) {
-  const parts = (node.parts ?? []).map((part, index) => {
-    const isSubtracted = index > 0 && part.score.startsWith('-');
-    const sign = index === 0 ? ' = ' : isSubtracted ? ' − ' : ' + ';
-    return `${sign}${part.description} ${isSubtracted ? part.score.slice(1) : part.score}`;
-  });
-  const sum = (node.score === undefined ? '' : `; score ${node.score}${parts.join('')}`)
-    + (node.promotionScore === undefined ? '' : `; promotion score ${node.promotionScore}`);
-  return sum.replaceAll(' -', ' -\u2060'); // keeps the sign in the line of its number
-}
-
-function withPosition(part) {
-  return part.position === undefined ? part.text : `${part.text} (${part.position})`;
-}
-
-function causes(found) {
-  return list(found.map((cause) => (
-    cause.causes?.length ? [withPosition(cause), causes(cause.causes)] : [withPosition(cause)])));
-}
-
-function explain(explanation, nodeName) {
-  const {changes, nodes, parts} = explanation;
-  const {goal: effect, advice} = explanation;
-  return [
-    element('p', {class: 'sentence'}, explanation.sentence),
-    advice.length > 0 && element('h3', {}, 'What to do'),
-    advice.length > 0 && list(advice.map((step) => [
-      step.command === undefined ? step.text : `${step.text}: ${step.command}`])),
-    changes.length > 0
-      && element('h3', {}, `It would ${effect}${changes.length === 1 ? '' : ' in any of these cases'}`),
-    changes.length > 0 && list(changes.map((change) => [
-      change.parts.map(withPosition).join(', and '),
-      ...new Set(change.parts.map((part) => part.command).filter((command) => command)),
-    ].map((line, index) => (index === 0 ? line : element('div', {}, element('code', {}, line)))))),
-    nodes.length > 0 && element('h3', {}, 'Nodes'),
-    nodes.length > 0 && list(nodes.map((node) => element(
-      'span',
-      node.node === nodeName ? {class: 'current'} : {},
-      `${node.node}: ${node.possible ? 'possible' : `not possible, because ${node.obstacle}`}`,
-      scoreSum(node)))),
-    explanation.causes.length > 0 && element('h3', {}, 'Because'),
-    explanation.causes.length > 0 && causes(explanation.causes),
-    parts?.length > 0 && element('h3', {}, 'Also'),
-    parts?.length > 0 && list(parts),
-  ];
-}
 
 /** Returns a value by a name that users chose, such as `constructor`. */
 function lookUp(object, name) {
@@ -236,6 +165,9 @@ function whyCommand(subject, period, isComplete) {
 
 /** Explains a resource or node as it is at the end of a period, as each partition sees it. */
 function explainAtEnd(period, name, nodeName) {
+  if (live) {
+    return [live.explain(period, name, nodeName)];
+  }
   const views = data.periods[period].views;
   const subjectOf = (view) => lookUp(lookUp(view.instances, nodeName), name) ?? name;
   const indexOf = (view) => lookUp(view.why, subjectOf(view));
@@ -259,14 +191,14 @@ function explainAtEnd(period, name, nodeName) {
 function describeSpan(span) {
   return [
     periodName(span.period),
-    hasTimes && (span.to === undefined ? `since ${duration(span.from)}` : timeRange(span.from, span.to)),
+    hasTimes && !live && (span.to === undefined ? `since ${duration(span.from)}` : timeRange(span.from, span.to)),
     span.cause && `after: ${span.cause}`,
   ].filter((part) => part).join(' · ');
 }
 
 /** Introduces an explanation that is not about the selected time. */
 function endOfStep() {
-  return element('h3', {}, 'At the end of the step');
+  return !live && element('h3', {}, 'At the end of the step');
 }
 
 function answerSpan(title, span, subject, nodeName) {
@@ -280,7 +212,7 @@ function answerSpan(title, span, subject, nodeName) {
 
 function answerOccurrence(occurrence) {
   const {node, resource, period, reason, why} = occurrence;
-  const time = hasTimes ? ` · ${timeRange(occurrence.from, occurrence.to)}` : '';
+  const time = hasTimes && !live ? ` · ${timeRange(occurrence.from, occurrence.to)}` : '';
   return [
     element('h2', {}, occurrenceTitle(occurrence)),
     element('p', {class: 'muted'}, periodName(period) + time),
@@ -369,7 +301,7 @@ function addTimes(chart) {
 }
 
 function occurrenceLabel(occurrence) {
-  const time = hasTimes ? `, ${timeRange(occurrence.from, occurrence.to)}` : '';
+  const time = hasTimes && !live ? `, ${timeRange(occurrence.from, occurrence.to)}` : '';
   return `${occurrenceTitle(occurrence)}, ${periodName(occurrence.period)}${time}`;
 }
 
@@ -383,7 +315,7 @@ function addMarks(track, row, occurrences) {
     const before = taken.get(position) ?? 0;
     taken.set(position, before + 1);
     const mark = element('div', {class: `mark${occurrence.failed ? ' failed' : ''}`},
-      occurrence.failed ? '✕' : occurrence.kind === 'fencing' ? '⏻' : '!');
+      occurrence.failed ? '✕' : occurrence.kind === 'fencing' ? '↯' : '!');
     place(mark, position);
     mark.style.marginLeft = `${2 + MARK * before}px`;
     track.append(addTarget(mark, row, occurrence.id, occurrenceLabel(occurrence), position + 0.1,
@@ -492,7 +424,7 @@ function addChart() {
   const groups = services.filter((service) => !service.isFencingDevice).map(({group}) => group);
   const colors = new Map([...new Set(groups)].map((group, index) => [group, `var(--group-${index % 6})`]));
   addPeriods(chart);
-  if (hasTimes) {
+  if (hasTimes && !live) {
     addTimes(chart);
   }
   data.nodes.forEach((node) => addNode(chart, node, colors));
@@ -535,9 +467,11 @@ function addHeader() {
 
 function addEvents() {
   const table = document.getElementById('events');
-  const headers = [hasTimes ? 'Time' : 'Order', 'Node', hasTimes ? 'Event' : 'Action', 'Reason'];
-  document.getElementById('events-title').append(hasTimes ? 'Events' : 'Actions');
-  table.tHead.append(element('tr', {}, ...headers.map((text) => element('th', {scope: 'col'}, text))));
+  const isOrdered = !hasTimes || live;
+  const headers = [isOrdered ? 'Order' : 'Time', 'Node', isOrdered ? 'Action' : 'Event', 'Reason'];
+  document.getElementById('events-title').textContent = live ? 'Planned actions' : isOrdered ? 'Actions' : 'Events';
+  table.replaceChildren(element('thead', {},
+    element('tr', {}, ...headers.map((text) => element('th', {scope: 'col'}, text)))));
   data.periods.forEach((period, index) => {
     const body = element('tbody');
     if (hasTimes) {
@@ -551,8 +485,8 @@ function addEvents() {
       const button = element('button', {type: 'button'}, occurrence.text);
       targets.get(id).button = button;
       button.addEventListener('click', () => select(targets.get(id)));
-      body.append(element('tr', {class: `${hasTimes ? '' : 'ordered'} ${occurrence.routine ? 'routine' : ''}`},
-        element('td', {}, hasTimes ? duration(occurrence.from) : ''),
+      body.append(element('tr', {class: `${isOrdered ? 'ordered' : ''} ${occurrence.routine ? 'routine' : ''}`},
+        element('td', {}, isOrdered ? '' : duration(occurrence.from)),
         element('td', {}, occurrence.node ?? ''),
         element('td', {class: occurrence.failed ? 'failed' : ''}, button),
         element('td', {}, occurrence.reason ?? '')));
@@ -564,7 +498,7 @@ function addEvents() {
   }
   const routine = document.getElementById('routine');
   document.getElementById('routine-label').hidden = !data.occurrences.some((each) => each.routine);
-  routine.addEventListener('change', () => table.classList.toggle('without-routine', !routine.checked));
+  routine.onchange = () => table.classList.toggle('without-routine', !routine.checked);
 }
 
 function selectByAddress() {
@@ -580,8 +514,25 @@ function selectByAddress() {
   }
 }
 
-addHeader();
-addChart();
-addEvents();
-selectByAddress();
-window.addEventListener('hashchange', selectByAddress);
+/** Shows a timeline in place of the former one. */
+function showTimeline(timeline, liveHistory) {
+  data = timeline;
+  live = liveHistory;
+  hasTimes = data.clock !== undefined;
+  data.occurrences.forEach((occurrence, index) => { occurrence.id = `event-${index + 1}`; });
+  scale = createScale();
+  targets.clear();
+  rows.length = 0;
+  document.getElementById('chart').replaceChildren();
+  document.getElementById('answer').replaceChildren();
+  addChart();
+  addEvents();
+}
+
+// The page of `drover simulate` contains its data.
+if (document.getElementById('data')) {
+  showTimeline(JSON.parse(document.getElementById('data').textContent));
+  addHeader();
+  selectByAddress();
+  window.addEventListener('hashchange', selectByAddress);
+}

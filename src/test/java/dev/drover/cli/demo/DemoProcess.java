@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Runs the demo in a process of its own, types commands and reads the output. */
 final class DemoProcess implements AutoCloseable {
@@ -55,13 +56,24 @@ final class DemoProcess implements AutoCloseable {
   }
 
   /** Waits for a line after those that were found before. Times and durations may differ. */
-  synchronized void waitForLine(String line) throws InterruptedException {
+  void waitForLine(String line) throws InterruptedException {
+    waitFor(line, found -> withoutTimes(found).equals(withoutTimes(line)));
+  }
+
+  /** Waits for a line with a beginning, and returns the rest of it. */
+  String waitForRestOf(String start) throws InterruptedException {
+    return waitFor(start, found -> found.startsWith(start)).substring(start.length());
+  }
+
+  private synchronized String waitFor(String line, Predicate<String> isExpected)
+      throws InterruptedException {
     long end = System.nanoTime() + TIMEOUT.toNanos();
-    String expected = withoutTimes(line);
+
     while (true) {
       while (linesRead < output.size()) {
-        if (withoutTimes(output.get(linesRead++)).equals(expected)) {
-          return;
+        String next = output.get(linesRead++);
+        if (isExpected.test(next)) {
+          return next;
         }
       }
       long remainingMs = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());

@@ -36,7 +36,7 @@ class CommandPermissionsTest {
       read: agent-list agent-metadata
       read: recording-list recording-show recording-show-masked recording-rules
       operate: config-plan config-plan-without config-apply config-apply-states amend amend-for
-      operate: config-index-confirmed config-verify locate clear cleanup attribute-set fence-test
+      operate: config-index-confirmed config-verify state-show locate clear cleanup attribute-set fence-test
       administer: fence-confirm node-stop ticket-set policy-plan policy-apply state-export agent
       administer: policy-support
       read: nodes-show

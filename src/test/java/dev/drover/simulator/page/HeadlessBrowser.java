@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Opens pages in headless Chromium. It speaks the DevTools protocol over pipes, so that no port is
  * open.
  */
-final class HeadlessBrowser implements AutoCloseable {
+public final class HeadlessBrowser implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** If a response takes longer, the browser is ended, and the reader gets an exception. */
@@ -40,7 +40,7 @@ final class HeadlessBrowser implements AutoCloseable {
   private int lastId;
 
   /** Starts the browser with an empty profile in a folder. */
-  HeadlessBrowser(Path program, Path profile) throws IOException {
+  public HeadlessBrowser(Path program, Path profile) throws IOException {
     // The protocol uses the file descriptors 3 and 4.
     List<String> command =
         new ArrayList<>(List.of("sh", "-c", "exec \"$@\" 3<&0 4>&1 </dev/null >&2", "sh"));
@@ -77,7 +77,7 @@ final class HeadlessBrowser implements AutoCloseable {
   }
 
   /** Searches Chromium on the path. */
-  static Optional<Path> findProgram() {
+  public static Optional<Path> findProgram() {
     return Stream.of(System.getenv("PATH").split(File.pathSeparator))
         .flatMap(folder -> Stream.of("chromium", "chromium-browser").map(Path.of(folder)::resolve))
         .filter(Files::isExecutable)
@@ -90,12 +90,21 @@ final class HeadlessBrowser implements AutoCloseable {
    * @return errors, and requests to anything but pages in the same folder
    */
   List<String> open(Path page) throws IOException {
+    return open(page.toUri().toString(), page.resolveSibling("").toUri().toString());
+  }
+
+  /** Opens an address, and returns {@link #findProblems}. */
+  public List<String> open(String address, String ownFolder) throws IOException {
     events.clear();
-    String ownFolder = page.resolveSibling("").toUri().toString();
-    call("Page.navigate", Map.of("url", page.toUri().toString()));
+    call("Page.navigate", Map.of("url", address));
     while (events.stream().noneMatch(event -> isMethod(event, "Page.loadEventFired"))) {
       events.add(read());
     }
+    return findProblems(ownFolder);
+  }
+
+  /** Returns the errors since the page was opened, and its requests to other folders. */
+  public List<String> findProblems(String ownFolder) {
     return events.stream()
         .filter(
             event ->
@@ -112,9 +121,11 @@ final class HeadlessBrowser implements AutoCloseable {
   }
 
   /** Returns the value of a JavaScript expression as text. */
-  String evaluate(String expression) throws IOException {
+  public String evaluate(String expression) throws IOException {
     JsonNode result =
-        call("Runtime.evaluate", Map.of("expression", expression, "returnByValue", true));
+        call(
+            "Runtime.evaluate",
+            Map.of("expression", expression, "returnByValue", true, "awaitPromise", true));
     if (result.has("exceptionDetails")) {
       throw new IOException(result.toString());
     }
@@ -123,17 +134,22 @@ final class HeadlessBrowser implements AutoCloseable {
 
   /** Clicks the middle of an element with the mouse. */
   void click(String selector) throws IOException {
+    clickElement("document.querySelector(%s)".formatted(JSON.writeValueAsString(selector)));
+  }
+
+  /** Clicks the middle of the element that a JavaScript expression returns. */
+  public void clickElement(String expression) throws IOException {
     JsonNode middle =
         JSON.readTree(
             evaluate(
                 """
                 (() => {
-                  const element = document.querySelector(%s);
+                  const element = %s;
                   element.scrollIntoView({block: 'center', inline: 'center'});
                   const box = element.getBoundingClientRect();
                   return JSON.stringify({x: box.x + box.width / 2, y: box.y + box.height / 2});
                 })()"""
-                    .formatted(JSON.writeValueAsString(selector))));
+                    .formatted(expression)));
     for (String type : List.of("mousePressed", "mouseReleased")) {
       call(
           "Input.dispatchMouseEvent",
@@ -152,9 +168,21 @@ final class HeadlessBrowser implements AutoCloseable {
   }
 
   /** Presses a key such as {@code Tab} or {@code ArrowDown}. */
-  void press(String key) throws IOException {
+  public void press(String key) throws IOException {
     int code =
-        Map.of("Tab", 9, "Enter", 13, "ArrowLeft", 37, "ArrowUp", 38, "ArrowRight", 39)
+        Map.of(
+                "Escape",
+                27,
+                "Tab",
+                9,
+                "Enter",
+                13,
+                "ArrowLeft",
+                37,
+                "ArrowUp",
+                38,
+                "ArrowRight",
+                39)
             .getOrDefault(key, 40);
     for (String type : List.of("rawKeyDown", "keyUp")) {
       call(
@@ -164,7 +192,7 @@ final class HeadlessBrowser implements AutoCloseable {
   }
 
   /** Calls a method for the page. */
-  JsonNode call(String method, Map<String, Object> parameters) throws IOException {
+  public JsonNode call(String method, Map<String, Object> parameters) throws IOException {
     return call(session, method, parameters);
   }
 

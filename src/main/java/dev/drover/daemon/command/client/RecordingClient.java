@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -67,14 +68,23 @@ public final class RecordingClient implements RecordingSource, AutoCloseable {
    */
   @Override
   public RecordingList list(Instant since) throws IOException {
+    return list(since, Set.of());
+  }
+
+  /** Asks all members but those that are known to be unreachable, which would take seconds. */
+  public RecordingList list(Instant since, Set<String> unreachable) throws IOException {
+    List<RecordingList> lists = new ArrayList<>();
     Map<String, FutureTask<RecordingList>> answers = new LinkedHashMap<>();
     for (String member : sessions.keySet()) {
+      if (unreachable.contains(member)) {
+        lists.add(noAnswer(member, "unreachable"));
+        continue;
+      }
       FutureTask<RecordingList> answer = new FutureTask<>(() -> list(member, since));
       DaemonThreads.start("history", answer);
       answers.put(member, answer);
     }
     long end = System.nanoTime() + LIST_TIMEOUT.toNanos();
-    List<RecordingList> lists = new ArrayList<>();
     for (Map.Entry<String, FutureTask<RecordingList>> answer : answers.entrySet()) {
       try {
         lists.add(answer.getValue().get(end - System.nanoTime(), TimeUnit.NANOSECONDS));

@@ -1,0 +1,66 @@
+package dev.drover.cli.console;
+
+import dev.drover.cli.common.FailedCommandException;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest;
+import dev.drover.daemon.command.client.CommandClient;
+import dev.drover.daemon.command.client.CommandClient.CommandSession;
+import dev.drover.format.DaemonThreads;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Sends queries over one session, which is replaced if its member falls silent. Thread-safe. */
+final class ClusterConnection implements StatusWatcher.Cluster, AutoCloseable {
+  private final CommandClient client;
+  private volatile CommandSession session;
+
+  ClusterConnection(CommandClient client) throws IOException {
+    this.client = client;
+    session = client.open();
+  }
+
+  /**
+   * Returns the text of the response to a query.
+   *
+   * @throws IOException if there is none, or if the cluster rejects the query
+   */
+  String query(OperatorRequest request) throws IOException {
+    CommandResponse response = session.send(request);
+    return FailedCommandException.requireSuccess(response).text();
+  }
+
+  @Override
+  public String query(OperatorRequest request, Duration timeout)
+      throws IOException, TimeoutException {
+    FutureTask<String> response = new FutureTask<>(() -> query(request));
+    DaemonThreads.start("console-query", response);
+    try {
+      return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException failed) {
+      throw failed.getCause() instanceof IOException cause
+          ? cause
+          : new IOException(failed.getCause());
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", stopped);
+    } finally {
+      response.cancel(true);
+    }
+  }
+
+  @Override
+  public synchronized void reconnect() throws IOException {
+    CommandSession silent = session;
+    session = client.open();
+    silent.close();
+  }
+
+  @Override
+  public synchronized void close() {
+    session.close();
+  }
+}

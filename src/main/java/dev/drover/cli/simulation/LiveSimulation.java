@@ -1,0 +1,76 @@
+package dev.drover.cli.simulation;
+
+import dev.drover.cli.common.SiteOption;
+import dev.drover.controller.protocol.NameCheck;
+import dev.drover.controller.state.StatusDraft;
+import dev.drover.controller.transition.ClusterActionEffects;
+import dev.drover.controller.transition.ResourceCleanup;
+import dev.drover.format.InputException;
+import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
+import dev.drover.model.status.OperationRecord;
+import dev.drover.simulator.exploration.Exploration;
+import dev.drover.simulator.exploration.Explorer;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Simulates on this machine, from the present state and rules of a running cluster.
+ *
+ * @param err receives warnings about the rules
+ */
+public record LiveSimulation(SiteOption site, PrintWriter err) {
+  /**
+   * Tries faults as {@code drover explore} does, but writes no scenarios.
+   *
+   * @param isSelected selects faults by any of their titles
+   */
+  public Exploration explore(Explorer.Limits limits, Predicate<String> isSelected)
+      throws IOException, InputException {
+    ExploredCluster cluster = ExploredCluster.readLive(site, null, err);
+    return Explorer.explore(
+        cluster.planner(),
+        cluster.start(),
+        limits,
+        (faults, done, total, findings) -> {},
+        fault -> fault.titles().stream().anyMatch(isSelected));
+  }
+
+  /**
+   * Returns the decision after a cleanup, if its probes find the resource stopped where it has
+   * failed, and unchanged elsewhere.
+   *
+   * @throws IllegalArgumentException if there is no such resource
+   */
+  public Decision decideAfterCleanup(String resource) throws IOException, InputException {
+    ExploredCluster cluster = ExploredCluster.readLive(site, null, err);
+    ClusterState state = cluster.start().scenario().cluster();
+    Instant now = cluster.start().scenario().startTime();
+    ClusterAssessment before = cluster.planner().plan(state, now).decision().assessment();
+    Set<String> names = NameCheck.historyNames(before, resource);
+    if (names.isEmpty()) {
+      NameCheck.checkResource(state.configuration(), resource);
+    }
+    StatusDraft draft = new StatusDraft(state);
+    for (NodeState node : state.status().nodes()) {
+      for (String name : names) {
+        ClusterActionEffects.clearFailures(draft.node(node.name()), name);
+        draft.node(node.name()).removeOperations(name, OperationRecord::recordsLastFailure);
+      }
+    }
+    for (ResourceAssessment primitive :
+        before.resourcesNamed(resource).flatMap(ResourceAssessment::primitives).toList()) {
+      for (String node : primitive.failures().nodes()) {
+        ResourceCleanup.of(state, NameCheck.historyNames(before, primitive.id()), node)
+            .accept(draft);
+      }
+    }
+    return cluster.planner().plan(draft.toState(), now).decision();
+  }
+}

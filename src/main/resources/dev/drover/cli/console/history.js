@@ -1,0 +1,93 @@
+// The history: recorded decisions in the timeline of page.js, a few at a time.
+
+import {box, byId, cluster, errorNotice, fill, latestOnly, notice, prose, showWhy, sleep, timeText, waiting} from './common.js';
+
+const requestTimeline = latestOnly();
+const requestWhy = latestOnly();
+
+/** For each page that was left with "Older": the decision before which it ends. */
+const ends = [];
+let shown;
+let shownText;
+let revision;
+let isLoading = false;
+let typing;
+
+function explainDecision(period, subject, nodeName) {
+  const answer = box('div', '', waiting('Replaying the decision'));
+  requestWhy('history/why', {decision: shown.decisions[period], subject})
+    .then((result) => fill(answer, element('h3', {}, 'When the cluster decided'), showWhy(result, nodeName)))
+    .catch((error) => fill(answer, errorNotice(error)))
+    .then(() => byId('answer').scrollIntoView({block: 'nearest'}));
+  return answer;
+}
+
+function show(result) {
+  shown = result;
+  const isEmpty = result.decisions.length === 0;
+  byId('timeline').hidden = isEmpty;
+  if (!isEmpty) {
+    showTimeline(result.timeline, {timeText, explain: explainDecision});
+    byId('scroller').scrollLeft = byId('scroller').scrollWidth;
+  }
+}
+
+function showState() {
+  byId('older').disabled = shown.olderBefore === undefined;
+  byId('newer').disabled = ends.length === 0;
+  fill(byId('history-state'),
+    shown.warnings.map((warning) => notice('warning', box('p', '', prose(warning)))),
+    box('p', '', shown.decisions.length === 0
+      ? 'No recorded decision changes such a resource or node.'
+      : 'Each column is a decision. Click a bar, a mark or an action to see why, or use the arrow keys and Enter.',
+    ' ', shown.timeline.description));
+}
+
+async function load(isRequested) {
+  const start = Date.now();
+  isLoading = true;
+  revision = cluster.revision;
+  if (isRequested) {
+    fill(byId('history-state'), waiting('Replaying decisions on this machine'));
+  }
+  try {
+    const result = await requestTimeline('history', {before: ends.at(-1) ?? '', filter: byId('history-filter').value.trim()});
+    const text = JSON.stringify(result);
+    if (text !== shownText) {
+      shownText = text;
+      show(result);
+    }
+    showState();
+  } catch (error) {
+    fill(byId('history-state'), errorNotice(error));
+  }
+  await sleep(Math.min(10000, Math.max(1000, Date.now() - start)));
+  isLoading = false;
+  if (!byId('view-history').hidden) {
+    updateHistory();
+  }
+}
+
+/** Follows the cluster, unless the user reads an answer or an older page. */
+export function updateHistory() {
+  const isReading = ends.length > 0 || byId('timeline').contains(document.activeElement);
+  if (!isLoading && revision !== cluster.revision && !isReading) {
+    load(shown === undefined);
+  }
+}
+
+byId('older').addEventListener('click', () => {
+  if (ends.at(-1) !== shown.olderBefore) {
+    ends.push(shown.olderBefore);
+  }
+  load(true);
+});
+byId('newer').addEventListener('click', () => {
+  ends.pop();
+  load(true);
+});
+byId('timeline').addEventListener('focusout', () => setTimeout(updateHistory));
+byId('history-filter').addEventListener('input', () => {
+  clearTimeout(typing);
+  typing = setTimeout(() => load(true), 400);
+});

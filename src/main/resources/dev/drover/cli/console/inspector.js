@@ -1,0 +1,120 @@
+// The panel about one resource or node: its operations, and the answer of `drover why`.
+
+import {box, button, byId, cluster, errorNotice, fill, latestOnly, showWhy, sleep, waiting, withMembers} from './common.js';
+import {openOperation} from './operation.js';
+
+const requestWhy = latestOnly();
+let selected;
+
+export function inspect(kind, name, opener) {
+  selected = {kind, name, openerKey: opener.dataset.key};
+  byId('inspector').hidden = false;
+  byId('subject').textContent = name;
+  fill(byId('why'), waiting('Asking the leader'));
+  updateInspector();
+  byId('inspector').focus({preventScroll: true});
+  byId('inspector').scrollTop = 0;
+}
+
+export function closeInspector() {
+  const key = selected?.openerKey;
+  selected = undefined;
+  byId('inspector').hidden = true;
+  if (key !== undefined) {
+    document.querySelector(`main [data-key="${CSS.escape(key)}"]`)?.focus();
+  }
+}
+
+function nodeOperations({name, flags = []}) {
+  return [
+    flags.includes('standby')
+      ? {operation: 'UNSTANDBY', label: 'End standby', title: `End the standby of ${name}`}
+      : {operation: 'STANDBY', label: 'Standby', title: `Put ${name} in standby`},
+    flags.includes('maintenance')
+      ? {operation: 'UNMAINTENANCE', label: 'End maintenance', title: `End the maintenance of ${name}`}
+      : {operation: 'MAINTENANCE', label: 'Maintenance', title: `Put ${name} in maintenance`},
+  ].map((each) => ({...each, subject: name}));
+}
+
+/** A member moves with the group or clone around it. */
+function resourceOperations(resource, root) {
+  const subject = resource.name.replace(/:\d+$/, '');
+  const outer = root === resource ? '' : ` ${root.name}`;
+  const isPromotable = root.flags?.includes('promotable');
+  const places = withMembers(root).flatMap((each) => Object.entries(each.activeOn ?? {}));
+  const present = places.filter(([, role]) => !isPromotable || role === 'promoted').map(([node]) => node);
+  const move = isPromotable
+    ? {operation: 'PROMOTE', label: `Switch over${outer}`, title: `Move the promoted role of ${root.name}`}
+    : {operation: 'MOVE', label: `Move${outer}`, title: `Move ${root.name}`};
+  const isDisabled = (each) => each.targetRole === 'stopped';
+  const disabled = isDisabled(root) ? root.name : subject;
+  return [
+    (isPromotable || root.kind !== 'clone') && {...move, subject: root.name, present},
+    {operation: 'CLEAR', label: 'Clear moves', title: `Clear the moves and bans of ${root.name}`, subject: root.name},
+    {operation: 'CLEANUP', label: 'Clean up', title: `Clean up the failures of ${subject}`, subject},
+    isDisabled(resource)
+      ? {operation: 'ENABLE', label: 'Enable', title: `Enable ${disabled}`, subject: disabled}
+      : {operation: 'DISABLE', label: 'Disable', title: `Disable ${subject}`, subject},
+  ].filter((each) => each);
+}
+
+/** Returns what the selected subject is, and its operations. */
+function describeSelected() {
+  const {nodes, resources} = cluster.status.status;
+  const {kind, name} = selected;
+  const isSelected = (each) => each.id === name || each.name === name;
+  const node = kind === 'node' && nodes.find((each) => each.name === name);
+  const root = kind === 'resource' && resources.find((each) => withMembers(each).some(isSelected));
+  if (root) {
+    const resource = withMembers(root).find(isSelected);
+    return [`${resource.agent ?? resource.kind}${root === resource ? '' : ` in the ${root.kind} ${root.name}`}`,
+      resourceOperations(resource, root)];
+  }
+  return node ? [`node, ${node.state.toLowerCase()}`, nodeOperations(node)] : ['no longer in the cluster', []];
+}
+
+export function updateInspector() {
+  if (selected === undefined) {
+    return;
+  }
+  const [description, operations] = describeSelected();
+  byId('subject-kind').textContent = description;
+  fill(byId('operations'), !cluster.canOperate
+    ? box('p', 'muted', 'The role of this certificate allows no changes.')
+    : operations.map((operation, index) => {
+      const created = button('action', `operation ${index}`, () => openOperation(operation), `${operation.label}…`);
+      created.disabled = cluster.isStale;
+      return created;
+    }));
+  byId('why').ariaBusy = String(selected.shownRevision !== cluster.revision);
+  explainSelected(selected);
+}
+
+async function explainSelected(subject) {
+  if (subject.isLoading || subject.revision === cluster.revision || (cluster.isStale && subject.text !== undefined)) {
+    return;
+  }
+  const start = Date.now();
+  subject.isLoading = true;
+  subject.revision = cluster.revision;
+  const result = await requestWhy('why', {subject: subject.name}).catch((error) => error);
+  const isFailure = result instanceof Error;
+  const text = isFailure ? result.message : JSON.stringify(result);
+  if (subject === selected && text !== subject.text) {
+    subject.text = text;
+    fill(byId('why'), isFailure ? errorNotice(result) : showWhy(result));
+  }
+  subject.shownRevision = subject.revision;
+  if (subject === selected) {
+    updateInspector();
+  }
+  // An answer costs the leader several decisions.
+  await sleep(Math.max(isFailure ? 3000 : 300, 2 * (Date.now() - start)));
+  subject.isLoading = false;
+  subject.revision = isFailure ? undefined : subject.revision;
+  if (subject === selected) {
+    explainSelected(subject);
+  }
+}
+
+byId('close').addEventListener('click', closeInspector);

@@ -1,0 +1,152 @@
+// The overview: problems, then the nodes with their resources.
+
+import {box, button, byId, cluster, command, count, fill, firstOf, matcher, notice, prose, timeText, withMembers} from './common.js';
+import {inspect} from './inspector.js';
+
+/** With more resources than this, each node shows only a few, those with a problem first. */
+const MAX_UNFOLDED = 60;
+
+const DAEMON_ROLES = {coordinates: 'leader', votes: 'witness', 'runs resources': 'worker node'};
+const FLAGS = ['failed', 'blocked', 'maintenance', 'unmanaged', 'orphan'];
+
+const primitives = (resource) => withMembers(resource).filter((each) => each.kind === 'primitive');
+const nodesOf = (resource) => Object.keys(resource.activeOn ?? {});
+
+function showProblems({problems = [], status}) {
+  const subjects = new Map([
+    ...status.resources.flatMap(withMembers).map((resource) => [resource.name, 'resource']),
+    ...status.nodes.map((node) => [node.name, 'node'])]);
+  const show = ({severity, subject, sentence, command: fix}) => notice(severity,
+    box('p', '', box('strong', 'severity', severity === 'error' ? 'Error' : 'Warning'), prose(sentence), ' ',
+      subjects.has(subject) && button('', `problem ${sentence}`, (from) => inspect(subjects.get(subject), subject, from), 'Why?')),
+    fix && command(fix));
+  fill(byId('problems'), problems.length === 0
+    ? notice('ok', box('p', '', box('strong', 'severity', 'No problems'), 'Nothing needs your attention.'))
+    : firstOf('problems', problems, 4, show, updateOverview));
+}
+
+function showFacts({coordinator, votes, status, changed, changedBy, changes = []}) {
+  const online = status.nodes.filter((node) => node.online).length;
+  const all = status.resources.flatMap(primitives);
+  const unclean = new Set(status.nodes.filter((node) => node.unclean).map((node) => node.name));
+  const running = all.filter((each) => !each.flags?.includes('failed') && nodesOf(each).some((node) => !unclean.has(node)));
+  const fact = (name, value, detail, isBad) => box('div', '',
+    box('dt', 'muted', name), box('dd', isBad ? 'failed' : '', value, detail && box('span', 'muted', ` ${detail}`)));
+  fill(byId('facts'),
+    fact('Leader', coordinator ?? 'none', '', coordinator === undefined),
+    fact(status.quorate ? 'Quorum' : 'No quorum', `${votes.present} of ${votes.expected}`, 'votes', !status.quorate),
+    fact('Nodes', `${online} of ${status.nodes.length}`, 'online'),
+    fact('Resources', `${running.length.toLocaleString('en')} of ${all.length.toLocaleString('en')}`, 'running'),
+    status.management !== 'normal' && fact('Mode', status.management, '', true),
+    changed && fact('Last change', timeText(changed), changedBy && `by ${changedBy}`),
+    changes.length > 0 && box('div', 'wide', box('dt', 'muted', 'Set by commands'),
+      box('dd', '', firstOf('changes', changes, 3, (change) => box('div', '', prose(change)), updateOverview))));
+}
+
+/** Returns the colour and the words for a primitive on a node, or on none. */
+function describe(resource, node) {
+  const flags = FLAGS.filter((flag) => resource.flags?.includes(flag));
+  const role = node ? resource.activeOn[node.name] : resource.targetRole === 'stopped' ? 'disabled' : 'stopped';
+  if (node?.unclean) {
+    return {tone: 'warning', text: 'unknown'};
+  }
+  const isBad = flags.includes('failed') || flags.includes('blocked');
+  return {
+    tone: isBad ? 'error' : resource.underWay || flags.length > 0 || role === 'stopped' ? 'warning' : node ? 'ok' : '',
+    text: [resource.underWay?.toLowerCase() ?? (flags.includes('failed') ? '' : role), ...flags].filter((word) => word).join(', '),
+  };
+}
+
+/** Lists for each node, and for `undefined`, the outermost resources with their primitives there. */
+function findEntries(status, matches) {
+  const nodes = new Map(status.nodes.map((node) => [node.name, node]));
+  const entries = new Map([undefined, ...nodes.keys()].map((name) => [name, []]));
+  for (const root of status.resources) {
+    const matchesRoot = withMembers(root).some((each) => matches(each.name));
+    const running = new Set(primitives(root).filter((each) => nodesOf(each).length > 0).map((each) => each.name));
+    const own = new Map();
+    for (const resource of primitives(root)) {
+      // The idle instances of a clone are listed once, and only if none runs.
+      const places = nodesOf(resource).length > 0 ? nodesOf(resource) : running.has(resource.name) ? [] : [undefined];
+      running.add(resource.name);
+      places.filter((name) => matchesRoot || (name !== undefined && matches(name))).forEach((name) => {
+        own.set(name, [...own.get(name) ?? [], {resource, ...describe(resource, nodes.get(name))}]);
+      });
+    }
+    own.forEach((items, name) => entries.get(name)?.push({
+      root, items, worst: items.find(({tone}) => tone === 'error') ?? items.find(({tone}) => tone === 'warning')}));
+  }
+  return entries;
+}
+
+function resourceRow(className, place, resource, {tone, text}) {
+  return button(`resource ${className}`, `${place} ${resource.id}`, (from) => inspect('resource', resource.id, from),
+    box('span', `dot ${tone}`), box('span', 'label', resource.name), box('span', `state ${tone}`, text));
+}
+
+function showEntries(place, entries, isFolded) {
+  const show = ({root, items, worst}) => {
+    if (root.kind === 'primitive') {
+      return resourceRow('', place, root, items[0]);
+    }
+    const {tone, text} = worst ?? items[0];
+    return isFolded
+      ? resourceRow('', place, root, {tone, text: `${root.kind} of ${items.length}, ${text}`})
+      : [resourceRow('parent', place, root, {tone: 'none', text: root.kind}),
+        ...items.map((item) => resourceRow('member', place, item.resource, item))];
+  };
+  const sorted = isFolded ? [...entries].sort((one, other) => !one.worst - !other.worst) : entries;
+  return box('div', 'resources', ...firstOf(`${isFolded} ${place}`, sorted, isFolded ? 4 : MAX_UNFOLDED, show, updateOverview));
+}
+
+function showLinks(daemon) {
+  return daemon?.links && box('div', 'links', daemon.links.map(({address, state, since}) => box('div', '',
+    box('span', `dot ${state === 'up' ? 'ok' : 'error'}`),
+    `Link ${address} ${state}${state === 'up' ? '' : ` since ${timeText(since)}`}`)));
+}
+
+function nodeCard(name, node, daemon, entries, isFolded) {
+  const isReached = daemon?.state !== 'not reached';
+  const isFencing = cluster.status.fencing.some(({target, state}) => target === name && state === 'pending');
+  const state = isFencing ? 'being fenced' : node?.state.toLowerCase() ?? (isReached ? 'online' : 'unreachable');
+  const tone = node?.unclean || isFencing ? 'error' : state === 'online' ? 'ok' : node?.online || !node ? 'warning' : '';
+  const total = entries.reduce((sum, {items}) => sum + items.length, 0);
+  const role = lookUp(DAEMON_ROLES, daemon?.state.split(',')[0]);
+  return box('section', `card machine ${tone}`,
+    box('div', 'heading',
+      box('h3', '', node ? button('', `node ${name}`, (from) => inspect('node', name, from), name) : name),
+      role && role !== name && box('span', 'muted', role),
+      box('span', `badge ${tone}`, state)),
+    isFolded && total > 0 && box('p', 'muted', count(total, 'resource')),
+    entries.length > 0 ? showEntries(name, entries, isFolded) : box('p', 'muted', node ? 'No resources' : 'Votes, and runs no resources'),
+    showLinks(daemon));
+}
+
+function showNodes({status, daemons}) {
+  const matches = matcher('filter');
+  const entries = findEntries(status, matches);
+  const isFolded = [...entries.values()].flat().reduce((sum, {items}) => sum + items.length, 0) > MAX_UNFOLDED;
+  const nodes = new Map(status.nodes.map((node) => [node.name, node]));
+  const daemonsByNode = new Map(daemons.map((daemon) => [daemon.node, daemon]));
+  const names = [...new Set([...nodes.keys(), ...daemonsByNode.keys()])]
+    .filter((name) => matches(name) || entries.get(name)?.length > 0);
+  const isFine = (name) => !isFolded || (nodes.get(name)?.state ?? 'online').toLowerCase() === 'online';
+  const stopped = entries.get(undefined);
+  const idle = stopped.length > 0 && box('section', 'card machine idle',
+    box('div', 'heading', box('h3', '', 'Not running')), showEntries('', stopped, isFolded));
+  // In a large cluster, whatever needs attention comes first. In a small one, the nodes keep their places.
+  fill(byId('nodes'),
+    isFolded && idle,
+    ...firstOf('nodes', names.sort((one, other) => isFine(one) - isFine(other)), 32,
+      (name) => nodeCard(name, nodes.get(name), daemonsByNode.get(name), entries.get(name) ?? [], isFolded), updateOverview),
+    !isFolded && idle,
+    names.length + stopped.length === 0 && box('p', 'muted', 'No resource or node has such a name.'));
+}
+
+export function updateOverview() {
+  showProblems(cluster.status);
+  showFacts(cluster.status);
+  showNodes(cluster.status);
+}
+
+byId('filter').addEventListener('input', () => cluster.status && showNodes(cluster.status));

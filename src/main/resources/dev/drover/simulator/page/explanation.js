@@ -1,0 +1,108 @@
+'use strict';
+
+// What the timeline and the console share: elements, and the answers of `drover why`.
+
+/** Creates an element. Texts of users become text nodes, and never HTML. */
+function element(name, properties = {}, ...children) {
+  const created = document.createElement(name);
+  for (const [key, value] of Object.entries(properties)) {
+    if (key === 'class') {
+      created.className = value;
+    } else {
+      created.setAttribute(key, value);
+    }
+  }
+  created.append(...children.filter((child) => child !== undefined && child !== null));
+  return created;
+}
+
+function list(items) {
+  return element('ul', {}, ...items.map((item) => element('li', {}, ...[item].flat())));
+}
+
+function joinNames(names) {
+  return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+}
+
+function duration(milliseconds) {
+  const seconds = milliseconds / 1000;
+  if (seconds < 60) {
+    return `${+seconds.toFixed(1)} s`;
+  }
+  const units = [['d', Math.floor(seconds / 86400)], ['h', Math.floor(seconds / 3600) % 24],
+    ['min', Math.floor(seconds / 60) % 60], ['s', Math.floor(seconds) % 60]];
+  return units.filter(([, count]) => count > 0).map(([unit, count]) => `${count} ${unit}`).join(' ');
+}
+
+function scoreSum(node) {
+  const parts = (node.parts ?? []).map((part, index) => {
+    const isSubtracted = index > 0 && part.score.startsWith('-');
+    const sign = index === 0 ? ' = ' : isSubtracted ? ' − ' : ' + ';
+    return `${sign}${part.description} ${isSubtracted ? part.score.slice(1) : part.score}`;
+  });
+  const sum = (node.score === undefined ? '' : `; score ${node.score}${parts.join('')}`)
+    + (node.promotionScore === undefined ? '' : `; promotion score ${node.promotionScore}`);
+  return sum.replaceAll(' -', ' -\u2060'); // keeps the sign in the line of its number
+}
+
+function withPosition(part) {
+  return part.position === undefined ? part.text : `${part.text} (${part.position})`;
+}
+
+/** Shows the name of a rule, which opens to its text. */
+function rule({text, rule: source}) {
+  return element('details', {class: 'rule'}, element('summary', {}, text),
+    element('p', {class: 'muted'}, `${source.file}, line ${source.line}`),
+    element('pre', {}, source.text));
+}
+
+function causes(found) {
+  return list(found.map((cause) => [
+    cause.rule ? rule(cause) : withPosition(cause),
+    cause.causes?.length ? causes(cause.causes) : null]));
+}
+
+const MAX_LISTED_NODES = 4;
+
+/** Lists the nodes. Of many, only the best ones are unfolded. */
+function nodeScores(nodes, nodeName) {
+  const show = (some) => list(some.map((node) => element(
+    'span',
+    node.node === nodeName ? {class: 'current'} : {},
+    `${node.node}: ${node.possible ? 'possible' : `not possible, because ${node.obstacle}`}`,
+    scoreSum(node))));
+  if (nodes.length <= MAX_LISTED_NODES) {
+    return [nodes.length > 0 && show(nodes)];
+  }
+  const rank = (node) => (node.node === nodeName ? 2 : Number(node.possible));
+  const score = (node) => Number(node.score?.replace('INFINITY', '1000000') ?? 0);
+  const sorted = [...nodes].sort((one, other) => rank(other) - rank(one) || score(other) - score(one));
+  return [show(sorted.slice(0, 2)),
+    element('details', {}, element('summary', {}, `${nodes.length - 2} more nodes`), show(sorted.slice(2)))];
+}
+
+/** Shows the JSON of `drover why`. Parts that it lacks are false. */
+function explain(explanation, nodeName) {
+  const {changes, nodes, parts, scoreRules} = explanation;
+  const {goal: effect, advice} = explanation;
+  return [
+    element('p', {class: 'sentence'}, explanation.sentence),
+    advice.length > 0 && element('h3', {}, 'What to do'),
+    advice.length > 0 && list(advice.map((step) => [
+      step.command === undefined ? step.text : `${step.text}: ${step.command}`])),
+    changes.length > 0
+      && element('h3', {}, `It would ${effect}${changes.length === 1 ? '' : ' in any of these cases'}`),
+    changes.length > 0 && list(changes.map((change) => [
+      change.parts.map(withPosition).join(', and '),
+      ...new Set(change.parts.map((part) => part.command).filter((command) => command)),
+    ].map((line, index) => (index === 0 ? line : element('div', {}, element('code', {}, line)))))),
+    nodes.length > 0 && element('h3', {}, 'Nodes'),
+    ...nodeScores(nodes, nodeName),
+    explanation.causes.length > 0 && element('h3', {}, 'Because'),
+    explanation.causes.length > 0 && causes(explanation.causes),
+    scoreRules?.length > 0 && element('h3', {}, 'Rules behind the scores'),
+    scoreRules?.length > 0 && causes(scoreRules),
+    parts?.length > 0 && element('h3', {}, 'Also'),
+    parts?.length > 0 && list(parts),
+  ];
+}

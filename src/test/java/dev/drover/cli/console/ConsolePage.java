@@ -1,0 +1,113 @@
+package dev.drover.cli.console;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.drover.simulator.page.HeadlessBrowser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Uses the console in Chromium. With {@code -Ddrover.screenshots=DIR}, tests save what they see.
+ */
+public final class ConsolePage implements AutoCloseable {
+  private static final String SCREENSHOTS = System.getProperty("drover.screenshots", "");
+
+  private static final int TIMEOUT_MS = Integer.getInteger("drover.timeout", 55_000);
+
+  private final HeadlessBrowser browser;
+
+  /** Starts a browser, or skips the test. */
+  public ConsolePage(Path folder) throws IOException {
+    Optional<Path> program = HeadlessBrowser.findProgram();
+    assumeTrue(program.isPresent(), "no chromium on the path (Debian: apt-get install chromium)");
+    browser = new HeadlessBrowser(program.orElseThrow(), folder.resolve("profile"));
+    setScreen(1200, 760, "light");
+  }
+
+  public static boolean takesScreenshots() {
+    return !SCREENSHOTS.isEmpty();
+  }
+
+  public HeadlessBrowser browser() {
+    return browser;
+  }
+
+  /** Waits until a visible element contains a text, and returns all its text. */
+  public String waitFor(String selector, String text) throws IOException {
+    return browser.evaluate(
+        """
+        new Promise((resolve, reject) => {
+          const end = Date.now() + %d;
+          const check = () => {
+            const found = %s;
+            if (found) {
+              resolve(found.innerText);
+            } else if (Date.now() > end) {
+              reject(new Error(`waited for ${%s} in: ${document.body.innerText.slice(0, 4000)}`));
+            } else {
+              setTimeout(check, 25);
+            }
+          };
+          check();
+        })"""
+            .formatted(TIMEOUT_MS, find(selector, text), new TextNode(text)));
+  }
+
+  /** Waits for an element with a text, and clicks it with the mouse. */
+  public void click(String selector, String text) throws IOException {
+    waitFor(selector, text);
+    browser.clickElement(find(selector, text));
+  }
+
+  /** Types into a field, and replaces its text. */
+  public void type(String selector, String text) throws IOException {
+    browser.evaluate(
+        "{ const field = document.querySelector('%s'); field.focus(); field.select(); }"
+            .formatted(selector));
+    browser.call("Input.insertText", Map.of("text", text));
+  }
+
+  private static String find(String selector, String text) {
+    return "[...document.querySelectorAll(%s)].find((each) => each.checkVisibility() && each.innerText.includes(%s))"
+        .formatted(new TextNode(selector), new TextNode(text));
+  }
+
+  /** Saves the page in light and dark colours, and on a narrow screen. */
+  public void screenshot(String name) throws IOException {
+    if (takesScreenshots()) {
+      save(name + "-narrow", 390, 760, "light");
+      save(name + "-dark", 1200, 760, "dark");
+      save(name + "-light", 1200, 760, "light");
+    }
+  }
+
+  private void save(String name, int width, int height, String scheme) throws IOException {
+    setScreen(width, height, scheme);
+    browser.evaluate(
+        "new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))");
+    String image = browser.call("Page.captureScreenshot", Map.of()).get("data").asText();
+    Files.write(
+        Files.createDirectories(Path.of(SCREENSHOTS)).resolve(name + ".png"),
+        Base64.getDecoder().decode(image));
+  }
+
+  private void setScreen(int width, int height, String scheme) throws IOException {
+    browser.call(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+    browser.call(
+        "Emulation.setEmulatedMedia",
+        Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
+  }
+
+  @Override
+  public void close() throws IOException {
+    browser.close();
+  }
+}

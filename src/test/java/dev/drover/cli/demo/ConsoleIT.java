@@ -1,0 +1,148 @@
+package dev.drover.cli.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.cli.Drover;
+import dev.drover.cli.console.ConsolePage;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Uses the console of the demo in Chromium. Each daemon is a process of its own. */
+class ConsoleIT {
+  private static final String MARKUP = "<img src=x onerror=alert(1)>";
+
+  @TempDir private Path folder;
+
+  @Test
+  void movesAResourceAndExplainsAFailover() throws Exception {
+    DemoProcesses.assumeRequirements();
+    try (DemoProcess demo =
+            new DemoProcess(Files.createDirectory(folder.toRealPath().resolve("demo")));
+        ConsolePage page = new ConsolePage(folder)) {
+      demo.type("console");
+      String site = demo.waitForRestOf("  drover status --site ");
+      String address = demo.waitForRestOf("Open this address in a browser: ");
+      page.browser().open(address, address);
+      waitForPeerOn("pcmk1", page);
+      page.screenshot("overview");
+      readRule(page);
+      move(page, demo);
+      whatIf(page);
+      failOver(page, demo);
+      readHistory(page);
+      assertThat(page.browser().findProblems(address)).isEmpty();
+
+      page.click("nav a", "Overview");
+      PrintWriter ignored = new PrintWriter(new StringWriter());
+      assertThat(
+              Drover.run(
+                  ignored, ignored, "attribute", "set", "pcmk1", "note", MARKUP, "--site", site))
+          .isZero();
+      page.waitFor("#facts", MARKUP);
+      demo.type("kill pcmk1");
+      page.waitFor("#stale", "This is the state of");
+      page.screenshot("stale");
+      page.click("#nodes button", "Peer");
+      page.waitFor("#operations button:disabled", "Move");
+      demo.type("quit");
+      assertThat(demo.waitForExit()).isZero();
+    }
+  }
+
+  private static void waitForPeerOn(String node, ConsolePage page) throws IOException {
+    page.waitFor("[data-key='%s peerservice']".formatted(node), "started");
+  }
+
+  private static void readRule(ConsolePage page) throws IOException {
+    page.click("#nodes button", "peerservice");
+    page.waitFor("#why .sentence", "pcmk1");
+    page.click("#why .rule summary", "");
+    page.waitFor("#why .rule pre", "insertLogical");
+    page.browser().evaluate("document.getElementById('inspector').scrollTop = 0");
+    page.screenshot("why");
+    page.click("#operations button", "Clean up");
+    page.waitFor("#preview", "Nothing that runs would change");
+    page.browser().press("Escape");
+    page.click("#operations button", "Disable");
+    assertThat(page.waitFor("#preview", "drover resource disable peerservice"))
+        .contains("Stop peerservice");
+    page.browser().press("Escape");
+    page.browser().press("Escape");
+    page.waitFor("#nodes :focus", "peerservice");
+    page.click("#nodes h3 button", "pcmk1");
+    page.click("#operations button", "Standby");
+    assertThat(page.waitFor("#preview", "drover node standby pcmk1")).contains("Move peerservice");
+    page.click("#cancel", "");
+  }
+
+  private static void move(ConsolePage page, DemoProcess demo) throws IOException {
+    page.click("#nodes button", "Peer");
+    page.click("#operations button", "Move");
+    assertThat(page.waitFor("#preview", "drover resource move Peer pcmk2"))
+        .contains("Move peerservice ( pcmk1 -> pcmk2 )", "Move ctzservice");
+    page.screenshot("preview");
+
+    demo.type("resource disable Ctz");
+    page.waitFor("[data-key=' VIP2']", "disabled");
+    page.waitFor("#changed", "The cluster has changed since this preview");
+    page.click("#confirm", "");
+    page.waitFor("#changed", "Nothing was changed");
+    assertThat(page.waitFor("#preview", "Move peerservice")).doesNotContain("ctzservice");
+    waitForPeerOn("pcmk1", page);
+    page.screenshot("preview-changed");
+
+    page.click("#confirm:enabled", "");
+    page.waitFor("#outcome", "Move Peer");
+    waitForPeerOn("pcmk2", page);
+    page.screenshot("moved");
+    page.click("#outcome button", "Dismiss");
+    page.browser().press("Escape");
+  }
+
+  private static void whatIf(ConsolePage page) throws IOException {
+    page.click("nav a", "What if");
+    // The simulation starts from the present state, in which Peer runs on pcmk2.
+    assertThat(page.waitFor("#faults tr", "pcmk2 loses power")).contains("moves to pcmk1");
+    page.waitFor("#findings .notice", "");
+    page.screenshot("what-if");
+    assertThat(
+            page.browser()
+                .evaluate(
+                    "fetch('api/explore?filter=pcmk1 loses').then((response) => response.text())"))
+        .contains("pcmk1 loses power")
+        .doesNotContain("pcmk2 loses power");
+    page.click("nav a", "Overview");
+  }
+
+  private static void failOver(ConsolePage page, DemoProcess demo) throws IOException {
+    if (ConsolePage.takesScreenshots()) {
+      demo.type("break-fencing");
+    }
+    demo.type("kill pcmk2");
+    if (ConsolePage.takesScreenshots()) {
+      page.waitFor("#nodes .machine.error", "pcmk2");
+      page.screenshot("failover");
+      demo.type("fix-fencing");
+    }
+    waitForPeerOn("pcmk1", page);
+    page.waitFor("#freshness", "Live");
+    assertThat(page.waitFor("#nodes .machine:has([data-key='node pcmk2'])", "offline"))
+        .contains("No resources");
+    page.screenshot("failed-over");
+  }
+
+  private static void readHistory(ConsolePage page) throws IOException {
+    page.click("nav a", "History");
+    page.waitFor("#events tr", "peer is no longer part of the cluster");
+    page.waitFor("#chart [aria-label^='peerservice runs on pcmk1']", "");
+    page.screenshot("history");
+    page.click("#events button", "fence (");
+    assertThat(page.waitFor("#answer .sentence", "pcmk2")).contains("fenced");
+    page.screenshot("history-why");
+  }
+}
