@@ -1,5 +1,6 @@
 # The passive member of a pair dies, and is replaced by one of another name and address. The service must answer every attempt.
-stack=drover nodes=3
+stack=drover
+nodes=3
 expect=steady timeout=5
 . "$LAB/lib/node-changes.sh"
 event() {

@@ -49,6 +49,8 @@ final class DaemonProcess implements DaemonEnvironment {
   final VirtualProcess threads;
   final VirtualThread networkThread;
   final Set<SimulatedConnection> connections = new LinkedHashSet<>();
+  final Instant certificateTime;
+  Admission admission = peer -> null;
   boolean isPortOpen;
   @Nullable Consumer<PacemakerState> pacemakerListener;
   @Nullable ConnectionListener acceptor;
@@ -67,6 +69,9 @@ final class DaemonProcess implements DaemonEnvironment {
     this.cluster = cluster;
     this.machine = machine;
     this.boot = machine.boot;
+    this.certificateTime =
+        Instant.ofEpochMilli(
+            machine.site.nodeList().certifiedSince().getOrDefault(machine.name, 0L));
     this.threads = new VirtualProcess(cluster.time);
     this.networkThread = threads.newThread("network");
   }
@@ -130,6 +135,7 @@ final class DaemonProcess implements DaemonEnvironment {
       public AutoCloseable listen(
           InetSocketAddress address, Admission admission, ConnectionListener listener) {
         acceptor = listener;
+        DaemonProcess.this.admission = admission;
         return () -> acceptor = null;
       }
 
@@ -140,11 +146,12 @@ final class DaemonProcess implements DaemonEnvironment {
           ConnectionListener listener,
           Backoff backoff,
           ScheduledExecutorService scheduler) {
+        SimulatedNetwork.Dialer dialer = new SimulatedNetwork.Dialer();
         // Any link may become the oldest one, which carries the messages.
         networkThread.after(
             cluster.time.between(0, 50),
-            () -> cluster.network.dial(DaemonProcess.this, address, listener, backoff));
-        return networkThread::shutdownNow;
+            () -> cluster.network.dial(DaemonProcess.this, address, listener, backoff, dialer));
+        return dialer;
       }
     };
   }

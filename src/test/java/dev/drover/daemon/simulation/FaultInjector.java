@@ -239,6 +239,7 @@ final class FaultInjector {
       case SET_ATTRIBUTE -> once(() -> operator.setPermanentAttribute(node));
       case SET_TRANSIENT_ATTRIBUTE -> once(() -> operator.setTransientAttribute(node, argument));
       case CONFIRM_OFF -> confirmOff(machine);
+      case CHANGE_NODES -> once(() -> cluster.nodes.change(argument, node));
       case RESTART -> once(machine::restart);
       case SHUT_DOWN -> {
         cluster.progress.shutDown(node);
@@ -256,8 +257,8 @@ final class FaultInjector {
 
   /** Acknowledged changes survive only while no other copy of the log is missing. */
   private void wipeDisk(SimulatedMachine machine) {
-    List<String> voters = cluster.setup.voterNames();
-    if (voters.size() > 1
+    List<String> voters = cluster.nodes.voterNames();
+    if ((voters.size() > 2 || cluster.nodes.isPair())
         && voters.contains(machine.name)
         && voters.stream()
             .allMatch(voter -> voter.equals(machine.name) || cluster.raft.hasLatestLog(voter))) {

@@ -56,6 +56,9 @@ final class FencingCheck {
   /** Notes which machines have a cause now. */
   void observe() {
     for (SimulatedMachine machine : cluster.machines()) {
+      if (!cluster.nodes.isListed(machine)) {
+        continue;
+      }
       boolean isBroken =
           !machine.isOn()
               || machine.services.hasFailedToStop
@@ -85,7 +88,7 @@ final class FencingCheck {
 
   private boolean isCutOff(SimulatedMachine machine) {
     return !(cluster.network.cuts.isEmpty() && cluster.network.losses.isEmpty())
-        && cluster.setup.memberNames().stream()
+        && cluster.nodes.memberNames().stream()
             .anyMatch(
                 member ->
                     !member.equals(machine.name)
@@ -93,7 +96,7 @@ final class FencingCheck {
   }
 
   private boolean lacksLog(SimulatedMachine machine) {
-    return cluster.setup.isPair()
+    return cluster.nodes.isPair()
         && machine.site.role() == PeerRole.MEMBER
         && (!cluster.raft.hasLatestLog(machine.name)
             || cluster.raft.stalledVoters.contains(machine.name));

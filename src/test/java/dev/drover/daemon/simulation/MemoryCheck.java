@@ -26,6 +26,9 @@ final class MemoryCheck {
         ClusterMemory memory = leader.state().status().memory();
         member.replicatedState().current().snapshot().fencingRecords().stream()
             .filter(record -> record.succeeded() && !record.action().equals("on"))
+
+            // The memory of a node is deleted with it.
+            .filter(record -> !cluster.nodes.wasEverRemoved(record.target()))
             .forEach(record -> check(machine.name, memory, record));
       }
     }

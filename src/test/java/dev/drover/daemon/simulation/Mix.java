@@ -9,7 +9,9 @@ import java.util.stream.Stream;
  */
 enum Mix {
   /** Remote and guest nodes: see {@link RemoteMix}. */
-  REMOTE(RemoteMix.FEATURES);
+  REMOTE(RemoteMix.FEATURES),
+  /** Changes of nodes: see {@link MembersMix}. */
+  MEMBERS(MembersMix.FEATURES);
 
   /** The features that only this mix draws. */
   @SuppressWarnings("ImmutableEnumChecker")

@@ -100,7 +100,7 @@ final class Operator {
       String preferred, String command, Map<String, String> arguments, Runnable onAcknowledged) {
     String mark = nextMark();
     List<String> members =
-        cluster.setup.memberNames().stream()
+        cluster.nodes.memberNames().stream()
             .filter(name -> cluster.machine(name).isRunning())
             .toList();
     if (!members.isEmpty()) {
@@ -170,8 +170,8 @@ final class Operator {
       // Without a leader, a member confirms changes of its own attributes: see docs/guarantees.md.
       boolean mayBeDeferred =
           node.equals(target)
-              && cluster.setup.memberNames().contains(node)
-              && cluster.setup.voterNames().size() > 1;
+              && cluster.nodes.memberNames().contains(node)
+              && cluster.nodes.voterNames().size() > 1;
       process.networkThread.execute(
           () ->
               tools.handleRequest(
@@ -217,6 +217,9 @@ final class Operator {
   }
 
   void checkChangesKept(ClusterState state) {
+    if (cluster.nodes.list().certifiedSince().containsKey("n1")) {
+      return; // its attributes are removed with it
+    }
     for (String name : permanentAttributes) {
       if (!attributes(state, "n1").containsKey(name)) {
         throw new Violation(

@@ -10,6 +10,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.raft.replica.RaftReplica;
+import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.virtual.VirtualTime;
 import java.time.Duration;
@@ -110,7 +111,7 @@ final class ProgressCheck {
   }
 
   private void observeContact() {
-    for (String name : setup.isPair() ? setup.memberNames() : List.<String>of()) {
+    for (String name : cluster.nodes.isPair() ? cluster.nodes.memberNames() : List.<String>of()) {
       SimulatedMachine machine = cluster.machine(name);
       boolean hasLeader =
           machine.isRunning()
@@ -164,7 +165,10 @@ final class ProgressCheck {
 
   private Optional<String> findProblem() {
     List<SimulatedMachine> running =
-        cluster.machines().stream().filter(SimulatedMachine::isRunning).toList();
+        cluster.machines().stream()
+            .filter(SimulatedMachine::isRunning)
+            .filter(cluster.nodes::isListed)
+            .toList();
     Set<List<SimulatedMachine>> groups = new LinkedHashSet<>();
     running.forEach(
         machine ->
@@ -194,7 +198,7 @@ final class ProgressCheck {
 
   /** Finds a service that a member has not stopped although it knows that it has no quorum. */
   private Optional<String> findServiceWithoutQuorum(List<SimulatedMachine> group) {
-    return setup.isPair() || cluster.raft.isMajority(namesOf(group))
+    return cluster.nodes.isPair() || cluster.raft.isMajority(namesOf(group))
         ? Optional.empty()
         : group.stream()
             .filter(
@@ -227,7 +231,7 @@ final class ProgressCheck {
     if (members.stream().noneMatch(this::canFence)) {
       return false;
     }
-    if (setup.isPair()) {
+    if (cluster.nodes.isPair()) {
       SimulatedMachine first = members.get(0);
       return members.size() == 2
           || (cluster.raft.hasLatestLog(first.name)
@@ -235,7 +239,7 @@ final class ProgressCheck {
               && !isAllInMaintenance(first));
     }
     return cluster.raft.isMajority(namesOf(group))
-        && (group.size() > 1 || setup.voterNames().size() == 1);
+        && (group.size() > 1 || cluster.nodes.voterNames().size() == 1);
   }
 
   /** Whether a member knows of no resource that is managed, so that it fences nobody. */
@@ -256,7 +260,7 @@ final class ProgressCheck {
   /** In a pair, only a member with a log fences the other one. */
   private boolean canFence(SimulatedMachine member) {
     return cluster.network.reachesPowerSwitch(member.name)
-        && (!setup.isPair() || cluster.raft.hasLatestLog(member.name));
+        && (!cluster.nodes.isPair() || cluster.raft.hasLatestLog(member.name));
   }
 
   private static Optional<ActiveLeader> leaderIn(List<SimulatedMachine> group) {
@@ -276,6 +280,16 @@ final class ProgressCheck {
     checkFailuresAreReal(state);
     if (state.status().nodes().stream().anyMatch(node -> isAwayWithoutLease(node, group))) {
       return Optional.empty();
+    }
+    NodeList list = cluster.nodes.list();
+    if (list.change() != null
+        && list.names().stream()
+            .allMatch(
+                name -> namesOf(group).contains(name) || list.isIn(NodeList.Phase.LEAVING, name))) {
+      return Optional.of("the change does not end: " + list.change().describe());
+    }
+    if (state.status().nodes().stream().anyMatch(node -> list.wasRemoved(node.name()))) {
+      return Optional.of("the status of a removed node is kept");
     }
     for (SimulatedMachine machine : group) {
       if (machine.process().isEnding) {
@@ -361,7 +375,7 @@ final class ProgressCheck {
         && time.millis() - lastFaultMillis >= 30_000) {
       webSeenMillis = time.millis() - SILENT_MILLIS / 2;
       long asked = webSeenMillis;
-      for (String member : setup.memberNames()) {
+      for (String member : cluster.nodes.memberNames()) {
         cluster.operator.send(
             member,
             "status",

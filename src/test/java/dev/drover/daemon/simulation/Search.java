@@ -52,7 +52,8 @@ final class Search implements Callable<Integer> {
       split = ",",
       paramLabel = "NAME",
       converter = MixConverter.class,
-      description = "Add to the stories: `remote` for remote and guest nodes.")
+      description =
+          "Add to the stories: `remote` for remote and guest nodes, `members` for changes of nodes.")
   Set<Mix> mixes = EnumSet.noneOf(Mix.class);
 
   @Option(names = "--trace", description = "Print the log of all machines.")

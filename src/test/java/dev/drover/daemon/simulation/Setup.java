@@ -58,8 +58,13 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
     /** The last worker node is a guest node in the resource {@code vm}. */
     GUEST_NODE,
     /** The resource {@code vm} moves by live migration. */
-    LIVE_MIGRATION
+    LIVE_MIGRATION,
+    /** The machines {@link #SPARES} can be added as nodes. */
+    SPARE_MACHINES
   }
+
+  /** Members whose names come before and after those of the others, a witness and a worker node. */
+  static final List<String> SPARES = List.of("m1", "p1", "r", "v1");
 
   static final String WITNESS = "q";
   static final String PASSWORD = "hunter22";
@@ -148,22 +153,40 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
         .toList();
   }
 
+  List<String> spares() {
+    return has(Feature.SPARE_MACHINES) ? SPARES : List.of();
+  }
+
   String host(String machine, int link) {
-    return "10.%d.0.%d".formatted(link, machineNames().indexOf(machine) + 1);
+    return host(machine, link, 0);
+  }
+
+  private String host(String machine, int link, int network) {
+    return "10.%d.%d.%d"
+        .formatted(
+            link,
+            network,
+            SPARES.contains(machine)
+                ? 100 + SPARES.indexOf(machine)
+                : machineNames().indexOf(machine) + 1);
+  }
+
+  private static boolean isWitness(String name) {
+    return name.equals(WITNESS) || name.equals("r");
   }
 
   SiteConfiguration site(String name, Path data) {
     PeerRole role =
-        name.equals(WITNESS)
+        isWitness(name)
             ? PeerRole.WITNESS
-            : memberNames().contains(name) ? PeerRole.MEMBER : PeerRole.WORKER;
+            : name.matches("[mnp]\\d+") ? PeerRole.MEMBER : PeerRole.WORKER;
     SiteConfiguration.ResourceAgents agents = SiteConfiguration.ResourceAgents.DEFAULT;
     return new SiteConfiguration(
         "ring",
         name,
         role,
         data,
-        voterNames().stream().map(this::member).toList(),
+        voterNames().stream().map(voter -> member(voter, 0)).toList(),
         new SiteConfiguration.TlsFiles(data, data, data),
         SiteConfiguration.Heartbeat.DEFAULT,
         SiteConfiguration.ElectionTimeout.DEFAULT,
@@ -180,14 +203,15 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
         null);
   }
 
-  private SiteConfiguration.Member member(String name) {
+  SiteConfiguration.Member member(String name, int network) {
     return new SiteConfiguration.Member(
         name,
         IntStream.range(0, links())
-            .mapToObj(link -> new Address(host(name, link), SiteConfiguration.DEFAULT_PORT))
+            .mapToObj(
+                link -> new Address(host(name, link, network), SiteConfiguration.DEFAULT_PORT))
             .toList(),
-        new Address(host(name, 0), SiteConfiguration.DEFAULT_REPLICATION_PORT),
-        name.equals(WITNESS));
+        new Address(host(name, 0, network), SiteConfiguration.DEFAULT_REPLICATION_PORT),
+        isWitness(name));
   }
 
   /** Returns the cluster file. */
@@ -221,7 +245,9 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
       resources.add(
           "{primitive: power, agent: \"stonith:fence_simulated\", parameters: {pcmk_host_list: \"%s\"%s}}"
               .formatted(
-                  nodes.stream().filter(node -> !isGuest(node)).collect(Collectors.joining(",")),
+                  Stream.concat(nodes.stream(), spares().stream())
+                      .filter(node -> !isGuest(node))
+                      .collect(Collectors.joining(",")),
                   has(Feature.DEVICE_DELAY) ? ", pcmk_delay_base: 25s" : ""));
     }
     connections().forEach(node -> resources.add(resourceBehind(node)));

@@ -49,7 +49,7 @@ final class Shrinker {
       Setup setup = story.setup();
       Set<Setup.Feature> fewer = new HashSet<>(setup.features());
       fewer.remove(feature);
-      if (feature != Setup.Feature.WITNESS) {
+      if (feature != Setup.Feature.WITNESS && feature != Setup.Feature.SPARE_MACHINES) {
         adopt(new Setup(setup.seed(), setup.members(), setup.workers(), fewer), story.steps());
       }
     }

@@ -46,6 +46,7 @@ final class SimulatedCluster implements AutoCloseable {
   final ModelRaft raft;
   final PowerSwitch powerSwitch;
   final Operator operator;
+  final ChangingNodes nodes;
   final FaultInjector faults;
   final SafetyCheck safety;
   final FencingCheck fencingCheck;
@@ -83,6 +84,7 @@ final class SimulatedCluster implements AutoCloseable {
     time = new VirtualTime(setup.seed());
     network = new SimulatedNetwork(this);
     operator = new Operator(this);
+    nodes = new ChangingNodes(this, setup);
     faults = new FaultInjector(this);
     powerSwitch = new PowerSwitch(this);
     safety = new SafetyCheck(this);
@@ -91,6 +93,7 @@ final class SimulatedCluster implements AutoCloseable {
     raft =
         new ModelRaft(time, new RaftMachines(), setup.has(Setup.Feature.SNAPSHOTS) ? 40 : 10_000);
     setup.machineNames().forEach(name -> machines.put(name, new SimulatedMachine(this, name)));
+    setup.spares().forEach(name -> machines.put(name, new SimulatedMachine(this, name)));
     machines.values().forEach(network::attach);
     time.every(FencingCheck.INTERVAL, this::observe);
   }
@@ -211,6 +214,7 @@ final class SimulatedCluster implements AutoCloseable {
     @Override
     public void committed(byte[] content) {
       operator.committed(content);
+      nodes.committed(content);
     }
 
     @Override

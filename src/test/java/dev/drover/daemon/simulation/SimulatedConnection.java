@@ -148,12 +148,12 @@ final class SimulatedConnection implements Connection {
 
   @Override
   public Instant certificateTime() {
-    return Instant.EPOCH;
+    return other.process.certificateTime;
   }
 
   @Override
   public String remoteHost() {
-    return cluster.setup.host(other.process.machine.name, link);
+    return other.process.machine.host(link);
   }
 
   @Override

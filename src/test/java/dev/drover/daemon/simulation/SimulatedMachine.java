@@ -7,8 +7,10 @@ import dev.drover.daemon.MemberDaemon;
 import dev.drover.daemon.WorkerDaemon;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.DataFolderPermissions;
+import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.format.DurableFiles;
 import dev.drover.model.PacemakerState;
+import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -41,7 +43,7 @@ final class SimulatedMachine implements Closeable {
           .build();
 
   final String name;
-  final SiteConfiguration site;
+  SiteConfiguration site;
   final PeerIdentity identity;
   final SimulatedServices services;
   final SimulatedWatchdog watchdog;
@@ -86,6 +88,23 @@ final class SimulatedMachine implements Closeable {
             });
   }
 
+  private boolean isInstalled() {
+    return site.nodeList().roleOf(name) != null;
+  }
+
+  /** Replaces the site file and the certificate, and keeps the data directory. */
+  void install(NodeList nodes) {
+    killDaemon();
+    site = site.withNodes(nodes);
+    start();
+  }
+
+  String host(int link) {
+    return site.member(name)
+        .map(member -> member.addresses().get(link).host())
+        .orElseGet(() -> cluster.setup.host(name, link));
+  }
+
   boolean isOn() {
     return isOn;
   }
@@ -111,7 +130,7 @@ final class SimulatedMachine implements Closeable {
   }
 
   void powerOn(Duration bootTime) {
-    if (!isOn && cluster.hypervisor.supplies(name)) {
+    if (!isOn && isInstalled() && cluster.hypervisor.supplies(name)) {
       cluster.log(name, "power on");
       isOn = true;
       isUnitActive = true;
@@ -182,6 +201,11 @@ final class SimulatedMachine implements Closeable {
     cluster.fencingCheck.daemonStarted(name);
     try {
       DataFolderPermissions.ensurePrivate(site.dataFolder(), logger);
+      if (NodeDirectory.findRemoval(site).isPresent()) {
+        isUnitActive = false;
+        endProcess();
+        return;
+      }
       if (site.role() == PeerRole.WORKER) {
         started.daemon = new WorkerDaemon(site, started, rebootAfter, logger);
       } else {

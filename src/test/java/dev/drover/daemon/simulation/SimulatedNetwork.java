@@ -37,7 +37,23 @@ final class SimulatedNetwork {
   /** Whether replication works despite all faults, as if it had connected again first. */
   boolean isReplicationSpared;
 
-  private record Endpoint(SimulatedMachine machine, int link) {}
+  private record Endpoint(SimulatedMachine machine, int link) {
+    boolean answersAt(String host) {
+      return machine.isOn() && machine.host(link).equals(host);
+    }
+  }
+
+  /** Ends the attempts to connect to one address, and their connection. */
+  static final class Dialer implements AutoCloseable {
+    private boolean isClosed;
+    private Runnable disconnect = () -> {};
+
+    @Override
+    public void close() {
+      isClosed = true;
+      disconnect.run();
+    }
+  }
 
   private final SimulatedCluster cluster;
   private final VirtualTime time;
@@ -57,7 +73,7 @@ final class SimulatedNetwork {
 
   void attach(SimulatedMachine machine) {
     for (int link = 0; link < links; link++) {
-      endpoints.put(cluster.setup.host(machine.name, link), new Endpoint(machine, link));
+      endpoints.put(machine.host(link), new Endpoint(machine, link));
     }
   }
 
@@ -129,8 +145,8 @@ final class SimulatedNetwork {
     if (attemptsLeft == 0) {
       done.complete(HostProbe.Result.NO_ANSWER);
     } else if (target == null
-        ? reachesPowerSwitch(from.machine.name)
-        : target.machine().isOn()
+        ? address.equals(Setup.POWER_SWITCH) && reachesPowerSwitch(from.machine.name)
+        : target.answersAt(address.host())
             && worksBothWays(from.machine.name, target.machine().name, target.link())) {
       HostProbe.Result result =
           target != null && target.machine().isPortOpen()
@@ -145,19 +161,30 @@ final class SimulatedNetwork {
 
   /** Connects to an address until the process ends, and again after each end of the connection. */
   void dial(
-      DaemonProcess from, InetSocketAddress address, ConnectionListener listener, Backoff backoff) {
+      DaemonProcess from,
+      InetSocketAddress address,
+      ConnectionListener listener,
+      Backoff backoff,
+      Dialer dialer) {
+    if (dialer.isClosed) {
+      return;
+    }
     Endpoint target = endpoints.get(address.getHostString());
     Runnable again =
         () ->
             from.networkThread.after(
-                backoff.nextDelay(), () -> dial(from, address, listener, backoff));
-    DaemonProcess server = target.machine().process();
+                backoff.nextDelay(), () -> dial(from, address, listener, backoff, dialer));
+    DaemonProcess server = target == null ? null : target.machine().process();
     String client = from.machine.name;
-    if (!target.machine().isOn()
+    if (target == null
+        || !target.answersAt(address.getHostString())
         || !delivers(client, target.machine().name, target.link())
         || !delivers(target.machine().name, client, target.link())) {
       from.networkThread.after(Duration.ofSeconds(1), again);
-    } else if (server == null || server.acceptor == null || server.threads.isPaused()) {
+    } else if (server == null
+        || server.acceptor == null
+        || server.threads.isPaused()
+        || server.admission.rejectionReason(from.machine.identity) != null) {
       again.run();
     } else {
       backoff.reset();
@@ -173,6 +200,7 @@ final class SimulatedNetwork {
               address,
               target.link(),
               () -> {});
+      dialer.disconnect = near::close;
       SimulatedConnection.join(near, far);
     }
   }

@@ -106,7 +106,9 @@ record Step(
     /** Confirms that a machine is off, if it is. */
     CONFIRM_OFF,
     RESTART,
-    SHUT_DOWN
+    SHUT_DOWN,
+    /** Does to the node what the argument says: see {@link ChangingNodes#change}. */
+    CHANGE_NODES
   }
 
   private static final Pattern FORMAT =

@@ -32,6 +32,7 @@ final class StoryGenerator {
   private final RandomGenerator random;
   private final Setup setup;
   private final @Nullable RemoteMix remoteMix;
+  private final @Nullable MembersMix membersMix;
 
   private StoryGenerator(long seed, Set<Mix> mixes) {
     remoteMix = mixes.contains(Mix.REMOTE) ? new RemoteMix(seed) : null;
@@ -51,7 +52,9 @@ final class StoryGenerator {
       }
     }
     Setup plain = new Setup(seed, members, chance(0.3) ? 1 + random.nextInt(2) : 0, features);
-    setup = remoteMix == null ? plain : remoteMix.addNodes(plain);
+    Setup withRemote = remoteMix == null ? plain : remoteMix.addNodes(plain);
+    membersMix = mixes.contains(Mix.MEMBERS) ? new MembersMix(seed) : null;
+    setup = membersMix == null ? withRemote : MembersMix.addSpares(withRemote);
   }
 
   static Story generate(long seed) {
@@ -64,7 +67,8 @@ final class StoryGenerator {
 
   private Story generate() {
     List<Step.Kind> mix =
-        Stream.generate(() -> pick(List.of(Step.Kind.values())))
+        Stream.generate(
+                () -> pick(List.copyOf(EnumSet.range(Step.Kind.POWER_LOSS, Step.Kind.SHUT_DOWN))))
             .limit(3 + random.nextInt(8))
             .collect(Collectors.toCollection(ArrayList::new));
     // Most faults do harm only together with one of these.
@@ -105,6 +109,9 @@ final class StoryGenerator {
     }
     if (remoteMix != null) {
       BURST_STARTS.forEach(start -> steps.addAll(remoteMix.steps(setup, start)));
+    }
+    if (membersMix != null) {
+      BURST_STARTS.forEach(start -> steps.addAll(membersMix.steps(setup, start)));
     }
     steps.sort(Comparator.comparingLong(Step::atMillis));
     return new Story(setup, steps);

@@ -1,0 +1,170 @@
+package dev.drover.daemon.simulation;
+
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.MessageCodec;
+import dev.drover.controller.protocol.OperatorRequest;
+import dev.drover.controller.state.LogEntry;
+import dev.drover.transport.peer.NodeList;
+import dev.drover.transport.peer.PeerRole;
+import dev.drover.transport.peer.SiteConfiguration.Member;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Changes nodes as an operator does, and knows the latest committed list of them. */
+final class ChangingNodes {
+  private static final int MAX_ATTEMPTS = 5;
+  private static final int LIST_ENTRY =
+      MessageCodec.encode(new LogEntry.NodeListChange(0, null, "", 0))[0];
+
+  private final SimulatedCluster cluster;
+  private final Set<String> removedNames = new HashSet<>();
+  private NodeList list;
+  private int addressCount;
+
+  ChangingNodes(SimulatedCluster cluster, Setup setup) {
+    this.cluster = cluster;
+    this.list = setup.site("n1", Path.of("/")).nodeList();
+  }
+
+  NodeList list() {
+    return list;
+  }
+
+  boolean wasEverRemoved(String name) {
+    return removedNames.contains(name);
+  }
+
+  boolean isListed(SimulatedMachine machine) {
+    return list.roleOf(machine.name) != null;
+  }
+
+  List<String> memberNames() {
+    return list.members().stream().filter(member -> !member.isWitness()).map(Member::name).toList();
+  }
+
+  List<String> voterNames() {
+    return list.members().stream().map(Member::name).toList();
+  }
+
+  boolean isPair() {
+    return list.intendedVoters(cluster.raft::hasLatestLog) == 2
+        && list.members().stream()
+            .noneMatch(
+                member ->
+                    member.isWitness()
+                        && (!list.isChanging(member.name())
+                            || cluster.raft.hasLatestLog(member.name())));
+  }
+
+  /** Checks that a removed node runs nothing, and installs a node that the cluster waits for. */
+  void committed(byte[] entry) {
+    if (entry[0] != LIST_ENTRY) {
+      return;
+    }
+    LogEntry.NodeListChange change;
+    try {
+      change = (LogEntry.NodeListChange) MessageCodec.decodeEntry(entry);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    NodeList next = change.nodes();
+    if (change.expectedVersion() != list.version()) {
+      return;
+    }
+    for (String name : list.names()) {
+      for (String service : next.keeps(name, list) ? List.<String>of() : cluster.setup.services()) {
+        if (cluster.machine(name).services.state(service).isActive()) {
+          throw new Violation(
+              Violation.Guarantee.ACTIVE_ONCE,
+              cluster.time,
+              name + " is removed while " + service + " is active there");
+        }
+      }
+    }
+    list = next;
+    next.certifiedSince().keySet().stream().filter(next::wasRemoved).forEach(removedNames::add);
+    cluster.progress.disturbed();
+    NodeList.Change running = next.change();
+    if (running != null && running.phase() == NodeList.Phase.AWAITED) {
+      cluster.time.after(cluster.time.between(500, 15_000), () -> install(running.node(), next));
+    }
+  }
+
+  private void install(String name, NodeList awaited) {
+    SimulatedMachine machine = cluster.machine(name);
+    if (list.keeps(name, awaited)) {
+      cluster.progress.disturbed();
+      cluster.progress.shutDown(name);
+      machine.install(awaited);
+      cluster.network.attach(machine);
+      if (!cluster.faults.hasNoPowerSupply(name)) {
+        machine.powerOn(Duration.ofSeconds(1));
+      }
+    }
+  }
+
+  /** Begins {@code add}, {@code remove}, {@code replace}, {@code readdress} or {@code cancel}. */
+  void change(String verb, String node) {
+    String spare =
+        Setup.SPARES.stream().filter(name -> list.roleOf(name) == null).findFirst().orElse(node);
+    OperatorRequest request =
+        switch (verb) {
+          case "add" -> request(null, node);
+          case "remove" -> request(node, null);
+          case "replace" -> request(node, spare);
+          case "readdress" -> request(node, node);
+          case "cancel" -> new OperatorRequest.CancelNodeChange(false);
+          default -> throw new IllegalArgumentException(verb);
+        };
+    send(request.encode(), 1);
+  }
+
+  private OperatorRequest request(@Nullable String leaving, @Nullable String arriving) {
+    NodeList.NewNode node =
+        arriving == null
+            ? null
+            : new NodeList.NewNode(
+                arriving,
+                cluster.machine(arriving).site.role() == PeerRole.WORKER
+                    ? null
+                    : cluster.setup.member(arriving, ++addressCount),
+                cluster.time.millis());
+    return new OperatorRequest.ChangeNodes(leaving, node, false, true);
+  }
+
+  private void send(OperatorRequest.Encoded request, int attempt) {
+    boolean[] isAccepted = {false};
+    memberNames().stream()
+        .filter(name -> cluster.machine(name).isRunning())
+        .findFirst()
+        .ifPresent(
+            member ->
+                cluster.operator.send(
+                    member,
+                    request.verb(),
+                    request.arguments().values(),
+                    response -> {
+                      cluster.log(
+                          "operator",
+                          request.verb()
+                              + " exits with "
+                              + response.exitCode()
+                              + ": "
+                              + response.text());
+                      isAccepted[0] = response.exitCode() == CommandResponse.OK;
+                    }));
+    cluster.time.after(
+        Duration.ofSeconds(7),
+        () -> {
+          if (!isAccepted[0] && attempt < MAX_ATTEMPTS) {
+            send(request, attempt + 1);
+          }
+        });
+  }
+}

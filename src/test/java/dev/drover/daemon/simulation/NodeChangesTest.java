@@ -1,0 +1,62 @@
+package dev.drover.daemon.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.transport.peer.NodeList;
+import dev.drover.transport.peer.PeerIdentity;
+import dev.drover.transport.peer.PeerRole;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Changes the nodes of simulated clusters. */
+class NodeChangesTest {
+  private static NodeList change(ScriptedCluster cluster, String verb, String node) {
+    ChangingNodes nodes = cluster.simulation.nodes;
+    long before = nodes.list().version();
+    nodes.change(verb, node);
+    cluster.await(
+        verb + " ends", () -> nodes.list().version() > before && nodes.list().change() == null);
+    return nodes.list();
+  }
+
+  @Test
+  void pairGrowsShrinksAndFailsOver() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2, Setup.Feature.SPARE_MACHINES)) {
+      assertThat(change(cluster, "add", "m1").names()).containsExactly("n1", "n2", "m1");
+      assertThat(change(cluster, "remove", "n2").names()).containsExactly("n1", "m1");
+      cluster.assertFenced();
+      assertThat(cluster.status()).doesNotContain("n2");
+      cluster.cutPower("n1");
+      cluster.awaitRunning("web", "m1");
+    }
+  }
+
+  @Test
+  void newAddressRevokesTheFormerCertificates() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2, Setup.Feature.SPARE_MACHINES)) {
+      NodeList list = change(cluster, "readdress", "n2");
+      for (PeerIdentity peer :
+          List.of(
+              cluster.machine("n2").identity,
+              new PeerIdentity("ring", PeerRole.OPERATOR, "operator-n2"))) {
+        assertThat(list.revokes(peer, Instant.EPOCH)).isTrue();
+        assertThat(list.revokes(peer, Instant.ofEpochMilli(cluster.now().toMillis()))).isFalse();
+      }
+      cluster.assertFenced();
+    }
+  }
+
+  @Test
+  void removalsThatLoseQuorumOrFencingAreRejected() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3, Setup.Feature.WATCHDOGS)) {
+      assertThat(cluster.send("nodes-change", Map.of("leaving", "n3")).text())
+          .contains("no device could fence n1, n2");
+      cluster.shutDown("n2");
+      cluster.awaitStatus("n2 was shut down");
+      assertThat(cluster.send("nodes-change", Map.of("leaving", "n3")).text())
+          .contains("would lose its quorum without n3");
+    }
+  }
+}
