@@ -2,7 +2,8 @@
 # shellcheck shell=bash
 . "$LAB/stack/drover/settings.sh"
 
-node_argument() { echo "$1=$CLUSTER_NET.$(node_number "$1"),$SERVICE_NET.$(node_number "$1")"; }
+# Replication uses the first address of a node.
+node_argument() { echo "$1=${first_net:-$CLUSTER_NET}.$(node_number "$1"),${second_net:-$SERVICE_NET}.$(node_number "$1")"; }
 
 # remove_node NODE: the hold file stands for systemd, which does not restart a daemon that it has stopped.
 remove_node() {
@@ -10,10 +11,10 @@ remove_node() {
   "$DROVER" cluster node remove "$1" "$MADE" --timeout 90 >&2
 }
 
-# add_node NODE [OLD]: adds a node, or replaces OLD by it. The second run of the command waits for it.
+# add_node NODE [OLD [OPTION…]]: adds a node, or replaces OLD by it. The second run of the command waits for it.
 add_node() {
   local command=("$DROVER" cluster node add "$(node_argument "$1")" "$MADE")
-  [ $# = 1 ] || command=("$DROVER" cluster node replace "$2" "$(node_argument "$1")" "$MADE")
+  [ $# = 1 ] || command=("$DROVER" cluster node replace "$2" "$(node_argument "$1")" "$MADE" "${@:3}")
   "${command[@]}" >&2 || return
   tar -C "$MADE/$1" -c . | in_node "$1" bash -c '
     mv /etc/drover /etc/drover.old && mkdir /etc/drover && tar -C /etc/drover -x &&

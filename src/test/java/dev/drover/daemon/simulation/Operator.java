@@ -217,7 +217,7 @@ final class Operator {
   }
 
   void checkChangesKept(ClusterState state) {
-    if (cluster.nodes.list().certifiedSince().containsKey("n1")) {
+    if (cluster.nodes.wasEverRemoved("n1")) {
       return; // its attributes are removed with it
     }
     for (String name : permanentAttributes) {
