@@ -12,7 +12,7 @@ set_up() {
 active_node() { awk '$4 == "writable" { node = $3 } END { print node }' "$LAB_RUN/roles"; }
 processes() {
   for node in $(node_names); do
-    ! has_power "$node" || in_node "$node" pgrep -f bin/postgres | sed "s/^/$node:/"
+    ! has_power "$node" || in_node "$node" pgrep -P 1 -f bin/postgres | sed "s/^/$node:/"
   done | paste -sd' ' || true
 }
 answers() { awk '{ print $1, $4 == "ok" ? "ok" : "lost" }' "$LAB_RUN/writes"; }
