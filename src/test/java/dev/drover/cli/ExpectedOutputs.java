@@ -23,6 +23,8 @@ final class ExpectedOutputs {
       cluster cib:
       cluster cib-push: nothing to change
       cluster init: Created the files
+      cluster node cancel: Nothing to cancel
+      cluster node list: node1: member at
       cluster operator add: Created
       cluster operator remove: done
       cluster renew: Renewed
