@@ -183,6 +183,9 @@ final class ProgressCheck {
       // Some machines reach only a part of their neighbours, so the leader may fence them for ever.
       return Optional.empty();
     }
+    if (groups.stream().anyMatch(this::hasStrandedNode)) {
+      return Optional.empty();
+    }
     Optional<List<SimulatedMachine>> survivors =
         groups.stream()
             .filter(this::mustLead)
@@ -219,6 +222,26 @@ final class ProgressCheck {
                         .filter(service -> machine.services.state(service).isActive())
                         .map(service -> service + " runs on " + machine.name + " without quorum"))
             .findFirst();
+  }
+
+  /**
+   * Whether a node has missed a change, and knows none of the members that it could learn it from.
+   */
+  private boolean hasStrandedNode(List<SimulatedMachine> group) {
+    NodeList latest = cluster.nodes.list();
+    List<String> members =
+        cluster.nodes.memberNames().stream().filter(namesOf(group)::contains).toList();
+    return group.stream()
+        .anyMatch(
+            machine -> {
+              NodeList own = machine.process().daemon.nodes().site().nodeList();
+              List<String> others =
+                  members.stream().filter(name -> !name.equals(machine.name)).toList();
+              return own.version() < latest.version()
+                  && !others.isEmpty()
+                  && others.stream()
+                      .noneMatch(name -> own.member(name).equals(latest.member(name)));
+            });
   }
 
   private static Set<String> namesOf(List<SimulatedMachine> group) {
