@@ -423,6 +423,11 @@ public final class ClusterMember
   }
 
   void nodeLost(PeerIdentity peer) {
+    ActiveLeader leader = activeLeader();
+    if (leader != null && context.site().nodeList().wasRemoved(peer.name())) {
+      // It may have been assigned to fence another node.
+      leader.declareLost(peer.name());
+    }
     if (isClosed || context.site().nodeList().roleOf(peer.name()) != peer.role()) {
       return;
     }

@@ -121,7 +121,12 @@ public final class LogStatusExchange {
       dropLogAndRestart("`%s` has failed while it was removing this member".formatted(from));
       return false;
     }
-    if (logSelection.replica() != null && !status.isLogOpen()) {
+    // The third member of a former pair stays connected while another one begins a new epoch.
+    boolean hasOlderLog =
+        replica != null
+            && status.epoch() < replica.epoch()
+            && context.site().replicatedNodes() != null;
+    if (replica != null && (!status.isLogOpen() || hasOlderLog)) {
       send(from);
     }
     return true;
