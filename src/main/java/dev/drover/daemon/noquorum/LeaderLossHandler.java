@@ -215,6 +215,9 @@ public final class LeaderLossHandler {
         && waited.compareTo(SHUTDOWN_WAIT) >= 0) {
       startLeaderlessShutdown();
     }
+    failover.setShutdownBlocked(
+        state instanceof FollowerState.ShuttingDownAlone alone
+            && alone.localController().needsFencing());
     context
         .loop()
         .schedule(RETRY_INTERVAL, () -> shutDownWithoutLeader(waited.plus(RETRY_INTERVAL)));

@@ -58,6 +58,7 @@ public final class LocalController implements ActionDispatcher {
   private LeaderToken latestLeaderToken;
 
   private boolean isEnded;
+  private boolean needsFencing;
 
   private LocalController(
       Purpose purpose,
@@ -204,6 +205,7 @@ public final class LocalController implements ActionDispatcher {
 
   @Override
   public void startFencing(FencingAssignment assignment) {
+    needsFencing |= assignment.target().equals(context.node());
     if (purpose == Purpose.NO_QUORUM && assignment.target().equals(context.node())) {
       rebootOrPowerOff.accept(assignment.action());
     } else if (purpose != Purpose.PEER_FENCING) {
@@ -265,6 +267,11 @@ public final class LocalController implements ActionDispatcher {
                 task.accept(context.clock().instant());
               }
             });
+  }
+
+  /** Whether the rules want this node fenced, as after a failed stop. */
+  boolean needsFencing() {
+    return needsFencing;
   }
 
   /** Returns the known state, with the results of what was done here. */

@@ -64,6 +64,7 @@ public final class TwoMemberFailover {
   /** The nodes that this process has reached, or has given up. */
   private final Set<String> decidedNodes = new HashSet<>();
 
+  private boolean isShutdownBlocked;
   private int noLogReports;
   private String lastContactProblem = "";
 
@@ -234,6 +235,11 @@ public final class TwoMemberFailover {
     }
   }
 
+  /** Notes whether this node cannot complete its shutdown until a leader has it fenced. */
+  void setShutdownBlocked(boolean isBlocked) {
+    isShutdownBlocked = isBlocked;
+  }
+
   private void storeContact(boolean isShuttingDown) {
     RaftReplica replica = logSelection.replica();
     try {
@@ -300,12 +306,11 @@ public final class TwoMemberFailover {
     }
     // After a request to shut down, the other member may have removed this one and continued.
     // What only a member without a log knew is lost anyway.
+    boolean hasNoLog = loss.cause() == PairState.Cause.NO_LOG;
     Optional<String> problem =
-        nodeWorker.isShutdownRequested()
+        nodeWorker.isShutdownRequested() && !(hasNoLog && isShutdownBlocked)
             ? Optional.of("it is shutting down")
-            : loss.cause() == PairState.Cause.NO_LOG
-                ? Optional.empty()
-                : replica.continueAloneProblem();
+            : hasNoLog ? Optional.empty() : replica.continueAloneProblem();
     if (problem.isPresent()) {
       keepWaiting(
           waiting,
@@ -398,7 +403,7 @@ public final class TwoMemberFailover {
     fencingService.cancelFencing(peer, "this member fences it without a leader");
     fencing.start();
     LocalController stops =
-        fencing.isFencing()
+        fencing.isFencing() && !nodeWorker.isShutdownRequested()
             ? LocalController.stopDuringFencing(
                 context,
                 nodeWorker,
