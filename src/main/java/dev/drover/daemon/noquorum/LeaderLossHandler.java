@@ -217,7 +217,7 @@ public final class LeaderLossHandler {
     }
     failover.setShutdownBlocked(
         state instanceof FollowerState.ShuttingDownAlone alone
-            && alone.localController().needsFencing());
+            && alone.controller().needsFencing());
     context
         .loop()
         .schedule(RETRY_INTERVAL, () -> shutDownWithoutLeader(waited.plus(RETRY_INTERVAL)));
