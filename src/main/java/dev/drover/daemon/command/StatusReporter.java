@@ -1,6 +1,5 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.controller.protocol.ResponseData;
@@ -23,6 +22,7 @@ import dev.drover.format.report.FailedOperation;
 import dev.drover.format.report.MonitoringStatusXml;
 import dev.drover.format.report.ProblemReport;
 import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.status.ClusterState;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -113,17 +113,13 @@ final class StatusReporter {
       ShowStatus command, ClusterState state, @Nullable ActiveLeader activeLeader) {
     String leader = activeLeader == null ? null : context.node();
     Instant now = context.clock().instant();
-    // The leader's own decisions have proven its rules, so the event loop need not decide again.
-    TransitionPlanner planner = dependencies.rules().plannerForReports();
-    Decision withoutLeader =
-        activeLeader != null ? null : dependencies.rules().planner().plan(state, now).decision();
+    Supplier<ExecutableDecision> decide = dependencies.rules().decideForStatus(state, now);
     Function<Decision, ClusterObservation> observe = observer.observe(state, leader, activeLeader);
     ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
     List<DaemonState> daemons = daemons(command);
     List<String> warnings = warnings();
     return () -> {
-      Decision decision =
-          withoutLeader != null ? withoutLeader : planner.plan(state, now).decision();
+      Decision decision = decide.get().decision();
       ClusterObservation observation = observe.apply(decision);
       Map<String, String> errors = snapshot.findFencingErrors();
       DecisionExplanation explanation = decision.explanation().withFencingErrors(errors);

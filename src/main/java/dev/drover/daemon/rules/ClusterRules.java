@@ -9,6 +9,7 @@ import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.recording.Decider;
 import dev.drover.daemon.recording.DecisionRecorder;
 import dev.drover.model.plan.ConfigurationChecks;
+import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.source.StoredRules;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Provides the planner for the rules that the cluster uses now. On the event loop only. */
@@ -76,6 +78,28 @@ public final class ClusterRules {
         decider,
         decider == Decider.LEADER ? statistics.measure(planner()) : planner(),
         rules::provenFiles);
+  }
+
+  /**
+   * Returns a decision for a status, which any thread may make. Only rules that have not decided on
+   * this member yet do so now, on the event loop, where their failure is handled.
+   */
+  public Supplier<ExecutableDecision> decideForStatus(ClusterState state, Instant now) {
+    TransitionPlanner current = planner();
+    if (rules.needsTrial()) {
+      ExecutableDecision first = current.plan(state, now);
+      return () -> first;
+    }
+    TransitionPlanner proven = rules.provenRules();
+    TransitionPlanner builtIn = rules.shippedRules();
+    return () -> {
+      try {
+        return proven.plan(state, now);
+      } catch (RuntimeException | StackOverflowError failed) {
+        // The status is needed most when the rules fail. The next real decision reports that.
+        return builtIn.plan(state, now);
+      }
+    };
   }
 
   public DecisionRecorder recorder() {

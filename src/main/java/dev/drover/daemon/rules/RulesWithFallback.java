@@ -128,6 +128,11 @@ final class RulesWithFallback implements TransitionPlanner {
     return hasDecided && problem == null ? clusterRules : fallbackRules;
   }
 
+  /** Returns whether the cluster's rules are loaded, but have not made their first decision. */
+  boolean needsTrial() {
+    return !ruleFiles.isEmpty() && problem == null && !hasDecided;
+  }
+
   TransitionPlanner shippedRules() {
     return shippedRules;
   }
