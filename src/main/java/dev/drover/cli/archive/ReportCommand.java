@@ -71,7 +71,7 @@ public final class ReportCommand implements Callable<Integer> {
     TextArchive.write(archive, name, texts, now);
     PrintWriter out = spec.commandLine().getOut();
     out.printf(
-        "Saved %s in %s.%nPasswords and keys are masked. Names, addresses and log messages are not: review the report before you share it.%n",
+        "Saved %s in %s.%nPasswords and keys are masked. Names, addresses, rules and log messages are not: review the report before you share it.%n",
         texts.keySet().stream()
             .map(path -> ReportedRecordings.isPart(path) ? RecordingFolder.NAME : path)
             .distinct()

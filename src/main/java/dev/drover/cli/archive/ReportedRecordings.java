@@ -13,7 +13,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Collects the recordings of all members for a report, with masked secrets. */
 final class ReportedRecordings {
@@ -35,7 +38,7 @@ final class ReportedRecordings {
     try (RecordingClient client = new RecordingClient(site, true)) {
       RecordingList list = client.list(since);
       StringBuilder history = new StringBuilder();
-      list.recordings().forEach(summary -> history.append(HistoryReport.toText(summary)));
+      List<RecordingSummary> summaries = new ArrayList<>(list.recordings());
       list.gaps().forEach(gap -> history.append("warning: ").append(gap.text()).append('\n'));
       Instant end = Instant.now().plus(MAX_TIME);
       long characters = 0;
@@ -47,6 +50,8 @@ final class ReportedRecordings {
         RecordingSummary summary = list.recordings().get(--remaining);
         try {
           Recording recording = client.read(summary);
+          // Only this summary lacks the private parameters that have been changed since.
+          summaries.set(remaining, recording.summary());
           characters += add(texts, summary.id() + RecordingFolder.RECORDING_EXTENSION, recording);
           for (String version : recording.ruleVersions()) {
             String name = version + RecordingFolder.RULES_EXTENSION;
@@ -61,7 +66,8 @@ final class ReportedRecordings {
                   .formatted(summary.id(), missing.getMessage()));
         }
       }
-      return history
+      return summaries.stream().map(HistoryReport::toText).collect(Collectors.joining())
+          + history
           + (remaining == 0
               ? ""
               : "warning: the report is full, so it lacks the recordings of the first %d decisions%n"

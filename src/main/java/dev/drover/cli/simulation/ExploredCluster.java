@@ -19,20 +19,17 @@ import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.recording.RecordingFormat;
+import dev.drover.daemon.recording.RecordingMask;
 import dev.drover.daemon.rules.DecisionTimeLimit;
 import dev.drover.daemon.rules.PlannerLoader;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlTreeReader;
-import dev.drover.model.AgentId;
 import dev.drover.model.NodeKind;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.status.ClusterState;
-import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
-import dev.drover.model.status.ReportedClusterStatus;
-import dev.drover.model.status.ResourceHistory;
 import dev.drover.rules.source.StoredRules;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.exploration.ScenarioWriter;
@@ -41,7 +38,6 @@ import dev.drover.simulator.reader.FeatureReader;
 import dev.drover.simulator.reader.InvariantsFile;
 import dev.drover.simulator.reader.ScenarioReader;
 import dev.drover.transport.peer.SiteConfiguration;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -49,13 +45,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -115,7 +108,7 @@ record ExploredCluster(
       return of(
           SimulationInput.baseName(file), state, recordedTime(state), planner, new InFile(file));
     }
-    ClusterState masked = withoutSecrets(state, Secrets.WITHOUT_METADATA);
+    ClusterState masked = RecordingMask.apply(state, recordedTime(state), Secrets.WITHOUT_METADATA);
     return of("cluster", masked, recordedTime(state), planner, new Unsaved(masked, Map.of()));
   }
 
@@ -129,8 +122,9 @@ record ExploredCluster(
       ClusterStateMachine replicated = new ClusterStateMachine(ConfigurationTextReader::read);
       replicated.restore(snapshot);
       state =
-          withoutSecrets(
+          RecordingMask.apply(
               replicated.state(),
+              Instant.now(),
               ShownConfiguration.findPrivateParameters(
                   session::send, replicated.state().configuration()));
     }
@@ -168,10 +162,10 @@ record ExploredCluster(
               .text()
               .getBytes(StandardCharsets.UTF_8));
     }
-    byte[] compressed =
-        Base64.getDecoder().decode(FailedCommandException.requireSuccess(response).text());
-    return RecordingFormat.decode(
-        new ByteArrayInputStream(compressed), "the state", ClusterStateSnapshot.class);
+    return RecordingFormat.decodeBase64(
+        FailedCommandException.requireSuccess(response).text(),
+        "the state",
+        ClusterStateSnapshot.class);
   }
 
   private ExploredCluster withVotersOf(SiteConfiguration site) {
@@ -223,62 +217,5 @@ record ExploredCluster(
             .max(Comparator.naturalOrder())
             .map(Instant::ofEpochSecond)
             .orElse(ScenarioReader.DEFAULT_START_TIME);
-  }
-
-  /** Masks secrets. Digests are removed, because masked parameters would count as changed. */
-  private static ClusterState withoutSecrets(
-      ClusterState state, BiPredicate<AgentId, String> isPrivate) {
-    ReportedClusterStatus status = state.status();
-    Secrets secrets =
-        Secrets.of(
-            state.configuration(),
-            status.nodes().stream().map(NodeState::attributes).toList(),
-            isPrivate);
-    return new ClusterState(
-        Secrets.replace(state.configuration(), isPrivate, secret -> Secrets.MASK),
-        status.with(
-            status.quorate(),
-            status.nodes().stream().map(node -> withoutSecrets(node, secrets)).toList(),
-            status.tickets()));
-  }
-
-  private static NodeState withoutSecrets(NodeState node, Secrets secrets) {
-    Map<String, String> attributes = new LinkedHashMap<>(node.attributes());
-    attributes.keySet().removeIf(name -> name.startsWith("#digests-"));
-    attributes.replaceAll(Secrets::maskValue);
-    List<ResourceHistory> histories =
-        node.history().stream()
-            .map(
-                history ->
-                    new ResourceHistory(
-                        history.resource(),
-                        history.agent(),
-                        history.attributes(),
-                        history.operations().stream()
-                            .map(operation -> withoutSecrets(operation, secrets))
-                            .toList()))
-            .toList();
-    return node.publicCopyWith(attributes, histories);
-  }
-
-  private static OperationRecord withoutSecrets(OperationRecord operation, Secrets secrets) {
-    Map<String, String> attributes = new LinkedHashMap<>(operation.attributes());
-    attributes.keySet().removeIf(name -> name.endsWith("-digest"));
-    return new OperationRecord(
-        operation.id(),
-        operation.key(),
-        operation.operation(),
-        operation.intervalMs(),
-        operation.callId(),
-        operation.status(),
-        operation.exitCode(),
-        operation.expectedExitCode(),
-        operation.transitionKey(),
-        operation.lastRun(),
-        operation.lastChange(),
-        secrets.maskText(operation.exitReason()),
-        operation.migrateSource(),
-        operation.migrateTarget(),
-        attributes);
   }
 }

@@ -9,10 +9,10 @@ import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.cib.CibWriter;
+import dev.drover.format.xml.PrivateParameters;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
-import dev.drover.model.config.Secrets;
 import dev.drover.model.plan.Action;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ResourceHistory;
@@ -72,10 +72,9 @@ final class RecordedScenario {
       }
     }
     Recording recording = loaded.recording();
+    // No node can tell which parameters of a recording from a file are private.
     ClusterState state =
-        (recording.isMasked()
-                ? recording
-                : RecordingMask.apply(recording, Secrets.WITHOUT_METADATA))
+        (recording.isMasked() ? recording : RecordingMask.apply(recording, new PrivateParameters()))
             .state();
     StringWriter cib = new StringWriter();
     CibWriter.write(state, cib);

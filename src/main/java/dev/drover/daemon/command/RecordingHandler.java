@@ -16,7 +16,6 @@ import dev.drover.daemon.recording.RecordingMask;
 import dev.drover.format.InputException;
 import dev.drover.format.xml.PrivateParameters;
 import java.io.IOException;
-import java.util.Base64;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -25,8 +24,8 @@ import java.util.stream.Stream;
  * reads the disk on a thread of its own.
  */
 final class RecordingHandler {
-  /** Leaves room in a frame for Base64 and the rest of the response. */
-  private static final int MAX_RESPONSE_BYTES = 5 << 20;
+  /** Each recording that is being masked is in memory, and causes questions to the nodes. */
+  private static final int MAX_MASKING = 4;
 
   /** Reads from the directory of recordings. */
   @FunctionalInterface
@@ -39,6 +38,7 @@ final class RecordingHandler {
   private final RecordingFolder folder;
   private final AgentParameterCheck parameterCheck;
   private final QueryThread thread;
+  private int maskingCount;
 
   RecordingHandler(
       NodeContext context, DecisionRecorder recorder, AgentParameterCheck parameterCheck) {
@@ -80,8 +80,21 @@ final class RecordingHandler {
   }
 
   /** Reads a recording, asks the nodes which of its parameters are private, and masks it. */
-  void showMasked(CommandRequest request, Consumer<CommandResponse> respond) {
+  void showMasked(CommandRequest request, Consumer<CommandResponse> reply) {
     ShowRecording command = ShowRecording.read(new CommandArguments(request.arguments()));
+    if (maskingCount == MAX_MASKING) {
+      reply.accept(
+          CommandResponse.unavailable(
+              "%s is masking %d other recordings%nhint: try again"
+                  .formatted(context.node(), MAX_MASKING)));
+      return;
+    }
+    maskingCount++;
+    Consumer<CommandResponse> respond =
+        response -> {
+          maskingCount--;
+          reply.accept(response);
+        };
     Consumer<CommandResponse> respondIfFailed =
         response -> {
           if (!response.succeeded()) {
@@ -133,18 +146,14 @@ final class RecordingHandler {
             return CommandResponse.invalid(member + ": " + invalid.getMessage());
           } catch (IOException unreadable) {
             return CommandResponse.unavailable(
-                "%s cannot send its recordings: %s".formatted(member, unreadable));
+                "%s cannot send its recordings: %s%nhint: use `--since`, or read `%s` on %1$s"
+                    .formatted(member, DecisionRecorder.describe(unreadable), recorder.folder()));
           }
         },
         respond);
   }
 
-  private CommandResponse encode(Record value) throws IOException {
-    byte[] compressed = RecordingFormat.compress(value);
-    return compressed.length <= MAX_RESPONSE_BYTES
-        ? CommandResponse.ok(Base64.getEncoder().encodeToString(compressed))
-        : CommandResponse.unavailable(
-            "the response is larger than 5 MB%nhint: use `--since`, or read `%s` on %s"
-                .formatted(recorder.folder(), context.node()));
+  private static CommandResponse encode(Record value) throws IOException {
+    return CommandResponse.ok(RecordingFormat.encodeBase64(value));
   }
 }

@@ -12,7 +12,6 @@ import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.model.status.ReportedClusterStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 
 /** Returns what the cluster knows, for a backup or a simulation. */
@@ -69,8 +68,7 @@ final class StateExporter {
     queryThread.answer(
         () -> {
           try {
-            return CommandResponse.ok(
-                Base64.getEncoder().encodeToString(RecordingFormat.compress(present)));
+            return CommandResponse.ok(RecordingFormat.encodeBase64(present));
           } catch (IOException tooLarge) {
             return CommandResponse.unavailable(
                 "the state cannot be sent: " + tooLarge.getMessage());

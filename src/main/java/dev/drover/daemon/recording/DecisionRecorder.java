@@ -9,6 +9,7 @@ import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.source.BuiltInRules;
 import java.io.IOException;
+import java.lang.ref.SoftReference;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +17,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -58,7 +61,7 @@ public final class DecisionRecorder implements AutoCloseable {
   // Only the recorder's thread uses these.
   private @Nullable RecordingWriter writer;
   private @Nullable RecordedRules builtInRules;
-  private @Nullable MadeDecision lastSaved;
+  private @Nullable Recording lastSaved;
 
   public DecisionRecorder(NodeContext context) {
     this.context = context;
@@ -136,37 +139,43 @@ public final class DecisionRecorder implements AutoCloseable {
   }
 
   private void enqueue(MadeDecision made) {
+    Instant time = made.time;
     if (!capacity.tryAcquire()) {
-      countLoss(made, "%d recordings are waiting for the disk".formatted(MAX_QUEUED));
-    } else if (!thread.isShutdown()) {
-      thread.execute(
-          () -> {
-            try {
-              save(made);
-            } catch (IOException | RuntimeException | OutOfMemoryError failure) {
-              countLoss(
-                  made,
-                  failure.getClass() == IOException.class
-                      ? String.valueOf(failure.getMessage())
-                      : failure.toString());
-            } finally {
-              capacity.release();
-            }
-          });
+      countLoss(time, "%d recordings are waiting for the disk".formatted(MAX_QUEUED));
+      return;
     }
+    // While the disk hangs, the decisions of a large cluster would exhaust the daemon's memory.
+    SoftReference<MadeDecision> waiting = new SoftReference<>(made);
+    try {
+      thread.execute(() -> saveOrCountLoss(waiting.get(), time));
+    } catch (RejectedExecutionException closed) {
+      capacity.release();
+    }
+  }
+
+  private void saveOrCountLoss(@Nullable MadeDecision made, Instant time) {
+    try {
+      if (made == null) {
+        countLoss(time, "the memory ran short while it waited for the disk");
+      } else {
+        save(made);
+      }
+    } catch (IOException | RuntimeException | StackOverflowError | OutOfMemoryError failure) {
+      countLoss(time, describe(failure));
+    } finally {
+      capacity.release();
+    }
+  }
+
+  /** Describes a failure. The message of a special exception is often only a path. */
+  public static String describe(Throwable failure) {
+    return failure.getClass() == IOException.class
+        ? String.valueOf(failure.getMessage())
+        : failure.toString();
   }
 
   private void save(MadeDecision made) throws IOException {
     RecordedPlan plan = RecordedPlan.of(made.decision);
-    MadeDecision previous = lastSaved;
-    // The survivor of a pair repeats one decision for as long as fencing fails.
-    if (previous != null
-        && previous.state == made.state
-        && previous.rules.equals(made.rules)
-        && plan.matches(RecordedPlan.of(previous.decision))) {
-      return;
-    }
-    RecordingWriter files = writer();
     Map<String, RecordedRules> rules = new LinkedHashMap<>();
     String builtInVersion = builtInRules().version();
     rules.put(builtInVersion, builtInRules());
@@ -176,18 +185,26 @@ public final class DecisionRecorder implements AutoCloseable {
       ownVersion = own.version();
       rules.put(ownVersion, own);
     }
-    List<Path> written =
-        files.write(
-            new Recording(
-                RecordingSummary.of(context.node(), files.nextNumber(), made, plan),
-                made.state,
-                context.site().timeouts().restart().toMillis(),
-                builtInVersion,
-                ownVersion,
-                plan,
-                false),
-            rules);
-    lastSaved = made;
+    Recording previous = lastSaved;
+    // The survivor of a pair repeats one decision for as long as fencing fails.
+    if (previous != null
+        && previous.state() == made.state
+        && Objects.equals(previous.ownRules(), ownVersion)
+        && plan.matches(previous.plan())) {
+      return;
+    }
+    RecordingWriter files = writer();
+    Recording recording =
+        new Recording(
+            RecordingSummary.of(context.node(), files.nextNumber(), made, plan),
+            made.state,
+            context.site().timeouts().restart().toMillis(),
+            builtInVersion,
+            ownVersion,
+            plan,
+            false);
+    List<Path> written = files.write(recording, rules);
+    lastSaved = recording;
     if (isLosing.getAndSet(false)) {
       context.logger().log("decisions are recorded again");
     }
@@ -219,8 +236,8 @@ public final class DecisionRecorder implements AutoCloseable {
     return builtInRules;
   }
 
-  private void countLoss(MadeDecision made, String reason) {
-    lastLoss = "the last at %s: %s".formatted(made.time.truncatedTo(ChronoUnit.SECONDS), reason);
+  private void countLoss(Instant time, String reason) {
+    lastLoss = "the last at %s: %s".formatted(time.truncatedTo(ChronoUnit.SECONDS), reason);
     context.statistics().recordingLost();
     if (!isLosing.getAndSet(true)) {
       context.logger().warn("decisions are not recorded in `%s`: %s".formatted(folder(), reason));

@@ -3,12 +3,14 @@ package dev.drover.daemon.recording;
 import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.format.CompressedInput;
 import dev.drover.format.InputException;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,7 +27,11 @@ public final class RecordingFormat {
 
   private static final Pattern FIRST_LINE = Pattern.compile("\\{\"droverRecording\":(\\d{1,9})}");
   private static final int MAX_BYTES = 64 << 20;
+  private static final int MAX_SUMMARY_BYTES = 2 << 20;
   private static final int MAX_FIRST_LINE_BYTES = 40;
+
+  /** Leaves room in a frame for Base64 and the rest of a response. */
+  private static final int MAX_SENT_BYTES = 5 << 20;
 
   private RecordingFormat() {}
 
@@ -55,7 +61,7 @@ public final class RecordingFormat {
    *
    * @throws IOException if it is too large to be read again
    */
-  public static byte[] compress(Record value) throws IOException {
+  static byte[] compress(Record value) throws IOException {
     byte[] text = encode(value);
     if (text.length > MAX_BYTES) {
       throw new IOException("the text has more than 64 MB");
@@ -65,6 +71,26 @@ public final class RecordingFormat {
       out.write(text);
     }
     return compressed.toByteArray();
+  }
+
+  /**
+   * Returns a value as the text of a response.
+   *
+   * @throws IOException if it is too large for one
+   */
+  public static String encodeBase64(Record value) throws IOException {
+    byte[] compressed = compress(value);
+    if (compressed.length > MAX_SENT_BYTES) {
+      throw new IOException("the response is larger than 5 MB");
+    }
+    return Base64.getEncoder().encodeToString(compressed);
+  }
+
+  /** Reads the result of {@link #encodeBase64}. */
+  public static <T extends Record> T decodeBase64(String text, String source, Class<T> type)
+      throws IOException, InputException {
+    InputStream bytes = new ByteArrayInputStream(text.getBytes(StandardCharsets.US_ASCII));
+    return decode(Base64.getDecoder().wrap(bytes), source, type);
   }
 
   /**
@@ -80,7 +106,7 @@ public final class RecordingFormat {
         source,
         content -> {
           if (type == Recording.class) {
-            readLine(content, MAX_BYTES);
+            readLine(content, MAX_SUMMARY_BYTES);
           }
           T value = MessageCodec.decodeRecorded(content.readNBytes(MAX_BYTES), type);
           requireEnd(content);
@@ -96,12 +122,19 @@ public final class RecordingFormat {
         source,
         content -> {
           RecordingSummary summary =
-              MessageCodec.decodeRecorded(readLine(content, MAX_BYTES), RecordingSummary.class);
-          byte[] rest = content.readNBytes(MAX_BYTES);
-          if (rest.length == 0 || rest[rest.length - 1] != '\n') {
-            throw new EOFException();
+              MessageCodec.decodeRecorded(
+                  readLine(content, MAX_SUMMARY_BYTES), RecordingSummary.class);
+          // The state is not kept, because a daemon lists a thousand of them.
+          byte[] buffer = new byte[8192];
+          int last = -1;
+          for (int size = 0, count = 0; count >= 0 && size <= MAX_BYTES; size += count) {
+            count = content.read(buffer);
+            last = count > 0 ? buffer[count - 1] : last;
           }
           requireEnd(content);
+          if (last != '\n') {
+            throw new EOFException();
+          }
           return summary;
         });
   }

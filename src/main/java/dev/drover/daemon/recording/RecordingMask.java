@@ -1,14 +1,11 @@
 package dev.drover.daemon.recording;
 
 import dev.drover.model.AgentId;
-import dev.drover.model.Score;
-import dev.drover.model.config.ConditionExpression;
+import dev.drover.model.config.ConditionExpression.AttributeTest;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
-import dev.drover.model.config.LocationConstraint;
-import dev.drover.model.config.LocationConstraint.LocationRule;
+import dev.drover.model.config.ConfigurationSettings.Setting;
 import dev.drover.model.config.Secrets;
-import dev.drover.model.config.SettingSet;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationRecord;
@@ -17,25 +14,58 @@ import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.scheduler.facts.MaskedDigests;
+import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Replaces the secrets of a recording in a way that leaves its decision as it is. Equal secrets get
- * the same numbered mask, because constraints may compare attributes.
+ * Replaces the secrets of a state in a way that leaves its decision as it is. Equal attributes get
+ * the same numbered mask, because constraints may compare them. Parameters get no number, which
+ * would reveal that a password is used twice.
  */
 public final class RecordingMask {
-  private static final String PROMOTION_SCORE_PREFIX = "master-";
+  private static final Pattern NUMBER = Pattern.compile("[+-]?(\\d{1,7}(\\.\\d+)?|INFINITY)");
 
   private final Map<String, String> masks = new HashMap<>();
+  private final BiPredicate<AgentId, String> isPrivate;
   private final Secrets secrets;
+  private final Secrets secretsByName;
 
-  private RecordingMask(Secrets secrets) {
-    this.secrets = secrets;
+  /** The attributes whose numbers are scores, or are compared with a limit. */
+  private final Set<String> numericAttributes = new HashSet<>();
+
+  /** The parameters that conditions compare with attributes. */
+  private final Set<String> comparedParameters = new HashSet<>();
+
+  /** The values that the masked configuration shows. */
+  private final Set<String> visibleValues = new HashSet<>();
+
+  private RecordingMask(ClusterState state, BiPredicate<AgentId, String> isDeclaredPrivate) {
+    // The scheduler itself reads the parameters of a connection, which has no private ones.
+    isPrivate = (agent, name) -> !agent.isRemoteConnection() && isDeclaredPrivate.test(agent, name);
+    secrets = findSecrets(state, isPrivate);
+    secretsByName = findSecrets(state, Secrets.WITHOUT_METADATA);
+    Configuration configuration = state.configuration();
+    configuration.allResources().forEach(each -> numericAttributes.add("master-" + each.id()));
+    configuration.locations().stream()
+        .flatMap(location -> location.rules().stream())
+        .flatMap(rule -> Stream.ofNullable(rule.scoreAttribute()))
+        .forEach(numericAttributes::add);
+    for (AttributeTest test : ConfigurationSettings.listAttributeTests(configuration)) {
+      if (test.comparesOrder()) {
+        numericAttributes.add(test.attribute());
+      }
+      if (test.source().equals("param") && test.value() != null) {
+        comparedParameters.add(test.value());
+      }
+    }
   }
 
   /**
@@ -44,23 +74,21 @@ public final class RecordingMask {
    * @param isPrivate whether an agent declares a parameter as private
    */
   public static Recording apply(Recording recording, BiPredicate<AgentId, String> isPrivate) {
-    // The scheduler itself reads the parameters of a connection, which has no private ones.
-    BiPredicate<AgentId, String> isHidden =
-        (agent, name) -> !agent.isRemoteConnection() && isPrivate.test(agent, name);
-    ClusterState state = recording.state();
-    RecordingMask mask = new RecordingMask(findSecrets(state, isHidden));
-    ClusterState masked =
-        new ClusterState(
-            mask.maskConditions(Secrets.replace(state.configuration(), isHidden, mask::maskFor)),
-            mask.maskStatus(state.status()));
+    RecordingMask mask = new RecordingMask(recording.state(), isPrivate);
     return new Recording(
         recording.summary().mask(mask.secrets),
-        MaskedDigests.replace(state, masked, recording.summary().time()),
+        mask.maskState(recording.state(), recording.summary().time()),
         recording.restartTimeoutMs(),
         recording.builtInRules(),
         recording.ownRules(),
         recording.plan(),
         true);
+  }
+
+  /** Returns a state without secrets, which leads to the same decision at this time. */
+  public static ClusterState apply(
+      ClusterState state, Instant time, BiPredicate<AgentId, String> isPrivate) {
+    return new RecordingMask(state, isPrivate).maskState(state, time);
   }
 
   /** Returns the secrets of a state's configuration and attributes. */
@@ -77,16 +105,38 @@ public final class RecordingMask {
     return masks.computeIfAbsent(secret, unknown -> Secrets.MASK + (masks.size() + 1));
   }
 
-  private String maskAttribute(String name, String value) {
-    // The name of a resource, such as `token-store`, does not make its promotion score a secret.
-    boolean isScore = name.startsWith(PROMOTION_SCORE_PREFIX) && Score.parse(value).isPresent();
-    return isScore ? value : Secrets.replaceValue(name, value, this::maskFor);
+  private ClusterState maskState(ClusterState state, Instant time) {
+    Configuration configuration = ConfigurationSettings.replace(state.configuration(), this::mask);
+    ConfigurationSettings.list(configuration).forEach(each -> visibleValues.add(each.value()));
+    return MaskedDigests.replace(
+        state, new ClusterState(configuration, maskStatus(state.status())), time);
+  }
+
+  private String mask(Setting setting) {
+    boolean isParameter = setting.owner().isAlert() || !setting.owner().agents().isEmpty();
+    if (isParameter && !comparedParameters.contains(setting.name())) {
+      return Secrets.replace(setting, isPrivate, secret -> Secrets.MASK);
+    }
+    return !isParameter && isNeededNumber(setting.name(), setting.value())
+        ? setting.value()
+        : Secrets.replace(setting, isPrivate, this::maskFor);
+  }
+
+  /** A name such as {@code master-token-store} does not make a score a secret. */
+  private boolean isNeededNumber(String name, String value) {
+    return numericAttributes.contains(ResourceHistory.withoutInstanceNumber(name))
+        && NUMBER.matcher(value).matches();
   }
 
   /** Also masks the known secrets that an agent has copied into an attribute. */
   private String maskReportedValue(String name, String value) {
-    String masked = maskAttribute(name, value);
-    return !masked.equals(value) || value.matches("-?\\d{1,7}") ? masked : secrets.maskText(value);
+    String masked = mask(Secrets.setting(name, value));
+    if (!masked.equals(value) || visibleValues.contains(value) || isNeededNumber(name, value)) {
+      return masked;
+    }
+    // If an agent's metadata is unknown, each port and timeout among its parameters is private.
+    masked = (NUMBER.matcher(value).matches() ? secretsByName : secrets).maskText(value);
+    return masked.equals(Secrets.MASK) ? maskFor(value) : masked;
   }
 
   private Map<String, String> maskAttributes(Map<String, String> attributes) {
@@ -95,60 +145,6 @@ public final class RecordingMask {
         attributes,
         (name, value) ->
             RememberedAttributes.isClusterAttribute(name) ? value : maskReportedValue(name, value));
-  }
-
-  private Configuration maskConditions(Configuration configuration) {
-    return ConfigurationSettings.replaceSets(
-            configuration,
-            (section, owner, sets) -> sets.stream().map(this::maskCondition).toList())
-        .withLocations(configuration.locations().stream().map(this::maskCondition).toList());
-  }
-
-  private SettingSet maskCondition(SettingSet set) {
-    ConditionExpression condition = set.condition();
-    return condition == null
-        ? set
-        : new SettingSet(set.id(), set.score(), maskCondition(condition), set.values());
-  }
-
-  private LocationConstraint maskCondition(LocationConstraint old) {
-    return new LocationConstraint(
-        old.id(),
-        old.resource(),
-        old.pattern(),
-        old.sets(),
-        old.role(),
-        old.node(),
-        old.score(),
-        old.rules().stream()
-            .map(
-                rule ->
-                    new LocationRule(
-                        rule.id(),
-                        rule.score(),
-                        rule.scoreAttribute(),
-                        rule.role(),
-                        maskCondition(rule.condition())))
-            .toList(),
-        old.discovery());
-  }
-
-  private ConditionExpression maskCondition(ConditionExpression condition) {
-    if (condition instanceof ConditionExpression.All all) {
-      return new ConditionExpression.All(all.parts().stream().map(this::maskCondition).toList());
-    } else if (condition instanceof ConditionExpression.Any any) {
-      return new ConditionExpression.Any(any.parts().stream().map(this::maskCondition).toList());
-    } else if (condition instanceof ConditionExpression.AttributeTest test
-        && test.value() != null
-        && test.source().equals("literal")) {
-      return new ConditionExpression.AttributeTest(
-          test.attribute(),
-          test.operation(),
-          test.type(),
-          maskAttribute(test.attribute(), test.value()),
-          test.source());
-    }
-    return condition;
   }
 
   private ReportedClusterStatus maskStatus(ReportedClusterStatus status) {

@@ -56,6 +56,8 @@ public record RecordingSummary(
 
   public RecordingSummary {
     PeerIdentity.checkName("node", node);
+    // A daemon keeps its list in memory, where each summary may name every resource.
+    subjects = subjects.stream().map(String::intern).toList();
   }
 
   /** Returns the name by which commands select the recording, such as {@code n1-42}. */

@@ -1,6 +1,7 @@
 package dev.drover.daemon.recording;
 
 import dev.drover.format.DurableFiles;
+import dev.drover.format.InputException;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -41,7 +42,7 @@ final class RecordingWriter {
   /** The rules, each with the number of the last recording that may need it. */
   private final Map<Path, Long> lastUses = new HashMap<>();
 
-  private final Set<Path> writtenRules = new HashSet<>();
+  private final Set<String> checkedRules = new HashSet<>();
   private long lastNumber;
 
   /** Finds the files of earlier daemons. */
@@ -78,8 +79,7 @@ final class RecordingWriter {
       Path file =
           folder.resolve(
               version.getKey() + RecordingFolder.RULES_EXTENSION + RecordingFolder.COMPRESSED);
-      // The file of an earlier daemon may have been damaged by a power failure.
-      if (!writtenRules.contains(file) || !Files.exists(file)) {
+      if (!hasRules(version.getKey(), file)) {
         contents.put(file, RecordingFormat.compress(version.getValue()));
       }
       lastUses.put(file, number);
@@ -98,13 +98,27 @@ final class RecordingWriter {
     makeRoom(size);
     for (Map.Entry<Path, byte[]> each : contents.entrySet()) {
       writePrivate(each.getKey(), each.getValue());
-      if (RecordingFolder.isRules(each.getKey())) {
-        writtenRules.add(each.getKey());
-      }
     }
     recordings.put(number, new SavedFile(file, content.length));
     lastNumber = number;
     return List.copyOf(contents.keySet());
+  }
+
+  /**
+   * Returns whether rules are saved and intact. They are not written again, because a power failure
+   * before the sync would make all earlier recordings useless.
+   */
+  private boolean hasRules(String version, Path file) throws IOException {
+    if (checkedRules.contains(version)) {
+      return Files.exists(file);
+    }
+    try {
+      var unused = new RecordingFolder(folder).readRules(version);
+      checkedRules.add(version);
+      return true;
+    } catch (InputException missingOrDamaged) {
+      return false;
+    }
   }
 
   private void makeRoom(long size) throws IOException {
@@ -117,21 +131,28 @@ final class RecordingWriter {
     if (disk.getUsableSpace() - size < Math.min(RESERVED_BYTES, disk.getTotalSpace() / 20)) {
       throw new IOException("the disk is almost full");
     }
+    used -= deleteUnusedRules();
     while (!recordings.isEmpty()
         && (recordings.size() >= limits.maxCount() || used + size > limits.maxBytes())) {
       SavedFile oldest = recordings.firstEntry().getValue();
       Files.deleteIfExists(oldest.file);
       recordings.pollFirstEntry();
-      used -= oldest.size;
+      used -= oldest.size + deleteUnusedRules();
     }
+  }
+
+  /** Deletes the rules that no recording needs, and returns their size. */
+  private long deleteUnusedRules() throws IOException {
     long firstNumber = recordings.isEmpty() ? nextNumber() : recordings.firstKey();
-    for (Map.Entry<Path, Long> rules : Map.copyOf(lastUses).entrySet()) {
-      if (rules.getValue() < firstNumber) {
-        Files.deleteIfExists(rules.getKey());
-        lastUses.remove(rules.getKey());
-        writtenRules.remove(rules.getKey());
+    long size = 0;
+    for (Path rules : List.copyOf(lastUses.keySet())) {
+      if (lastUses.getOrDefault(rules, firstNumber) < firstNumber) {
+        size += Files.exists(rules) ? Files.size(rules) : 0;
+        Files.deleteIfExists(rules);
+        lastUses.remove(rules);
       }
     }
+    return size;
   }
 
   private void writePrivate(Path file, byte[] content) throws IOException {

@@ -29,7 +29,12 @@ public sealed interface ConditionExpression {
       @Nullable String type,
       @Nullable String value,
       String source)
-      implements ConditionExpression {}
+      implements ConditionExpression {
+    /** Whether this tests if the attribute is less or greater than the value. */
+    public boolean comparesOrder() {
+      return operation.startsWith("lt") || operation.startsWith("gt");
+    }
+  }
 
   /**
    * Compares the time of the decision.

@@ -2,6 +2,9 @@ package dev.drover.model.config;
 
 import dev.drover.model.AgentId;
 import dev.drover.model.config.AlertConfig.Recipient;
+import dev.drover.model.config.ConditionExpression.AttributeTest;
+import dev.drover.model.config.Configuration.FencingLevel;
+import dev.drover.model.config.LocationConstraint.LocationRule;
 import dev.drover.model.config.ResourceConfig.OperationConfig;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,7 +14,11 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Lists or replaces the values of a configuration's options, parameters and attributes. */
+/**
+ * Lists or replaces the values of a configuration's options, parameters and attributes. A value
+ * that a condition or fencing level expects an attribute to equal counts as a setting of that
+ * attribute.
+ */
 public final class ConfigurationSettings {
   /**
    * The part of a configuration that has a setting.
@@ -49,6 +56,7 @@ public final class ConfigurationSettings {
   }
 
   private final Function<Setting, String> newValue;
+  private final List<AttributeTest> tests = new ArrayList<>();
 
   private ConfigurationSettings(Function<Setting, String> newValue) {
     this.newValue = newValue;
@@ -66,40 +74,55 @@ public final class ConfigurationSettings {
     return settings;
   }
 
+  /** Returns the tests of attributes in all conditions of a configuration. */
+  public static List<AttributeTest> listAttributeTests(Configuration configuration) {
+    ConfigurationSettings visitor = new ConfigurationSettings(Setting::value);
+    var unused = visitor.replace(configuration);
+    return visitor.tests;
+  }
+
   /** Returns a configuration with new sets in each section. */
   public static Configuration replaceSets(Configuration old, SetReplacer sets) {
-    return rebuild(old, sets, UnaryOperator.identity(), old.alerts());
+    return rebuild(
+        old, sets, UnaryOperator.identity(), old.locations(), old.fencingLevels(), old.alerts());
   }
 
   /** Returns a configuration with a new value for each setting. */
-  static Configuration replace(Configuration old, Function<Setting, String> newValue) {
-    ConfigurationSettings replacer = new ConfigurationSettings(newValue);
+  public static Configuration replace(Configuration old, Function<Setting, String> newValue) {
+    return new ConfigurationSettings(newValue).replace(old);
+  }
+
+  private Configuration replace(Configuration old) {
     return rebuild(
         old,
         (section, owner, sets) ->
             section == Section.NODE_UTILIZATION || section == Section.RESOURCE_UTILIZATION
-                ? sets
-                : replacer.sets(Owner.named(owner), sets),
-        replacer::agentSettings,
-        old.alerts().stream().map(replacer::alert).toList());
+                ? sets.stream().map(set -> withCondition(Owner.named(owner), set)).toList()
+                : sets(Owner.named(owner), sets),
+        this::agentSettings,
+        old.locations().stream().map(this::location).toList(),
+        old.fencingLevels().stream().map(this::fencingLevel).toList(),
+        old.alerts().stream().map(this::alert).toList());
   }
 
   private static Configuration rebuild(
       Configuration old,
       SetReplacer sets,
       UnaryOperator<ResourceConfig> change,
+      List<LocationConstraint> locations,
+      List<FencingLevel> fencingLevels,
       List<AlertConfig> alerts) {
     return new Configuration(
         sets.replace(Section.CLUSTER_OPTIONS, "options", old.options()),
         old.nodes().stream().map(node -> node(node, sets)).toList(),
         old.resources().stream().map(resource -> resource(resource, sets, change)).toList(),
-        old.locations(),
+        locations,
         old.colocations(),
         old.orders(),
         old.tickets(),
         sets.replace(Section.RESOURCE_DEFAULTS, "defaults", old.resourceDefaults()),
         sets.replace(Section.OPERATION_DEFAULTS, "defaults", old.operationDefaults()),
-        old.fencingLevels(),
+        fencingLevels,
         old.tags(),
         alerts);
   }
@@ -181,7 +204,77 @@ public final class ConfigurationSettings {
   }
 
   private List<SettingSet> sets(Owner owner, List<SettingSet> sets) {
-    return sets.stream().map(set -> set.withValues(values(owner, set.values()))).toList();
+    return sets.stream()
+        .map(set -> withCondition(owner, set).withValues(values(owner, set.values())))
+        .toList();
+  }
+
+  private SettingSet withCondition(Owner owner, SettingSet old) {
+    ConditionExpression condition = old.condition();
+    return condition == null
+        ? old
+        : new SettingSet(old.id(), old.score(), condition(owner.name(), condition), old.values());
+  }
+
+  private LocationConstraint location(LocationConstraint old) {
+    List<LocationRule> rules =
+        old.rules().stream()
+            .map(
+                rule ->
+                    new LocationRule(
+                        rule.id(),
+                        rule.score(),
+                        rule.scoreAttribute(),
+                        rule.role(),
+                        condition(old.id(), rule.condition())))
+            .toList();
+    return new LocationConstraint(
+        old.id(),
+        old.resource(),
+        old.pattern(),
+        old.sets(),
+        old.role(),
+        old.node(),
+        old.score(),
+        rules,
+        old.discovery());
+  }
+
+  private FencingLevel fencingLevel(FencingLevel old) {
+    String attribute = old.targetAttribute();
+    String value = old.targetValue();
+    return attribute == null || value == null
+        ? old
+        : new FencingLevel(
+            old.id(),
+            old.target(),
+            old.targetPattern(),
+            attribute,
+            newValue.apply(new Setting(Owner.named(old.id()), attribute, value)),
+            old.index(),
+            old.devices());
+  }
+
+  private ConditionExpression condition(String owner, ConditionExpression old) {
+    if (old instanceof ConditionExpression.All all) {
+      return new ConditionExpression.All(
+          all.parts().stream().map(part -> condition(owner, part)).toList());
+    } else if (old instanceof ConditionExpression.Any any) {
+      return new ConditionExpression.Any(
+          any.parts().stream().map(part -> condition(owner, part)).toList());
+    } else if (old instanceof AttributeTest test) {
+      tests.add(test);
+      String value = test.value();
+      if (value != null && test.source().equals("literal") && !test.comparesOrder()) {
+        return new AttributeTest(
+            test.attribute(),
+            test.operation(),
+            test.type(),
+            newValue.apply(new Setting(Owner.named(owner), test.attribute(), value)),
+            test.source());
+      }
+    }
+    return old;
   }
 
   private Map<String, String> values(Owner owner, Map<String, String> old) {

@@ -116,7 +116,8 @@ public final class Secrets {
     return values.entrySet().stream().map(each -> setting(each.getKey(), each.getValue())).toList();
   }
 
-  private static Setting setting(String name, String value) {
+  /** Returns a setting that belongs to no agent or alert, such as a transient attribute. */
+  public static Setting setting(String name, String value) {
     return new Setting(Owner.named(""), name, value);
   }
 
@@ -136,12 +137,7 @@ public final class Secrets {
 
   /** Masks the value of a setting, or its secret parts. */
   public static String maskValue(String name, String value) {
-    return replaceValue(name, value, secret -> MASK);
-  }
-
-  /** Replaces the value of a setting if it is secret, or else its secret parts. */
-  public static String replaceValue(String name, String value, UnaryOperator<String> replacement) {
-    return replace(setting(name, value), WITHOUT_METADATA, replacement);
+    return replace(setting(name, value), WITHOUT_METADATA, secret -> MASK);
   }
 
   /**
@@ -176,7 +172,8 @@ public final class Secrets {
     return found;
   }
 
-  private static String replace(
+  /** Replaces the value of a setting if it is secret, or else its secret parts. */
+  public static String replace(
       Setting setting, BiPredicate<AgentId, String> isPrivate, UnaryOperator<String> replacement) {
     String name = setting.name();
     if (isSecretName(name)

@@ -88,6 +88,20 @@ class RecordingWriterTest {
   }
 
   @Test
+  void savedRulesAreWrittenAgainOnlyIfTheyAreDamaged() throws Exception {
+    RecordingLimits limits = new RecordingLimits(9, 1);
+    write(new RecordingWriter(folder, limits), OLD_RULES, 0);
+    Path rules = folder.resolve(OLD_RULES.version() + ".rules.gz");
+    Object saved = Files.getAttribute(rules, "fileKey");
+    write(new RecordingWriter(folder, limits), OLD_RULES, 0);
+    assertThat(Files.getAttribute(rules, "fileKey")).isEqualTo(saved);
+
+    Files.write(rules, new byte[0]);
+    write(new RecordingWriter(folder, limits), OLD_RULES, 0);
+    assertThat(new RecordingFolder(folder).readRules(OLD_RULES.version())).isEqualTo(OLD_RULES);
+  }
+
+  @Test
   void sizeIsLimited() throws IOException {
     RecordingWriter writer = new RecordingWriter(folder, new RecordingLimits(100, 1));
     for (int i = 0; i < 3; i++) {

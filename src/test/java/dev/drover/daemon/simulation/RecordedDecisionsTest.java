@@ -8,10 +8,8 @@ import dev.drover.daemon.recording.Recording;
 import dev.drover.daemon.recording.RecordingFormat;
 import dev.drover.daemon.recording.RecordingList;
 import dev.drover.daemon.rules.PlannerLoader.RuleLoader;
-import java.io.ByteArrayInputStream;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,8 +33,7 @@ class RecordedDecisionsTest {
   private static RecordingList list(ScriptedCluster cluster, String member) throws Exception {
     String text =
         cluster.sendTo(member, "recording-list", Map.of("member", member, "since", "0")).text();
-    return RecordingFormat.decode(
-        new ByteArrayInputStream(Base64.getDecoder().decode(text)), member, RecordingList.class);
+    return RecordingFormat.decodeBase64(text, member, RecordingList.class);
   }
 
   @Test
@@ -124,6 +121,7 @@ class RecordedDecisionsTest {
 
       assertThat(rulesOfNextDecision(cluster)).isEqualTo(new RecordedRules(policy).version());
       fails.set(true);
+      cluster.succeed("status", Map.of());
       assertThat(rulesOfNextDecision(cluster)).isNull();
     }
   }

@@ -3,6 +3,7 @@ package dev.drover.daemon.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.Drover;
+import dev.drover.cli.common.RecordingReplay;
 import dev.drover.daemon.recording.RecordedRules;
 import dev.drover.daemon.recording.Recording;
 import dev.drover.daemon.recording.RecordingFolder;
@@ -11,7 +12,6 @@ import dev.drover.daemon.recording.RecordingMask;
 import dev.drover.daemon.recording.RecordingSummary;
 import dev.drover.model.config.Secrets;
 import dev.drover.rules.source.BuiltInRules;
-import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.StoredRules;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -35,7 +35,11 @@ import org.junit.jupiter.api.io.TempDir;
 class RecordingCommandsTest {
   private static final String NEW_PASSWORD = "swordfish";
 
-  private static final String RULE =
+  /** A policy without rules of its own, so that nothing has to be compiled. */
+  private static final String WITHOUT_FENCING =
+      "disable: [{rule: An unclean node is fenced by fencing-action, reason: a test}]";
+
+  private static final String FORBIDDEN_RULE =
       """
       import dev.drover.model.fact.*;
 
@@ -43,6 +47,7 @@ class RecordingCommandsTest {
       when
         Node($n : id, name == "n2")
       then
+        System.getenv();
         insertLogical(new Ban("web", $n, "it has no licence"));
       end
       """;
@@ -208,13 +213,12 @@ class RecordingCommandsTest {
 
   @Test
   void policyDiffListsTheDecisionsThatChange() throws IOException {
-    Path policy = Files.createDirectories(folder.resolve("policy/3-score")).getParent();
-    Files.writeString(policy.resolve("policy.yaml"), PolicyManifest.write(List.of()));
-    Files.writeString(policy.resolve("3-score/own.drl"), RULE);
+    Path policy = Files.createDirectories(folder.resolve("policy"));
+    Files.writeString(policy.resolve("policy.yaml"), WITHOUT_FENCING);
 
     assertThat(run(1, "policy", "diff", policy, "--from", data, "--check"))
-        .contains(failover().summary().id(), "  - start web on n2")
-        .doesNotContain("- fence");
+        .contains(failover().summary().id(), "  - fence n1 (reboot)")
+        .doesNotContain("- start web on n1");
     assertThat(run(0, "policy", "diff", "--recorded", "--from", data, "--check"))
         .isEqualTo("0 of %d recorded decisions would change.\n", RECORDINGS.size());
   }
@@ -244,33 +248,30 @@ class RecordingCommandsTest {
                 65,
                 "simulate",
                 withPolicy(
-                    RULE.replace("insertLogical(", "System.getenv(); insertLogical("),
+                    Map.of("policy.yaml", "", "3-score/own.drl", FORBIDDEN_RULE),
                     failover().builtInRules())))
         .contains("rules that are rejected", "System");
   }
 
   @Test
-  void policyIsReplayedWithTheBuiltInRulesOfItsTime() throws IOException {
+  void policyIsReplayedWithTheBuiltInRulesOfItsTime() throws Exception {
     Map<String, String> former = BuiltInRules.read().textsByName();
-    former.put("3-score/former.drl", RULE.replace("web", "app"));
+    assertThat(former.remove("3-score/stickiness.drl")).isNotNull();
+    Path file = withPolicy(Map.of("policy.yaml", WITHOUT_FENCING), save(new RecordedRules(former)));
 
-    assertThat(run(0, "simulate", "--run", withPolicy(RULE, save(new RecordedRules(former)))))
-        .containsPattern("Stop +app")
-        .containsPattern("Stop +web")
+    assertThat(
+            new RecordingReplay(new RecordingFolder(data), null)
+                .rulesOf(RecordingFolder.readFile(file))
+                .entries())
+        .containsKey("3-score/location.drl")
+        .doesNotContainKey("3-score/stickiness.drl");
+    assertThat(run(0, "simulate", file))
+        .doesNotContain("Fence (reboot) n1")
         .contains("other actions than the cluster decided");
   }
 
-  private Path withPolicy(String rule, String builtInRules) throws IOException {
-    String own =
-        save(
-            new RecordedRules(
-                StoredRules.ofFiles(
-                        Map.of(
-                            "policy.yaml",
-                            PolicyManifest.write(List.of()),
-                            "3-score/own.drl",
-                            rule))
-                    .entries()));
+  private Path withPolicy(Map<String, String> files, String builtInRules) throws IOException {
+    String own = save(new RecordedRules(StoredRules.ofFiles(files).entries()));
     Recording old = failover();
     return Files.write(
         data.resolve("other.recording"),

@@ -15,14 +15,10 @@ import dev.drover.daemon.recording.RecordingSummary;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.InputException;
 import dev.drover.transport.peer.SiteConfiguration;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -188,9 +184,7 @@ public final class RecordingClient implements RecordingSource, AutoCloseable {
     if (!response.succeeded()) {
       throw new IOException(response.text());
     }
-    InputStream text =
-        new ByteArrayInputStream(response.text().getBytes(StandardCharsets.US_ASCII));
-    return RecordingFormat.decode(Base64.getDecoder().wrap(text), source, type);
+    return RecordingFormat.decodeBase64(response.text(), source, type);
   }
 
   @Override
