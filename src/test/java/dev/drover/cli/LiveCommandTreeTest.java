@@ -1,5 +1,6 @@
 package dev.drover.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,6 +9,11 @@ import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.TestScripts;
 import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
+import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.Secrets;
+import dev.drover.model.config.SettingSet;
+import dev.drover.scheduler.digest.ParameterDigests;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
@@ -191,7 +197,7 @@ class LiveCommandTreeTest {
 
   @Test
   @Order(3)
-  void exploredClusterIsSavedWithoutSecrets() throws IOException {
+  void exploredClusterIsSavedWithoutSecrets() throws Exception {
     Path file = folder.resolve("secret.yaml");
     Files.writeString(
         file, CommandExamples.CLUSTER.replace("192.0.2.101,", "192.0.2.101, password: hunter22,"));
@@ -210,12 +216,26 @@ class LiveCommandTreeTest {
                 "--output-dir=" + output));
 
     assertTrue(result.startsWith("1\n") && result.contains("drover test " + output), result);
-    String state =
-        Files.readString(
-            output.resolve(cluster.site("rita", PeerRole.OPERATOR).cluster() + "-state.xml"));
-    assertTrue(
-        state.contains("192.0.2.101") && !state.contains("hunter22") && !state.contains("digest"),
-        state);
+    Path saved = output.resolve(cluster.site("rita", PeerRole.OPERATOR).cluster() + "-state.xml");
+    String state = Files.readString(saved);
+    assertTrue(state.contains("192.0.2.101") && !state.contains("hunter22"), state);
+    // A digest would let a reader test guesses, so none may be that of the real password.
+    ResourceConfig device =
+        ClusterFileReader.read(file)
+            .configuration()
+            .allResources()
+            .filter(each -> SettingSet.combine(each.parameters()).containsKey("password"))
+            .findFirst()
+            .orElseThrow();
+    Map<String, String> parameters = SettingSet.combine(device.parameters());
+    assertThat(state).doesNotContain(digest(device, parameters));
+    parameters.put("password", Secrets.MASK);
+    assertThat(state).contains(digest(device, parameters));
+  }
+
+  private static String digest(ResourceConfig resource, Map<String, String> parameters) {
+    return ParameterDigests.digest(
+        new ParameterDigests.DigestInput(resource.agent(), parameters, Map.of(), 0, null), 0);
   }
 
   @Test
