@@ -46,6 +46,19 @@
     - with: {InMaintenance: n1}
     - with: {Unmanaged: web}
 
+"A node that is offline before it has stopped what a live migration left there is unclean":
+  fires:
+    given: [{ClusterOption: [fencing-enabled, true]}, {UnconditionalStop: [vm, n1, true]}, {Node: n1}]
+    concludes: [{Unclean: [n1, vm was not stopped there after its live migration, 1000000, false]}]
+  silent:
+    - changed: {ClusterOption: [fencing-enabled, false]}
+    - changed: {UnconditionalStop: {afterMigration: false}}
+    - changed: {Node: {kind: REMOTE}}
+    - with: {Online: n1}
+    - with: {Suspected: n1}
+    - with: {InMaintenance: n1}
+    - with: {Unmanaged: vm}
+
 "With no-quorum-policy fence, every member that is left is unclean":
   fires:
     given: [{QuorumPolicy: fence}, {Node: n1}, {Online: n1}]
