@@ -11,9 +11,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Changes nodes as an operator does, and knows the latest committed list of them. */
@@ -23,7 +23,7 @@ final class ChangingNodes {
       MessageCodec.encode(new LogEntry.NodeListChange(0, null, "", 0))[0];
 
   private final SimulatedCluster cluster;
-  private final Set<String> removedNames = new HashSet<>();
+  private final Map<String, Integer> removals = new HashMap<>();
   private NodeList list;
   private int addressCount;
 
@@ -36,8 +36,9 @@ final class ChangingNodes {
     return list;
   }
 
-  boolean wasEverRemoved(String name) {
-    return removedNames.contains(name);
+  /** Counts how often a node was removed. A replacement under the same name does not count. */
+  int countRemovals(String name) {
+    return removals.getOrDefault(name, 0);
   }
 
   boolean isListed(SimulatedMachine machine) {
@@ -87,8 +88,10 @@ final class ChangingNodes {
         }
       }
     }
+    list.names().stream()
+        .filter(next::wasRemoved)
+        .forEach(name -> removals.merge(name, 1, Integer::sum));
     list = next;
-    next.certifiedSince().keySet().stream().filter(next::wasRemoved).forEach(removedNames::add);
     cluster.progress.disturbed();
     NodeList.Change running = next.change();
     if (running != null && running.phase() == NodeList.Phase.AWAITED) {

@@ -258,7 +258,7 @@ final class FaultInjector {
   /** Acknowledged changes survive only while no other copy of the log is missing. */
   private void wipeDisk(SimulatedMachine machine) {
     List<String> voters = cluster.nodes.voterNames();
-    if ((voters.size() > 2 || cluster.nodes.isPair())
+    if (voters.size() > 1
         && voters.contains(machine.name)
         && voters.stream()
             .allMatch(voter -> voter.equals(machine.name) || cluster.raft.hasLatestLog(voter))) {

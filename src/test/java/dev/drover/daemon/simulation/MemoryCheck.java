@@ -4,10 +4,15 @@ import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.model.status.ClusterMemory;
+import java.util.HashSet;
+import java.util.Set;
 
 /** Checks that every leader remembers each fencing in its log, whichever leader has recorded it. */
 final class MemoryCheck {
   private final SimulatedCluster cluster;
+
+  /** The fencings of nodes that were removed afterwards, which deletes their memory. */
+  private final Set<FencingRecord> forgotten = new HashSet<>();
 
   /** With a clock that is behind, a later fencing may have an earlier time. */
   private boolean hasClockJumped;
@@ -26,15 +31,18 @@ final class MemoryCheck {
         ClusterMemory memory = leader.state().status().memory();
         member.replicatedState().current().snapshot().fencingRecords().stream()
             .filter(record -> record.succeeded() && !record.action().equals("on"))
-
-            // The memory of a node is deleted with it.
-            .filter(record -> !cluster.nodes.wasEverRemoved(record.target()))
             .forEach(record -> check(machine.name, memory, record));
       }
     }
   }
 
   private void check(String leader, ClusterMemory memory, FencingRecord record) {
+    if (cluster.nodes.list().wasRemoved(record.target())) {
+      forgotten.add(record);
+    }
+    if (forgotten.contains(record)) {
+      return;
+    }
     ClusterMemory.Fencing remembered = memory.fencings().get(record.target());
     if (remembered == null || (!hasClockJumped && remembered.time() < record.finishedAt())) {
       throw new Violation(

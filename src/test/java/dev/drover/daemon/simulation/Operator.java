@@ -25,7 +25,6 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +44,9 @@ final class Operator {
   /** The marks in committed entries. Each command has its own, as the name of its operator. */
   private final Set<String> committedMarks = new HashSet<>();
 
-  private final List<String> permanentAttributes = new ArrayList<>();
+  /** The acknowledged attributes of n1, and how often it had been removed when each was sent. */
+  private final Map<String, Integer> permanentAttributes = new TreeMap<>();
+
   private int markCount;
 
   private static final Pattern MARK = Pattern.compile("op\\d+x");
@@ -156,7 +157,12 @@ final class Operator {
 
   void setPermanentAttribute(String member) {
     String name = "note" + markCount;
-    change(member, "amend", nodeAttribute("n1", name, "yes"), () -> permanentAttributes.add(name));
+    int removals = cluster.nodes.countRemovals("n1");
+    change(
+        member,
+        "amend",
+        nodeAttribute("n1", name, "yes"),
+        () -> permanentAttributes.put(name, removals));
   }
 
   /** Does what {@code crm_attribute -N TARGET -l reboot} does on a node. */
@@ -217,10 +223,9 @@ final class Operator {
   }
 
   void checkChangesKept(ClusterState state) {
-    if (cluster.nodes.wasEverRemoved("n1")) {
-      return; // its attributes are removed with it
-    }
-    for (String name : permanentAttributes) {
+    // The attributes of a node are removed with it.
+    permanentAttributes.values().removeIf(removals -> removals < cluster.nodes.countRemovals("n1"));
+    for (String name : permanentAttributes.keySet()) {
       if (!attributes(state, "n1").containsKey(name)) {
         throw new Violation(
             Violation.Guarantee.CHANGE_KEPT,

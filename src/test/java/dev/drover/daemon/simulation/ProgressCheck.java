@@ -183,11 +183,10 @@ final class ProgressCheck {
       // Some machines reach only a part of their neighbours, so the leader may fence them for ever.
       return Optional.empty();
     }
-    if (groups.stream().anyMatch(this::hasStrandedNode)) {
-      return Optional.empty();
-    }
+
     Optional<List<SimulatedMachine>> survivors =
         groups.stream()
+            .map(group -> group.stream().filter(machine -> !isStranded(machine, group)).toList())
             .filter(this::mustLead)
             .max(Comparator.comparing(group -> leaderIn(group).isPresent()));
     return survivors
@@ -224,24 +223,40 @@ final class ProgressCheck {
             .findFirst();
   }
 
-  /**
-   * Whether a node has missed a change, and knows none of the members that it could learn it from.
-   */
-  private boolean hasStrandedNode(List<SimulatedMachine> group) {
-    NodeList latest = cluster.nodes.list();
-    List<String> members =
-        cluster.nodes.memberNames().stream().filter(namesOf(group)::contains).toList();
-    return group.stream()
-        .anyMatch(
-            machine -> {
-              NodeList own = machine.process().daemon.nodes().site().nodeList();
-              List<String> others =
-                  members.stream().filter(name -> !name.equals(machine.name)).toList();
-              return own.version() < latest.version()
-                  && !others.isEmpty()
-                  && others.stream()
-                      .noneMatch(name -> own.member(name).equals(latest.member(name)));
-            });
+  /** Whether a node has missed a change, and knows none of the members that could tell it. */
+  private boolean isStranded(SimulatedMachine machine, List<SimulatedMachine> group) {
+    if (cluster.nodes.list().version() == 0) {
+      return false;
+    }
+    NodeList own = machine.knownNodes();
+    List<SimulatedMachine> informed =
+        group.stream()
+            .filter(other -> other.site.role() == PeerRole.MEMBER)
+            .filter(other -> other.knownNodes().version() > own.version())
+            .toList();
+    return !informed.isEmpty()
+        && informed.stream()
+            .noneMatch(other -> own.member(other.name).equals(other.site.member(other.name)));
+  }
+
+  /** Whether each member that has the latest voters needs the vote of one that does not know it. */
+  private boolean lacksVotesForAddedMembers(
+      List<SimulatedMachine> members, List<SimulatedMachine> group) {
+    if (cluster.nodes.list().version() == 0 || leaderIn(group).isPresent()) {
+      return false;
+    }
+    List<SimulatedMachine> informed =
+        members.stream().filter(member -> cluster.raft.hasLatestVoters(member.name)).toList();
+    return informed.stream()
+            .noneMatch(
+                candidate ->
+                    cluster.raft.isMajority(
+                        namesOf(
+                            group.stream()
+                                .filter(
+                                    voter -> cluster.raft.knowsVoter(voter.name, candidate.name))
+                                .toList())))
+        && !informed.isEmpty();
   }
 
   private static Set<String> namesOf(List<SimulatedMachine> group) {
@@ -262,6 +277,7 @@ final class ProgressCheck {
               && !isAllInMaintenance(first));
     }
     return cluster.raft.isMajority(namesOf(group))
+        && !lacksVotesForAddedMembers(members, group)
         && (group.size() > 1 || cluster.nodes.voterNames().size() == 1);
   }
 
@@ -372,6 +388,7 @@ final class ProgressCheck {
             guest ->
                 setup.isGuest(guest.name)
                     && !cluster.hypervisor.supplies(guest.name)
+                    && !isStranded(guest, group)
                     && group.stream()
                         .allMatch(other -> cluster.network.isConnected(other.name, guest.name)));
   }

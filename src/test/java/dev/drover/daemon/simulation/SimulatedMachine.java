@@ -8,6 +8,7 @@ import dev.drover.daemon.WorkerDaemon;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.DataFolderPermissions;
 import dev.drover.daemon.core.NodeDirectory;
+import dev.drover.daemon.core.NodeListFile;
 import dev.drover.format.DurableFiles;
 import dev.drover.model.PacemakerState;
 import dev.drover.transport.peer.NodeList;
@@ -97,6 +98,17 @@ final class SimulatedMachine implements Closeable {
     killDaemon();
     site = site.withNodes(nodes);
     start();
+  }
+
+  /** Returns the list of nodes that the daemon uses, or that the next one will find. */
+  NodeList knownNodes() {
+    try {
+      return isRunning()
+          ? process().daemon.nodes().site().nodeList()
+          : NodeListFile.in(site.dataFolder()).applyTo(site).nodeList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   String host(int link) {

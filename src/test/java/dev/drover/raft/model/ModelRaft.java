@@ -105,6 +105,20 @@ public final class ModelRaft {
         .isPresent();
   }
 
+  /** Returns whether a member's copy of the latest log has the latest voters. */
+  public boolean hasLatestVoters(String member) {
+    return hasLatestLog(member) && votersKnownTo(member).equals(latestLog().map(ModelLog::voters));
+  }
+
+  /** Returns whether a member's copy of the latest log has another one as a voter. */
+  public boolean knowsVoter(String member, String voter) {
+    return votersKnownTo(member).filter(voters -> voters.contains(voter)).isPresent();
+  }
+
+  private Optional<ModelLog.Voters> votersKnownTo(String member) {
+    return latestLog().map(latest -> disk(member).get(latest.identity.id())).map(ModelLog::voters);
+  }
+
   private Optional<ModelLog> latestLog() {
     return disks.values().stream()
         .flatMap(disk -> disk.values().stream())
