@@ -29,8 +29,8 @@ public interface DaemonEnvironment extends AutoCloseable {
 
   Connector connector();
 
-  /** Fails the TLS handshakes of removed nodes from now on, on all ports and in both directions. */
-  void rejectRemovedNodes(NodeDirectory nodes);
+  /** Rejects the connections of removed nodes from now on, and makes room for added ones. */
+  void follow(NodeDirectory nodes);
 
   HostProbe hostProbe();
 

@@ -61,7 +61,7 @@ final class NodeRuntime implements AutoCloseable {
       parts.close();
       throw e;
     }
-    environment.rejectRemovedNodes(nodes);
+    environment.follow(nodes);
     this.context =
         new NodeContext(
             nodes,

@@ -11,7 +11,6 @@ import dev.drover.daemon.core.LocalMachine;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.daemon.core.NodeEventLoop;
-import dev.drover.daemon.core.NodeListFile;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.execution.InstalledAgentInventory;
 import dev.drover.daemon.execution.MachineExecutor;
@@ -37,6 +36,7 @@ import dev.drover.transport.ConnectionFactory.NetworkThreads;
 import dev.drover.transport.ConnectionLimits;
 import dev.drover.transport.Connector;
 import dev.drover.transport.ReservedPorts;
+import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.tls.TlsCredentials;
 import java.io.IOException;
@@ -55,6 +55,7 @@ public class SystemEnvironment implements DaemonEnvironment {
   private final Connector connector;
   private final HostProbe hostProbe;
   private final MachineExecutor executor;
+  private volatile ConnectionLimits limits = ConnectionLimits.defaults();
 
   /**
    * Opens the ports of a member first, so that the others see that its daemon is starting.
@@ -88,12 +89,7 @@ public class SystemEnvironment implements DaemonEnvironment {
       credentials.checkBelongsTo(site);
       connector =
           new ConnectionFactory(
-              credentials,
-              ConnectionLimits.defaults()
-                  .withWorkerNodes(
-                      NodeListFile.in(site.dataFolder()).applyTo(site).workerNodes().size()),
-              parts.register(new NetworkThreads()),
-              ports);
+              credentials, () -> limits, parts.register(new NetworkThreads()), ports);
       hostProbe = parts.register(new TcpHostProbe());
       executor = parts.register(new MachineExecutor(site, machine, logger));
     } catch (IOException | RuntimeException e) {
@@ -204,7 +200,13 @@ public class SystemEnvironment implements DaemonEnvironment {
   }
 
   @Override
-  public void rejectRemovedNodes(NodeDirectory nodes) {
+  public void follow(NodeDirectory nodes) {
     credentials.rejectRevoked((peer, time) -> nodes.site().revokes(peer, time));
+    nodes.onChange(this::adjustLimits);
+    adjustLimits(nodes.site().nodeList());
+  }
+
+  private void adjustLimits(NodeList nodes) {
+    limits = ConnectionLimits.defaults().withWorkerNodes(nodes.workerNodes().size());
   }
 }

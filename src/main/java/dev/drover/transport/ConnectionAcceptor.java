@@ -15,12 +15,13 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Accepts connections at one address. A {@link ConnectionFactory} creates it. */
 public final class ConnectionAcceptor implements AutoCloseable {
   private final TlsContexts tls;
-  private final ConnectionLimits limits;
+  private final Supplier<ConnectionLimits> limits;
   private final Admission admission;
   private final ConnectionListener connectionListener;
   private final InetSocketAddress configuredAddress;
@@ -32,7 +33,7 @@ public final class ConnectionAcceptor implements AutoCloseable {
   ConnectionAcceptor(
       EventLoopGroup threads,
       TlsContexts tls,
-      ConnectionLimits limits,
+      Supplier<ConnectionLimits> limits,
       InetSocketAddress configuredAddress,
       @Nullable ServerSocketChannel reserved,
       Admission admission,
@@ -79,7 +80,7 @@ public final class ConnectionAcceptor implements AutoCloseable {
               DisconnectReason.TOO_MANY_CONNECTIONS,
               String.valueOf(channel.remoteAddress()),
               null,
-              limits.maxUnauthenticatedPerHost()
+              limits.get().maxUnauthenticatedPerHost()
                   + " unauthenticated connections from this host: limit reached"));
       return;
     }
@@ -90,7 +91,7 @@ public final class ConnectionAcceptor implements AutoCloseable {
             configuredAddress,
             admission,
             peer -> connectionLimiter.tryAuthenticate(countedConnection, peer),
-            limits,
+            limits.get(),
             connectionListener)
         .addTo(channel, tls.serverContext().newHandler(channel.alloc()));
   }

@@ -16,12 +16,13 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 
 /** Creates acceptors and dialers that share a certificate, limits and threads. */
 public final class ConnectionFactory implements Connector {
   private final TlsContexts tls;
-  private final ConnectionLimits limits;
+  private final Supplier<ConnectionLimits> limits;
   private final NetworkThreads networkThreads;
   private final ReservedPorts reservedPorts;
 
@@ -35,13 +36,13 @@ public final class ConnectionFactory implements Connector {
   public ConnectionFactory(
       TlsCredentials credentials, ConnectionLimits limits, NetworkThreads networkThreads)
       throws IOException {
-    this(credentials, limits, networkThreads, new ReservedPorts(List.of()));
+    this(credentials, () -> limits, networkThreads, new ReservedPorts(List.of()));
   }
 
-  /** Creates a factory whose acceptors take over reserved ports. */
+  /** Creates a factory whose acceptors take over reserved ports, and whose limits can change. */
   public ConnectionFactory(
       TlsCredentials credentials,
-      ConnectionLimits limits,
+      Supplier<ConnectionLimits> limits,
       NetworkThreads networkThreads,
       ReservedPorts reservedPorts)
       throws IOException {
@@ -81,7 +82,7 @@ public final class ConnectionFactory implements Connector {
     return new Dialer(
         networkThreads.eventLoopGroup(),
         tls,
-        limits,
+        limits.get(),
         address,
         expectedPeer,
         connectionListener,

@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +39,7 @@ final class ConnectionLimiter {
     }
   }
 
-  private final ConnectionLimits limits;
+  private final Supplier<ConnectionLimits> limits;
   private final Map<PeerIdentity, Integer> authenticatedByPeer = new HashMap<>();
 
   /** In the order of their arrival. */
@@ -46,7 +47,7 @@ final class ConnectionLimiter {
 
   private int authenticatedCount;
 
-  ConnectionLimiter(ConnectionLimits limits) {
+  ConnectionLimiter(Supplier<ConnectionLimits> limits) {
     this.limits = limits;
   }
 
@@ -58,11 +59,13 @@ final class ConnectionLimiter {
   boolean tryAdd(CountedConnection connection) {
     CountedConnection evicted;
     synchronized (this) {
-      if (countUnauthenticated(connection.remoteHost) >= limits.maxUnauthenticatedPerHost()) {
+      if (countUnauthenticated(connection.remoteHost) >= limits.get().maxUnauthenticatedPerHost()) {
         return false;
       }
       evicted =
-          unauthenticated.size() >= limits.maxUnauthenticated() ? oldestOfBusiestHost() : null;
+          unauthenticated.size() >= limits.get().maxUnauthenticated()
+              ? oldestOfBusiestHost()
+              : null;
       unauthenticated.remove(evicted);
       unauthenticated.add(connection);
     }
@@ -97,8 +100,8 @@ final class ConnectionLimiter {
    */
   synchronized boolean tryAuthenticate(CountedConnection connection, PeerIdentity peer) {
     int countOfPeer = authenticatedByPeer.getOrDefault(peer, 0);
-    if (countOfPeer >= limits.maxPerPeer()
-        || authenticatedCount >= limits.maxAuthenticated()
+    if (countOfPeer >= limits.get().maxPerPeer()
+        || authenticatedCount >= limits.get().maxAuthenticated()
         || !unauthenticated.remove(connection)) {
       return false;
     }

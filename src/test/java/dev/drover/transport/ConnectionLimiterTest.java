@@ -1,9 +1,12 @@
 package dev.drover.transport;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.transport.peer.PeerIdentity;
+import dev.drover.transport.peer.PeerRole;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +16,8 @@ class ConnectionLimiterTest {
   private static final ConnectionLimits LIMITS =
       new ConnectionLimits(1000, 1000, 2, 1, 3, 2, Duration.ofSeconds(1), Duration.ofSeconds(1));
 
-  private final ConnectionLimiter connectionLimiter = new ConnectionLimiter(LIMITS);
+  private ConnectionLimits limits = LIMITS;
+  private final ConnectionLimiter connectionLimiter = new ConnectionLimiter(() -> limits);
   private final List<String> disconnected = new ArrayList<>();
 
   private ConnectionLimiter.CountedConnection createConnection(String remoteHost, String name) {
@@ -66,5 +70,20 @@ class ConnectionLimiterTest {
           connectionLimiter.tryAuthenticate(connection, TestCertificates.member(name)),
           name);
     }
+  }
+
+  @Test
+  void makesRoomForAnAddedWorkerNode() {
+    assertThat(List.of(connect("a"), connect("b"), connect("c")))
+        .containsExactly(true, true, false);
+    limits = LIMITS.withWorkerNodes(1);
+    assertThat(connect("c")).isTrue();
+  }
+
+  private boolean connect(String worker) {
+    ConnectionLimiter.CountedConnection connection = createConnection(worker, worker);
+    return connectionLimiter.tryAdd(connection)
+        && connectionLimiter.tryAuthenticate(
+            connection, new PeerIdentity("shop", PeerRole.WORKER, worker));
   }
 }

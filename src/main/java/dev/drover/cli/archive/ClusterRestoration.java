@@ -115,7 +115,7 @@ final class ClusterRestoration {
     ClusterBackup now = BackupCommand.parse(client.session().send(new ExportState()));
     return now.configuration().equals(present.configuration())
         && now.rules().equals(present.rules())
-        && RestorePlan.create(now, present).overrides().stream()
+        && RestorePlan.create(now, present, null).overrides().stream()
             .allMatch(ClusterRestoration::isMaintenance);
   }
 

@@ -8,6 +8,7 @@ import dev.drover.cli.common.FailedCommandException;
 import dev.drover.cli.common.PolicySupport;
 import dev.drover.cli.common.ShownConfiguration;
 import dev.drover.cli.common.SiteOption;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ExportState;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
@@ -56,8 +57,9 @@ public final class RestoreCommand implements Callable<Integer> {
     CommandSender sender = site.createSender();
     ClusterBackup backup = withAdaptedPolicy(saved, sender);
     try (CommandSession session = sender.openSession()) {
-      ClusterBackup present = BackupCommand.parse(session.send(new ExportState()));
-      RestorePlan plan = RestorePlan.create(present, backup);
+      CommandResponse exported = session.send(new ExportState());
+      ClusterBackup present = BackupCommand.parse(exported);
+      RestorePlan plan = RestorePlan.create(present, backup, exported.result().nodes());
       sender.print(describe(plan, present, backup, session));
       if (plan.isEmpty()) {
         return ExitCode.OK.number();

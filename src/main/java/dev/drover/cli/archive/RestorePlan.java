@@ -2,12 +2,15 @@ package dev.drover.cli.archive;
 
 import dev.drover.cli.common.ShownConfiguration;
 import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.controller.state.ListedNodes;
 import dev.drover.controller.state.OperatorRevocation;
 import dev.drover.format.InputException;
 import dev.drover.model.config.Configuration;
+import dev.drover.transport.peer.NodeList;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What must change so that a cluster becomes as in a backup. Operators who were removed since then
@@ -17,9 +20,16 @@ import java.util.List;
  */
 record RestorePlan(
     boolean hasNewConfiguration, boolean hasNewRules, List<ConfigurationOverride> overrides) {
-  static RestorePlan create(ClusterBackup present, ClusterBackup backup)
+  /**
+   * Compares a cluster with a backup.
+   *
+   * @param nodes the cluster's list, which a restore keeps; null if its nodes were never changed
+   */
+  static RestorePlan create(ClusterBackup present, ClusterBackup backup, @Nullable NodeList nodes)
       throws IOException, InputException {
-    Configuration configuration = new ShownConfiguration(0, backup.configuration()).configuration();
+    Configuration configuration =
+        ListedNodes.applyTo(
+            new ShownConfiguration(0, backup.configuration()).configuration(), nodes);
     List<ConfigurationOverride> overrides = new ArrayList<>();
     for (ConfigurationOverride override : present.overrides()) {
       if (!OperatorRevocation.isRevocation(override)

@@ -161,7 +161,10 @@ final class NodeChangeCheck {
             .filter(
                 node ->
                     updater.isConnected(node)
-                        && !versions.isUnderstoodBy(node, NodeProtocolVersions.NODE_LIST_VERSION))
+                        ? !versions.isUnderstoodBy(node, NodeProtocolVersions.NODE_LIST_VERSION)
+                        : versions.hasReportedOlder(node, NodeProtocolVersions.NODE_LIST_VERSION)
+                            && !node.equals(command.leaving())
+                            && !command.isForced())
             .toList();
     if (!older.isEmpty()) {
       return Optional.of(

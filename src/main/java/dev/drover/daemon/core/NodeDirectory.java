@@ -40,13 +40,10 @@ public final class NodeDirectory {
       throw new IOException(removal.get());
     }
     NodeListFile file = NodeListFile.in(given.dataFolder());
-    NodeList list = given.nodeList();
-    if (list.isIn(NodeList.Phase.AWAITED, given.node())
-        && file.read().map(NodeList::version).orElse(0L) < list.version()) {
-      // The machine may have belonged to the cluster before. A new node has no vote, and needs no
-      // log.
+    if (startsForTheFirstTime(given)) {
+      // The machine may have been a node before. A new node has no vote, and needs no log.
       new LogFolder(given.dataFolder().resolve("log")).delete();
-      file.write(list);
+      file.write(given.nodeList());
     }
     return new NodeDirectory(file.applyTo(given), logger);
   }
@@ -55,12 +52,24 @@ public final class NodeDirectory {
    * Explains why the node of a site file must not start; empty unless it is known to be removed.
    */
   public static Optional<String> findRemoval(SiteConfiguration given) throws IOException {
-    return NodeListFile.in(given.dataFolder())
-            .applyTo(given)
-            .nodeList()
-            .keeps(given.node(), given.nodeList())
+    return startsForTheFirstTime(given)
+            || NodeListFile.in(given.dataFolder())
+                .applyTo(given)
+                .nodeList()
+                .keeps(given.node(), given.nodeList())
         ? Optional.empty()
         : Optional.of(describeRemoval(given));
+  }
+
+  /** Compares no versions, because the data directory may be that of another cluster. */
+  private static boolean startsForTheFirstTime(SiteConfiguration given) throws IOException {
+    NodeList list = given.nodeList();
+    return list.isIn(NodeList.Phase.AWAITED, given.node())
+        && NodeListFile.in(given.dataFolder())
+                .read()
+                .map(stored -> stored.certifiedSince().get(given.node()))
+                .orElse(-1L)
+            < list.certifiedSince().getOrDefault(given.node(), 0L);
   }
 
   private static String describeRemoval(SiteConfiguration site) {

@@ -60,7 +60,7 @@ final class PeerAddressUpdater {
    *
    * @return whether Ratis had another address
    */
-  private static boolean replace(PeerProxyMap<?> proxies, RaftPeer peer) {
+  static boolean replace(PeerProxyMap<?> proxies, RaftPeer peer) {
     try {
       proxies.addRaftPeers(List.of(peer));
       Field peers = PeerProxyMap.class.getDeclaredField("peers");

@@ -117,7 +117,7 @@ class ClusterBackupTest {
             List.of());
     assertEquals(
         List.of(backup.overrides().get(1)),
-        RestorePlan.create(BACKUP, backup).overrides().stream()
+        RestorePlan.create(BACKUP, backup, null).overrides().stream()
             .filter(override -> override.value() != null)
             .toList());
   }
@@ -128,7 +128,7 @@ class ClusterBackupTest {
     ClusterBackup present =
         new ClusterBackup(
             BACKUP.configuration(), List.of(ban, BACKUP.overrides().get(0)), Map.of(), List.of());
-    RestorePlan plan = RestorePlan.create(present, BACKUP);
+    RestorePlan plan = RestorePlan.create(present, BACKUP, null);
     assertEquals(
         List.of(
             new ConfigurationOverride(Kind.LOCATION, "db", "a", null),
@@ -136,6 +136,6 @@ class ClusterBackupTest {
             BACKUP.overrides().get(2)),
         plan.overrides());
     assertTrue(plan.hasNewRules() && !plan.hasNewConfiguration());
-    assertTrue(RestorePlan.create(BACKUP, BACKUP).isEmpty());
+    assertTrue(RestorePlan.create(BACKUP, BACKUP, null).isEmpty());
   }
 }

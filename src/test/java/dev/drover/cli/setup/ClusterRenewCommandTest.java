@@ -1,5 +1,6 @@
 package dev.drover.cli.setup;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,6 +11,7 @@ import dev.drover.transport.peer.PeerRole;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -169,5 +171,18 @@ class ClusterRenewCommandTest extends ClusterCommandTestBase {
             + "\nhint: did you mean `alice`?\nhint: see `drover cluster renew --help`\n",
         err.toString());
     assertEquals(64, run("cluster", "renew", "--node", "../shop", shop.toString()));
+  }
+
+  @Test
+  void rejectsTheCertificateOfAnotherNode() throws IOException {
+    Path shop = createCluster();
+    Files.copy(
+        shop.resolve("bob/node.pem"),
+        shop.resolve("alice/node.pem"),
+        StandardCopyOption.REPLACE_EXISTING);
+
+    assertThat(run("cluster", "renew", shop.toString())).isNotZero();
+    assertThat(err()).contains("found a certificate of `bob`", "expected one of `alice`");
+    assertThat(shop.resolve("bob/node.pem.old")).doesNotExist();
   }
 }

@@ -1,5 +1,7 @@
 package dev.drover.cli.setup;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -57,10 +59,62 @@ class NodeInstallerTest {
     assertEquals("bob (fd00::2): no answer within 3 minutes", problem.getMessage());
   }
 
+  @Test
+  void addedNodeGetsItsFilesBeforeItsFormerDaemonIsStopped() throws IOException {
+    NodeInstaller installer = installer("bob=[fd00::2]", PeerRole.MEMBER);
+    installer.checkMachinesOf("shop", List.of("bob", "old"));
+    installer.reinstall(new ClusterFolder(Path.of("shop")));
+
+    assertThat(commands).hasSize(4);
+    assertThat(commands.get(0))
+        .startsWith("ssh root@fd00::2 ")
+        .contains("'cluster: shop'", "-e 'node: bob' -e 'node: old'");
+    assertThat(commands.subList(1, 3))
+        .containsExactly("ssh root@fd00::2 rm -rf /etc/drover.new", COPY_THERE + ".new");
+    assertThat(commands.get(3))
+        .startsWith("ssh root@fd00::2 systemctl stop drover && ")
+        .containsSubsequence(
+            "mv /etc/drover /etc/drover.old",
+            "mv /etc/drover.new /etc/drover",
+            "rm -f ",
+            "agent.conf")
+        .endsWith("systemctl daemon-reload && " + START);
+  }
+
+  @Test
+  void addedWorkerNodeRunsTheAgent() throws IOException {
+    installer("bob=[fd00::2]", PeerRole.WORKER).reinstall(new ClusterFolder(Path.of("shop")));
+
+    assertThat(commands.get(2))
+        .containsSubsequence("ExecStart=/usr/bin/drover agent --site /etc/drover/site.yaml", START);
+  }
+
+  @Test
+  void formerDaemonKeepsRunningIfTheCopyFails() {
+    failing = "scp";
+
+    assertThatThrownBy(
+            () ->
+                installer("bob=[fd00::2]", PeerRole.MEMBER)
+                    .reinstall(new ClusterFolder(Path.of("shop"))))
+        .hasMessageContaining("systemctl stop drover");
+    assertThat(commands).noneMatch(command -> command.contains("systemctl"));
+  }
+
+  private NodeInstaller installer(String node, PeerRole role) {
+    NewClusterNodes nodes = new NewClusterNodes("shop", 7801);
+    nodes.add(node, role);
+    return installer(nodes);
+  }
+
   private NodeInstaller installer() {
     NewClusterNodes nodes = new NewClusterNodes("shop", 7801);
     nodes.add("alice=10.0.0.1", PeerRole.MEMBER);
     nodes.add("bob=[fd00::2]", PeerRole.MEMBER);
+    return installer(nodes);
+  }
+
+  private NodeInstaller installer(NewClusterNodes nodes) {
     return new NodeInstaller(
         nodes.nodes(),
         "10.0.0.1"::equals,

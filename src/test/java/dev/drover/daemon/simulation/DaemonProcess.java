@@ -247,7 +247,7 @@ final class DaemonProcess implements DaemonEnvironment {
   }
 
   @Override
-  public void rejectRemovedNodes(NodeDirectory nodes) {
+  public void follow(NodeDirectory nodes) {
     /* There is no handshake, as if each session were resumed. */
   }
 }

@@ -2,6 +2,10 @@ package dev.drover.daemon.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.controller.protocol.ClusterMessage;
+import dev.drover.controller.protocol.OperatorRequest;
+import dev.drover.daemon.ClusterMember;
+import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
@@ -57,6 +61,34 @@ class NodeChangesTest {
       cluster.awaitStatus("n2 was shut down");
       assertThat(cluster.send("nodes-change", Map.of("leaving", "n3")).text())
           .contains("would lose its quorum without n3");
+    }
+  }
+
+  @Test
+  void memberOfAnOlderReleaseBlocksChanges() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3, Setup.Feature.SPARE_MACHINES)) {
+      String older = cluster.awaitFollower();
+      ClusterMember leader = cluster.machine(cluster.awaitLeader()).member().orElseThrow();
+      RaftReplica log = leader.replica();
+      ClusterMessage status =
+          new ClusterMessage.LogStatus(
+              older, log.epoch(), log.logIdentity().id().toString(), false, false, false, 1, true);
+      leader
+          .loop()
+          .execute(() -> leader.messageReceived(cluster.machine(older).identity, null, status));
+      Map<String, String> addition =
+          new OperatorRequest.ChangeNodes(null, new NodeList.NewNode("v1", null, 1), false, true)
+              .encode()
+              .arguments()
+              .values();
+
+      assertThat(cluster.send("nodes-change", addition).text())
+          .contains(older + " runs an older release");
+      cluster.cutPower(older);
+      cluster.awaitLog(older + ": fencing succeeded");
+      assertThat(cluster.send("nodes-change", addition).text())
+          .contains(older + " runs an older release");
+      assertThat(change(cluster, "remove", older).names()).doesNotContain(older);
     }
   }
 }
