@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.drover.cli.Drover;
 import dev.drover.controller.protocol.MessageCodec;
+import dev.drover.controller.protocol.OperatorRequest;
+import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.daemon.core.NodeListFile;
 import dev.drover.daemon.membership.StartupLogSelection;
+import dev.drover.daemon.recording.RecordingFormat;
+import dev.drover.daemon.rules.RulesTrial;
 import dev.drover.raft.RaftRpcClient;
 import dev.drover.transport.RawTlsClient;
 import dev.drover.transport.peer.Address;
@@ -17,6 +21,7 @@ import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.peer.SiteFileWriter;
 import dev.drover.transport.pki.CertificateIssuer.Credential;
+import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -25,6 +30,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -129,6 +135,21 @@ class RemovedNodeTest {
         .contains("restored");
     assertThat(run("cluster", "restore", after.toString())).contains("already matches");
     assertThat(cluster.daemon("b").nodes().site().nodeList()).isEqualTo(saved);
+  }
+
+  @Test
+  void statesForSimulationsAndTrialsHaveTheList() throws Exception {
+    byte[] compressed =
+        Base64.getDecoder()
+            .decode(
+                cluster
+                    .sendCommand(new OperatorRequest.ShowState().encode().verb(), Map.of())
+                    .text());
+    ClusterStateSnapshot shown =
+        RecordingFormat.decode(
+            new ByteArrayInputStream(compressed), "the state", ClusterStateSnapshot.class);
+
+    assertThat(RulesTrial.withRules(shown, Map.of()).nodes().names()).containsExactly("b");
   }
 
   @Test

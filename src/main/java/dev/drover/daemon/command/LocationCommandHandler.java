@@ -10,6 +10,7 @@ import dev.drover.controller.state.ClusterStateMachine.ConfigurationReader;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Overrides;
+import dev.drover.controller.state.ListedNodes;
 import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
@@ -119,7 +120,10 @@ final class LocationCommandHandler {
     return new Overrides(
             Overrides.change(snapshot.overrides(), changes, context.currentTimeMillis()))
         .apply(
-            configurationReader.read(snapshot.configurationName(), snapshot.configurationText()));
+            ListedNodes.applyTo(
+                configurationReader.read(
+                    snapshot.configurationName(), snapshot.configurationText()),
+                snapshot.nodes()));
   }
 
   private Decision decide(Configuration configuration, LeaderCommandContext request) {

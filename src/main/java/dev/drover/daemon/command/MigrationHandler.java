@@ -9,6 +9,7 @@ import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.controller.state.ConfigurationOverride.Overrides;
+import dev.drover.controller.state.ListedNodes;
 import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.format.report.ChangeSummary;
@@ -162,7 +163,7 @@ final class MigrationHandler {
     return new Overrides(
             Overrides.change(
                 snapshot().overrides(), changes, dependencies.context().currentTimeMillis()))
-        .apply(file);
+        .apply(ListedNodes.applyTo(file, snapshot().nodes()));
   }
 
   /** Returns the preview of a configuration that ends the migration, or the rejection. */

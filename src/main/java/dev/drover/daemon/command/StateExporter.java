@@ -64,7 +64,8 @@ final class StateExporter {
             request.state().status(),
             List.of(),
             List.of(),
-            null);
+            null,
+            snapshot.nodes());
     queryThread.answer(
         () -> {
           try {

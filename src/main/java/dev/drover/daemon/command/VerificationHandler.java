@@ -154,7 +154,8 @@ final class VerificationHandler {
             state.status(),
             List.of(),
             List.of(),
-            null),
+            null,
+            replicatedState.current().snapshot().nodes()),
         runsOwnChecks);
   }
 

@@ -118,7 +118,8 @@ public final class RulesTrial {
         snapshot.status(),
         List.of(),
         List.of(),
-        snapshot.lastChange());
+        snapshot.lastChange(),
+        snapshot.nodes());
   }
 
   private static TimeLimitedProgram.Result run(
