@@ -21,6 +21,12 @@ public final class MissingDigests {
   private MissingDigests(DecisionInput decisionInput) {
     this.decisionInput = decisionInput;
     this.parameters = decisionInput.parameters();
+    // A digest includes the timeout and the parameters of the configured operation.
+    decisionInput
+        .definitions()
+        .primitives()
+        .values()
+        .forEach(decisionInput.operations()::addConfigured);
   }
 
   /** Returns a state whose recorded operations of configured resources all have a digest. */
