@@ -16,6 +16,7 @@ import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.format.InputException;
 import dev.drover.model.Score;
+import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.Secrets;
 import java.io.IOException;
 import java.time.Duration;
@@ -80,6 +81,12 @@ final class ClusterRestoration {
       if (plan.hasNewRules()) {
         commit(new ApplyRules(backup.rules(), -1, false));
       }
+      // The file of a migrated cluster says `started`, and would start another migration.
+      for (ConfigurationOverride override : plan.overrides()) {
+        if (isMigrationPhase(override)) {
+          index = commit(new OverrideConfiguration(override));
+        }
+      }
       if (plan.hasNewConfiguration()) {
         FailedCommandException.requireSuccess(
             client.apply(
@@ -93,7 +100,7 @@ final class ClusterRestoration {
           client
               .warn()
               .accept("not restored, because the backup has only a mask: " + override.describe());
-        } else if (!isMaintenance(override)) {
+        } else if (!isMaintenance(override) && !isMigrationPhase(override)) {
           make(override);
         }
       }
@@ -117,6 +124,12 @@ final class ClusterRestoration {
         && now.rules().equals(present.rules())
         && RestorePlan.create(now, present, null).overrides().stream()
             .allMatch(ClusterRestoration::isMaintenance);
+  }
+
+  private static boolean isMigrationPhase(ConfigurationOverride override) {
+    return override.kind() == Kind.CLUSTER_OPTION
+        && override.name().equals(MigrationPhase.OPTION)
+        && override.value() != null;
   }
 
   private static boolean isMaintenance(ConfigurationOverride override) {
