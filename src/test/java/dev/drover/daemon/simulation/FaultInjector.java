@@ -141,6 +141,7 @@ final class FaultInjector {
             ? usedLinks.getOrDefault(node, 0).toString()
             : step.argument();
     Duration duration = Duration.ofMillis(step.durationMillis());
+    cluster.remoteCheck.stepBegins(step);
     return switch (step.kind()) {
       case POWER_LOSS -> {
         machine.powerOff();

@@ -44,7 +44,7 @@ final class FencingCheck {
   private final Map<String, Long> lastDisturbances = new HashMap<>();
   private final Map<String, List<Absence>> absences = new HashMap<>();
   private final Set<String> runningMachines = new HashSet<>();
-  private final Set<String> startedMachines = new HashSet<>();
+
   private final Set<String> startedDaemons = new HashSet<>();
   private final Map<List<String>, Long> lastRequests = new HashMap<>();
 
@@ -78,10 +78,6 @@ final class FencingCheck {
       }
       if (isBroken || (!machine.isRunning() && !isExcused(machine))) {
         lastCauses.put(machine.name, time.millis());
-        if (startedMachines.contains(machine.name)) {
-          // The connection to a remote or guest node has its name.
-          cluster.failedServices.add(machine.name);
-        }
       }
     }
   }
@@ -117,7 +113,6 @@ final class FencingCheck {
    */
   void daemonStarted(String name) {
     startedDaemons.add(name);
-    startedMachines.add(name);
   }
 
   private boolean isExcused(SimulatedMachine machine, Absence absence) {
@@ -144,6 +139,18 @@ final class FencingCheck {
                         other.getKey().equals(machine.name)
                             || time.millis() - other.getValue() > CALM_MILLIS);
     return isOnlyFault && elapsed < allowed;
+  }
+
+  /**
+   * Whether a node has had a cause to be fenced at a time or later, or had not returned by then.
+   */
+  boolean hadCauseSince(String node, long millis) {
+    return lastCauses.getOrDefault(node, 0L) >= millis - RETURN_MILLIS;
+  }
+
+  /** Whether a machine was off, cut off or without a daemon at a time or later, even briefly. */
+  boolean wasDisturbedSince(String machine, long millis) {
+    return lastDisturbances.getOrDefault(machine, 0L) >= millis;
   }
 
   void deviceCallEnded(String member, String target) {

@@ -22,12 +22,15 @@ final class Hypervisor {
     return lastHost;
   }
 
+  Optional<SimulatedMachine> guest() {
+    return cluster.machines().stream()
+        .filter(machine -> cluster.setup.isGuest(machine.name))
+        .findFirst();
+  }
+
   /** Follows the state of {@code vm}, which may have changed on a host. */
   void update(SimulatedMachine host) {
-    Optional<SimulatedMachine> guest =
-        cluster.machines().stream()
-            .filter(machine -> cluster.setup.isGuest(machine.name))
-            .findFirst();
+    Optional<SimulatedMachine> guest = guest();
     if (guest.isEmpty() || guest.get() == host) {
       return;
     }

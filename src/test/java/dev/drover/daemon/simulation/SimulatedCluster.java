@@ -51,6 +51,7 @@ final class SimulatedCluster implements AutoCloseable {
   final SafetyCheck safety;
   final FencingCheck fencingCheck;
   final ProgressCheck progress;
+  final RemoteNodeCauseCheck remoteCheck = new RemoteNodeCauseCheck(this);
   final Hypervisor hypervisor = new Hypervisor(this);
   private final MemoryCheck memoryCheck = new MemoryCheck(this);
 
@@ -107,6 +108,7 @@ final class SimulatedCluster implements AutoCloseable {
         lastLeader = machine.name;
       }
     }
+    remoteCheck.observe();
   }
 
   /** Boots all machines, applies the configuration, and carries out steps until all is checked. */

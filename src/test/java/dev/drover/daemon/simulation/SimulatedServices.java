@@ -147,6 +147,9 @@ final class SimulatedServices {
       if (during != null) {
         cluster.agentCalled(machine.name, call.task().text(), service);
         cluster.safety.check(machine, service, during);
+        if (service.equals(Setup.VM)) {
+          cluster.remoteCheck.vmChanging(machine, before, during);
+        }
         setState(service, during);
         cluster.faults.triggered(Step.Trigger.OPERATION, machine.name);
       }
@@ -192,6 +195,9 @@ final class SimulatedServices {
     }
 
     private int fail() {
+      if (service.equals(Setup.VM)) {
+        cluster.remoteCheck.vmAgentFailed();
+      }
       cluster.failedServices.add(service);
       hasFailedToStop |= call.task() == Task.STOP;
       if (during != null) {
@@ -284,6 +290,6 @@ final class SimulatedServices {
 
   /** Makes a service run that no agent of this cluster has started. */
   void adopt(String service, State state) {
-    states.put(service, state);
+    setState(service, state);
   }
 }

@@ -1,0 +1,128 @@
+package dev.drover.daemon.simulation;
+
+import dev.drover.daemon.simulation.SimulatedServices.State;
+import dev.drover.format.report.FailedOperation;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Checks that each failure of a connection, and each restart of a guest's machine, has a cause. */
+final class RemoteNodeCauseCheck {
+  /** The time that the cluster may need from a cause to the stop, for elections and other stops. */
+  private static final long REACTION_MILLIS = 30_000;
+
+  /** The steps after which the rules may place the machine elsewhere, and then back again. */
+  private static final Set<Step.Kind> PLACING =
+      EnumSet.of(
+          Step.Kind.APPLY,
+          Step.Kind.MOVE,
+          Step.Kind.STANDBY,
+          Step.Kind.MAINTENANCE,
+          Step.Kind.CHANGE_NODES);
+
+  private final SimulatedCluster cluster;
+  private final Set<FailedOperation> seenFailures = new HashSet<>();
+  private long leaderSeenMillis;
+  private long leaderlessMillis;
+  private long placingEndMillis;
+
+  /** Whether an agent of the machine has failed since the last start. */
+  private boolean hasAgentFailed;
+
+  /** The host on which the machine was last stopped, if that had no cause; otherwise empty. */
+  private String movedFrom = "";
+
+  private long stopMillis;
+
+  RemoteNodeCauseCheck(SimulatedCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  void stepBegins(Step step) {
+    if (PLACING.contains(step.kind())) {
+      placingEndMillis = Math.max(placingEndMillis, cluster.time.millis() + step.durationMillis());
+    }
+  }
+
+  /** Checks the failures of connections that a leader has recorded since one was last seen. */
+  void observe() {
+    if (cluster.setup.connections().isEmpty()) {
+      return;
+    }
+    cluster
+        .activeLeader()
+        .ifPresent(
+            leader -> {
+              FailedOperation.of(leader.state().status()).stream()
+                  .filter(failed -> cluster.setup.connections().contains(failed.resource()))
+                  .filter(seenFailures::add)
+                  .forEach(this::checkFailure);
+              leaderSeenMillis = cluster.time.millis();
+            });
+    // Without quorum, a host stops the machine under its services.
+    if (cluster.time.millis() - leaderSeenMillis > 2_000
+        || !cluster.network.replicationBlocks.isEmpty()) {
+      leaderlessMillis = cluster.time.millis();
+    }
+  }
+
+  private void checkFailure(FailedOperation failed) {
+    if (!cluster.fencingCheck.hadCauseSince(failed.resource(), leaderSeenMillis)
+        && !failed.result().reason().endsWith(" was interrupted")) {
+      throw new Violation(
+          Violation.Guarantee.STATUS_TRUTHFUL,
+          cluster.time,
+          "%s of the connection %s has failed (%s), but its node is well"
+              .formatted(failed.operation(), failed.resource(), failed.result().reason()));
+    }
+    cluster.failedServices.add(failed.resource());
+  }
+
+  void vmAgentFailed() {
+    hasAgentFailed = true;
+  }
+
+  /** Checks the start or stop of the guest's machine. Only a move needs no cause. */
+  void vmChanging(SimulatedMachine host, State before, State during) {
+    if (during == State.STARTING) {
+      hasAgentFailed = false;
+      if (host.name.equals(movedFrom) && !mayHaveBeenPlacedAnew()) {
+        throw violation("restarts", host);
+      }
+      movedFrom = "";
+      return;
+    }
+    stopMillis = cluster.time.millis();
+    SimulatedMachine guest = cluster.hypervisor.guest().orElseThrow();
+    long since = stopMillis - REACTION_MILLIS;
+    boolean hasCause =
+        before != State.STARTED
+            || hasAgentFailed
+            || cluster.fencingCheck.hadCauseSince(guest.name, since)
+            || cluster.fencingCheck.wasDisturbedSince(host.name, since)
+            || leaderlessMillis >= since;
+    if (!hasCause
+        && cluster.setup.services().stream()
+            .anyMatch(service -> guest.services.state(service).isActive())) {
+      throw violation("fences", host);
+    }
+    movedFrom = hasCause ? "" : host.name;
+  }
+
+  private boolean mayHaveBeenPlacedAnew() {
+    long since = stopMillis - REACTION_MILLIS;
+    return placingEndMillis >= since
+        || cluster.machines().stream()
+            .anyMatch(
+                machine ->
+                    !cluster.setup.isGuest(machine.name)
+                        && cluster.fencingCheck.wasDisturbedSince(machine.name, since));
+  }
+
+  private Violation violation(String verb, SimulatedMachine host) {
+    return new Violation(
+        Violation.Guarantee.FENCING_JUSTIFIED,
+        cluster.time,
+        "%s %s the guest node without a cause".formatted(host.name, verb));
+  }
+}
