@@ -76,11 +76,7 @@ final class NodeRuntime implements AutoCloseable {
     this.resourceAgent = fencingService.withDevices(environment.resourceAgent(), startRecords);
     this.agentQuestions =
         new AgentQuestionHandler(
-            site.node(),
-            context.loop(),
-            environment.installedAgents(),
-            resourceAgent,
-            environment.autostartFinder());
+            context, environment.installedAgents(), resourceAgent, environment.autostartFinder());
     this.stopRequests = new StopRequestHandler(site.node(), logger);
     this.leaseClock = new LeaseClock(machine.monotonicClock(), machine.random());
     this.watchdogFeeder =

@@ -4,6 +4,7 @@ import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ConfigurationFile;
+import dev.drover.controller.protocol.OperatorRequest.ExportMigrationState;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.SetAttribute;
@@ -23,10 +24,13 @@ import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.config.TicketConstraint;
+import dev.drover.model.fact.ValueParser;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,7 +76,7 @@ final class ImportCommand implements Callable<Integer> {
   @Option(
       names = "--force",
       description =
-          "Accept a CIB of a stopped cluster, nodes that do not run Drover yet, SBD, DLM, and unknown agents and parameters.")
+          "Accept a CIB of a stopped cluster, nodes that do not run Drover yet or have rebooted since the export, SBD, DLM, and unknown agents and parameters.")
   private boolean isForced;
 
   @Spec private CommandSpec spec;
@@ -101,6 +105,7 @@ final class ImportCommand implements Callable<Integer> {
     try (MigratingCluster cluster = new MigratingCluster(sender.openSession())) {
       ClusterStateMachine present = cluster.read();
       checkCluster(present.state(), attributes);
+      checkReboots(present.state(), attributes);
       cluster.send(new PreviewConfiguration(file(text), List.of(), true));
       cluster.startMigration();
       // Agents read their attributes in the first probe, so the resources come last.
@@ -199,6 +204,31 @@ final class ImportCommand implements Callable<Integer> {
               .formatted(String.join(", ", missing)));
     }
     missing.forEach(attributes::remove);
+  }
+
+  /**
+   * A transient attribute ends with a reboot. An old promotion score could promote a stale copy.
+   */
+  private void checkReboots(ClusterState present, Map<String, Map<String, String>> attributes)
+      throws IOException {
+    if (!Files.isRegularFile(cibFile)) {
+      return; // a pipe has just been written
+    }
+    long ageMs = System.currentTimeMillis() - Files.getLastModifiedTime(cibFile).toMillis();
+    List<String> rebooted = new ArrayList<>();
+    for (NodeState node : present.status().nodes()) {
+      long uptimeMs =
+          ValueParser.parseLong(node.flags().getOrDefault(ExportMigrationState.UPTIME, "0"), 0);
+      if (uptimeMs > 0 && uptimeMs < ageMs && attributes.containsKey(node.name())) {
+        rebooted.add(node.name());
+      }
+    }
+    if (!isForced && !rebooted.isEmpty()) {
+      throw MigratingCluster.rejection(
+          "nothing was changed: %s has rebooted since %s was written, so its promotion scores and other transient attributes are out of date%nhint: export the CIB again, or use `--force` to leave them out"
+              .formatted(String.join(", ", rebooted), cibFile));
+    }
+    rebooted.forEach(attributes::remove);
   }
 
   /** Sets the attributes, and removes those of an earlier import. */

@@ -420,6 +420,9 @@ public sealed interface OperatorRequest {
   record ExportMigrationState() implements OperatorRequest {
     public static final String VERB = "migration-state";
 
+    /** The flag of an exported node with the milliseconds since its boot, if they are known. */
+    public static final String UPTIME = "uptime";
+
     @Override
     public Encoded encode() {
       return new Encoded(VERB, NONE);

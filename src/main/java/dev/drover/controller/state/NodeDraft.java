@@ -1,6 +1,7 @@
 package dev.drover.controller.state;
 
 import dev.drover.model.AgentId;
+import dev.drover.model.PacemakerState;
 import dev.drover.model.SessionState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
@@ -96,6 +97,12 @@ public final class NodeDraft {
   /** Marks the node as lost: it left the cluster without shutting down. */
   public void markLost() {
     node = node.withMembership(ReportedMembership.LOST);
+    forgetThatPacemakerIsStopped();
+  }
+
+  /** Pacemaker may be started unnoticed on a machine that no longer reports. */
+  private void forgetThatPacemakerIsStopped() {
+    flags.remove(PacemakerState.FLAG, PacemakerState.STOPPED.text());
   }
 
   /** Sets the session of a remote or guest node; null makes it an ordinary node. */
@@ -231,6 +238,7 @@ public final class NodeDraft {
    */
   public void markShutDown(Set<String> running) {
     markOffline();
+    forgetThatPacemakerIsStopped();
     if (running.isEmpty()) {
       clearExceptLocked();
       return;

@@ -57,7 +57,7 @@ final class CommandHandlers {
     replicatedState = dependencies.replicatedState();
     status = new StatusReporter(dependencies, observer, queryThread);
     explanations = new ExplanationHandler(context, replicatedState, rules, queryThread);
-    migration = new MigrationHandler(dependencies, appender);
+    migration = new MigrationHandler(dependencies, survey, appender);
     exporter = new StateExporter(replicatedState, rules, queryThread);
     AgentParameterCheck parameterCheck = new AgentParameterCheck(survey);
     recordings = new RecordingHandler(context, rules.recorder(), parameterCheck);

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command;
 
+import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.protocol.OperatorRequest.ExportMigrationState;
@@ -11,22 +12,30 @@ import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.controller.state.ConfigurationOverride.Overrides;
 import dev.drover.controller.state.ListedNodes;
 import dev.drover.controller.state.LogEntry;
+import dev.drover.controller.state.StatusDraft;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
+import dev.drover.daemon.execution.AgentQuestionHandler;
 import dev.drover.format.report.ChangeSummary;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.plan.Action;
+import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.plan.ClusterAssessment.ManagementMode;
 import dev.drover.model.plan.ClusterAssessment.NodeProblem;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.PlannedChange;
 import dev.drover.model.plan.PlannedChange.NodeChange;
 import dev.drover.model.plan.PlannedChange.ResourceChange;
+import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,20 +53,31 @@ final class MigrationHandler {
           new ConfigurationOverride(
               Kind.CLUSTER_OPTION, "", MigrationPhase.OPTION, MigrationPhase.FINISHED.text()));
 
+  /** The reason to reject rules, or the start of a migration, if {@link #isDisregarded}. */
+  static final String DISREGARDED =
+      "the rules would keep managing resources during a migration, together with Pacemaker\n"
+          + "hint: convert a copy of older rules with `drover policy upgrade`, and disable no rule about Pacemaker";
+
   /** Ordinary maintenance would hide what happens after it. */
   private static final Overrides WITHOUT_MAINTENANCE =
       new Overrides(
           List.of(new ConfigurationOverride(Kind.CLUSTER_OPTION, "", "maintenance-mode", "false")));
 
   private final CommandDependencies dependencies;
+  private final NodeSurvey survey;
   private final LogEntryAppender logEntryAppender;
 
-  MigrationHandler(CommandDependencies dependencies, LogEntryAppender logEntryAppender) {
+  MigrationHandler(
+      CommandDependencies dependencies, NodeSurvey survey, LogEntryAppender logEntryAppender) {
+    this.survey = survey;
     this.dependencies = dependencies;
     this.logEntryAppender = logEntryAppender;
   }
 
-  /** Responds with the configuration and the leader's latest status, unmasked. */
+  /**
+   * Responds with the configuration and the leader's latest status, unmasked, and with the uptimes
+   * of the nodes.
+   */
   void export(ExportMigrationState command, LeaderCommandContext request) {
     for (SiteConfiguration.Member member : dependencies.context().site().members()) {
       if (!member.isWitness()
@@ -71,6 +91,23 @@ final class MigrationHandler {
                 .formatted(member.name()));
       }
     }
+    List<NodeSurvey.Question> questions =
+        request.state().status().nodes().stream()
+            .map(NodeState::name)
+            .filter(survey.answeringNodes()::contains)
+            .map(
+                node ->
+                    new NodeSurvey.Question(node, AgentQuestionHandler.UPTIME_COMMAND, Map.of()))
+            .toList();
+    survey.ask(questions, request.requestedBy(), uptimes -> respondWithState(uptimes, request));
+  }
+
+  private void respondWithState(
+      Map<NodeSurvey.Question, CommandResponse> uptimes, LeaderCommandContext request) {
+    StatusDraft status = new StatusDraft(request.state());
+    uptimes.forEach(
+        (question, uptime) ->
+            status.node(question.node()).flags().put(ExportMigrationState.UPTIME, uptime.text()));
     ClusterStateSnapshot stored = snapshot();
     ClusterStateSnapshot exported =
         new ClusterStateSnapshot(
@@ -81,7 +118,7 @@ final class MigrationHandler {
             stored.overrides(),
             stored.rulesIndex(),
             stored.rules(),
-            request.state().status(),
+            status.toState().status(),
             List.of(),
             List.of(),
             stored.lastChange());
@@ -123,7 +160,8 @@ final class MigrationHandler {
   }
 
   /**
-   * Makes a change of the file or of overrides, unless it ends a migration that must not end.
+   * Makes a change of the file or of overrides, unless it ends a migration that must not end, or
+   * starts one that the rules disregard.
    *
    * @param file the configuration file after the change
    */
@@ -132,17 +170,43 @@ final class MigrationHandler {
       List<ConfigurationOverride> overrideChanges,
       LeaderCommandContext request,
       Runnable change) {
-    if (MigrationPhase.of(request.state().configuration()) == MigrationPhase.STARTED) {
-      Configuration after = withOverrides(file.get(), overrideChanges);
-      if (MigrationPhase.of(after) != MigrationPhase.STARTED) {
-        CommandResponse preview = check(after, false, request);
-        if (!preview.succeeded()) {
-          request.respond().accept(preview);
-          return;
-        }
-      }
+    if (!overrideChanges.isEmpty()
+        && overrideChanges.stream().noneMatch(each -> each.name().equals(MigrationPhase.OPTION))) {
+      change.run();
+      return;
     }
-    change.run();
+    Configuration after = withOverrides(file.get(), overrideChanges);
+    CommandResponse verdict = CommandResponse.ok("");
+    if (isDisregarded(
+        dependencies.rules().plannerForReports(),
+        new ClusterState(after, request.state().status()),
+        dependencies.context().clock().instant())) {
+      verdict = CommandResponse.rejected(DISREGARDED);
+    } else if (MigrationPhase.of(request.state().configuration()) == MigrationPhase.STARTED
+        && MigrationPhase.of(after) != MigrationPhase.STARTED) {
+      verdict = check(after, false, request);
+    }
+    if (verdict.succeeded()) {
+      change.run();
+    } else {
+      request.respond().accept(verdict);
+    }
+  }
+
+  /** Whether rules keep managing during a migration, as a copy of those of release 0.2.0 does. */
+  static boolean isDisregarded(TransitionPlanner rules, ClusterState state, Instant now) {
+    if (MigrationPhase.of(state.configuration()) != MigrationPhase.STARTED) {
+      return false;
+    }
+    ClusterAssessment assessment =
+        rules
+            .plan(
+                new ClusterState(WITHOUT_MAINTENANCE.apply(state.configuration()), state.status()),
+                now)
+            .decision()
+            .assessment();
+    return assessment.management() != ManagementMode.MAINTENANCE
+        || assessment.primitives().anyMatch(ResourceAssessment::managed);
   }
 
   /** Returns the present configuration file, without overrides. */

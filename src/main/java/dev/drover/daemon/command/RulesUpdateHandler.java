@@ -179,6 +179,9 @@ final class RulesUpdateHandler {
                 RulesTrial.withRules(view.snapshot(), files), view.state(), rehearsal(), now);
           }
           TransitionPlanner planner = plannerLoader.loadNew(files);
+          if (MigrationHandler.isDisregarded(planner, view.state(), now)) {
+            throw new IllegalArgumentException(MigrationHandler.DISREGARDED);
+          }
           return () -> {
             rules.keepCompiled(files, planner);
             onFinished.accept(null);

@@ -2,6 +2,8 @@ package dev.drover.daemon.execution;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.daemon.core.Machine;
+import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
@@ -37,6 +39,9 @@ public final class AgentQuestionHandler {
   /** Asks how units are defined; the arguments are their names, and {@link #NODE}. */
   public static final String UNITS_COMMAND = "member-units";
 
+  /** Asks for the milliseconds since this machine has booted; 0 if they are unknown. */
+  public static final String UPTIME_COMMAND = "member-uptime";
+
   /** All questions. */
   public static final List<String> COMMANDS =
       List.of(
@@ -44,7 +49,8 @@ public final class AgentQuestionHandler {
           LIST_COMMAND,
           METADATA_COMMAND,
           AUTOSTART_COMMAND,
-          UNITS_COMMAND);
+          UNITS_COMMAND,
+          UPTIME_COMMAND);
 
   /** The argument with the name of an agent. */
   public static final String AGENT = "agent";
@@ -56,6 +62,7 @@ public final class AgentQuestionHandler {
 
   private final String node;
   private final NodeEventLoop loop;
+  private final Machine machine;
   private final @Nullable InstalledAgents installedAgents;
   private final ResourceAgent resourceAgent;
   private final @Nullable AutostartFinder autostartFinder;
@@ -68,13 +75,13 @@ public final class AgentQuestionHandler {
    * @param autostartFinder finds services that this machine starts at boot; null if it starts none
    */
   public AgentQuestionHandler(
-      String node,
-      NodeEventLoop loop,
+      NodeContext context,
       @Nullable InstalledAgents installedAgents,
       ResourceAgent resourceAgent,
       @Nullable AutostartFinder autostartFinder) {
-    this.node = node;
-    this.loop = loop;
+    this.node = context.node();
+    this.loop = context.loop();
+    this.machine = context.machine();
     this.installedAgents = installedAgents;
     this.resourceAgent = resourceAgent;
     this.autostartFinder = autostartFinder;
@@ -97,6 +104,8 @@ public final class AgentQuestionHandler {
           respond.accept(
               CommandResponse.ok(
                   installedAgents == null ? "" : String.join("\n", installedAgents.findAll())));
+      case UPTIME_COMMAND ->
+          respond.accept(CommandResponse.ok(Long.toString(machine.uptime().toMillis())));
       case METADATA_COMMAND ->
           requestMetadata(request.arguments().getOrDefault(AGENT, ""), respond);
       case AUTOSTART_COMMAND, UNITS_COMMAND -> {

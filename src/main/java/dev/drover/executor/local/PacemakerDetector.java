@@ -21,17 +21,18 @@ import java.util.stream.Stream;
  * @param unitFolders the directories of systemd's units, in their order of precedence
  */
 public record PacemakerDetector(Path procFolder, List<Path> unitFolders) {
-  /** The kernel keeps 15 characters of a name. The other daemons outlive a killed pacemakerd. */
+  /**
+   * The kernel keeps 15 characters of a name. The executor and the fencer outlive a killed
+   * pacemakerd.
+   */
   private static final Set<String> DAEMONS =
       Set.of(
           "corosync",
           "pacemakerd",
           "pacemaker-remot",
           "pacemaker_remot",
-          "pacemaker-contr",
           "pacemaker-execd",
           "pacemaker-fence",
-          "crmd",
           "lrmd",
           "stonithd");
 
@@ -68,13 +69,17 @@ public record PacemakerDetector(Path procFolder, List<Path> unitFolders) {
         : PacemakerState.STOPPED;
   }
 
-  /** Ignores zombies, and processes in containers, which have an id in each namespace. */
+  /**
+   * Ignores zombies, and processes in containers, which have an id in each namespace. Also ignores
+   * those of other users than root: any user can name a process, and so could suspend failover.
+   */
   private boolean isDaemon(Path process) {
     try {
       return DAEMONS.contains(
               Files.readString(process.resolve("comm"), StandardCharsets.ISO_8859_1).strip())
           && Files.readAllLines(process.resolve("status"), StandardCharsets.ISO_8859_1).stream()
-              .noneMatch(line -> line.matches("State:\\s+Z.*|NSpid:(\\s+\\d+){2,}"));
+              .noneMatch(
+                  line -> line.matches("State:\\s+Z.*|NSpid:(\\s+\\d+){2,}|Uid:\\s+[1-9].*"));
     } catch (IOException exited) {
       return false;
     }

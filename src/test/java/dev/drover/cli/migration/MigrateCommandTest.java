@@ -11,6 +11,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -162,7 +163,7 @@ class MigrateCommandTest {
 
   @Test
   @ResourceLock(TestCluster.SECOND_LOCK)
-  void carriesTheFinalStateOverAndBack() throws Exception {
+  void carriesTheFinalStateOverAndBackAndRestoresIt() throws Exception {
     assertThat(prepare(CIB, NODE_A, "", "--output /made"))
         .startsWith("0\n")
         .contains("the attribute master-web of a")
@@ -192,6 +193,14 @@ class MigrateCommandTest {
                   "type=\"service\"/>",
                   "type=\"service\"><operations><op id=\"m\" name=\"monitor\" interval=\"7s\"/></operations></primitive>"));
 
+      Files.setLastModifiedTime(folder.resolve("cib.xml"), FileTime.fromMillis(0));
+      assertThat(run("migrate import /cib.xml /made" + site))
+          .startsWith("1\n")
+          .contains("a has rebooted since");
+      assertThat(run("migrate import /cib.xml /made --force" + site))
+          .startsWith("0\n")
+          .contains("transient attributes: 0");
+      Files.writeString(folder.resolve("cib.xml"), read("cib.xml"));
       assertThat(run("migrate import /cib.xml /made" + site)).startsWith("0\n");
       assertThat(run("attribute show a" + site))
           .contains("master-web=1002", "rack=r2", "pingd=it's 1 (transient)")
@@ -202,6 +211,7 @@ class MigrateCommandTest {
           .startsWith("1\n")
           .contains("manages resources already");
 
+      assertThat(run("cluster backup /saved.tar.gz" + site)).startsWith("0\n");
       assertThat(run("migrate back --output /back" + site)).startsWith("0\n");
       assertThat(cluster.status()).contains("in maintenance for a migration");
       assertThat(read("back/cib.xml"))
@@ -213,6 +223,15 @@ class MigrateCommandTest {
           .doesNotContain("pacemaker-migration");
       assertThat(read("back/status.sh"))
           .contains("--name=pingd '--update=it'\\''s 1'", "crm_ticket --ticket=site --grant");
+    }
+    try (TestCluster cluster =
+        new TestCluster(Files.createDirectory(folder.resolve("new")), "a")
+            .withSlowFailureDetection()) {
+      Files.writeString(
+          folder.resolve("ann.yaml"), SiteFileWriter.write(cluster.site("ann", PeerRole.OPERATOR)));
+      cluster.start("a").awaitLeader();
+      assertThat(run("cluster restore /saved.tar.gz --site /ann.yaml")).startsWith("0\n");
+      assertThat(cluster.status()).doesNotContain("maintenance");
     }
   }
 }

@@ -3,9 +3,15 @@ package dev.drover.daemon.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.controller.state.ConfigurationOverride.Overrides;
+import dev.drover.daemon.rules.PlannerLoader.RuleLoader;
 import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.model.PacemakerState;
+import dev.drover.model.status.ClusterState;
+import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -172,6 +178,81 @@ class PacemakerMigrationTest {
       cluster.succeed("migration-finish", Map.of());
       cluster.awaitLog("web on w1: monitor succeeded");
       assertNothingHappens(cluster);
+    }
+  }
+
+  @Test
+  void adoptsAGuestNodeWithItsMachineAndItsService() {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(2, 1, Feature.GUEST_NODE))) {
+      cluster.boot("n1", "n2");
+      cluster.machine("n2").services.adopt(Setup.VM, SimulatedServices.State.STARTED);
+      cluster.machine("w1").services.adopt("web", SimulatedServices.State.STARTED);
+      cluster.machine("w1").setPacemaker(PacemakerState.RUNNING);
+      cluster.apply(
+          cluster
+              .simulation
+              .setup
+              .configuration()
+              .replaceFirst("options: \\{", "$0pacemaker-migration: started, ")
+              .replace("{remote-node", "{resource-stickiness: 100, remote-node"));
+      cluster.awaitLog("web on w1: probe found");
+      cluster.awaitIdle();
+      assertRefused(cluster.send("migration-finish", FORCE), "w1: Pacemaker or Corosync runs");
+      setPacemaker(cluster, PacemakerState.STOPPED, "w1");
+      cluster.succeed("migration-finish", Map.of());
+      cluster.awaitLog("web on w1: monitor succeeded");
+      assertNothingHappens(cluster);
+      assertThat(cluster.status()).contains("GuestOnline: [ w1 ]");
+
+      cluster.cutPower("w1");
+      cluster.awaitCall("stop vm n2");
+    }
+  }
+
+  @Test
+  void doesNotTrustTheLastReportOfANodeThatHasLeftOrIsLost() {
+    try (ScriptedCluster cluster = imported(Setup.of(3, 1))) {
+      setPacemaker(cluster, PacemakerState.STOPPED, "n1", "n2", "n3", "w1");
+      cluster.machine("w1").shutDown();
+      cluster.begin(Step.Kind.ISOLATE, "n3");
+      assertNothingHappens(cluster);
+      assertRefused(cluster.send("migration-finish", FORCE), "n3, w1: this node has not reported");
+    }
+  }
+
+  @Test
+  void neverCombinesAMigrationWithRulesThatDisregardIt() {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(1, 0))) {
+      Map<String, String> start =
+          Map.of("kind", "CLUSTER_OPTION", "name", "pacemaker-migration", "value", "started");
+      Overrides noMigration =
+          new Overrides(
+              List.of(
+                  new ConfigurationOverride(
+                      ConfigurationOverride.Kind.CLUSTER_OPTION,
+                      "",
+                      "pacemaker-migration",
+                      "none")));
+      RuleLoader builtIn = cluster.simulation.ruleLoader;
+      cluster.simulation.ruleLoader =
+          folder ->
+              !Files.exists(folder.resolve("3-score/own.drl"))
+                  ? builtIn.load(folder)
+                  : (state, now) ->
+                      SimulatedCluster.SCHEDULER.decideWithAgentCalls(
+                          new ClusterState(
+                              noMigration.apply(state.configuration()), state.status()),
+                          now);
+      cluster.start(cluster.configuration());
+      Map<String, String> older = Map.of("3-score/own.drl", "// stands for a copy of older rules");
+
+      cluster.succeed("amend", start);
+      assertThat(cluster.send("policy-apply", older).text()).contains("would keep managing");
+      cluster.awaitIdle();
+      cluster.succeed("migration-finish", Map.of());
+      cluster.succeed("policy-apply", older);
+      cluster.awaitIdle();
+      assertRefused(cluster.send("amend", start), "would keep managing");
     }
   }
 

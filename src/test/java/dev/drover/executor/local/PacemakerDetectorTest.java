@@ -29,18 +29,21 @@ class PacemakerDetectorTest {
 
   @ParameterizedTest
   @CsvSource({
-    "pacemakerd, S, 7, RUNNING",
-    "corosync, S, 7, RUNNING",
-    "pacemaker-remot, S, 7, RUNNING",
-    "pacemaker-contr, R, 7, RUNNING",
-    "corosync-qnetd, S, 7, STOPPED",
-    "pacemakerd, Z, 7, STOPPED",
-    "pacemakerd, S, 7 1, STOPPED"
+    "pacemakerd, S, 0, 7, RUNNING",
+    "corosync, S, 0, 7, RUNNING",
+    "pacemaker-remot, S, 0, 7, RUNNING",
+    "pacemaker-execd, R, 0, 7, RUNNING",
+    "corosync, S, 1000, 7, STOPPED",
+    "corosync-qnetd, S, 0, 7, STOPPED",
+    "pacemakerd, Z, 0, 7, STOPPED",
+    "pacemakerd, S, 0, 7 1, STOPPED"
   })
-  void findsOnlyLivingDaemonsOutsideContainers(
-      String name, String state, String ids, PacemakerState expected) throws IOException {
+  void findsOnlyLivingDaemonsOfRootOutsideContainers(
+      String name, String state, int user, String ids, PacemakerState expected) throws IOException {
     Files.writeString(file("proc/7/comm"), name + "\n");
-    Files.writeString(file("proc/7/status"), "State:\t%s (x)\nNSpid:\t%s\n".formatted(state, ids));
+    Files.writeString(
+        file("proc/7/status"),
+        "State:\t%s (x)\nUid:\t%d\t0\nNSpid:\t%s\n".formatted(state, user, ids));
     Files.createDirectories(file("proc/8"));
     assertThat(detect()).isEqualTo(expected);
   }
