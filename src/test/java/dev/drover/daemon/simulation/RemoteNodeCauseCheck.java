@@ -101,7 +101,14 @@ final class RemoteNodeCauseCheck {
             || cluster.fencingCheck.hadCauseSince(guest.name, since)
             || cluster.fencingCheck.wasDisturbedSince(host.name, since)
             || leaderlessMillis >= since;
+    // A move ends the services that the cluster may not stop.
+    boolean isInMaintenance =
+        cluster
+            .activeLeader()
+            .filter(leader -> Operator.isInMaintenance(leader.state(), guest.name))
+            .isPresent();
     if (!hasCause
+        && !isInMaintenance
         && cluster.setup.services().stream()
             .anyMatch(service -> guest.services.state(service).isActive())) {
       throw violation("fences", host);
