@@ -117,6 +117,13 @@ class LargeClusterConsoleTest {
             });
         System.out.println(page.waitFor("#faults .notice", "Not covered"));
         page.screenshot("large-what-if");
+        measure(
+            "what if, for one node",
+            () -> {
+              page.click("#faults .notice button", "agent09");
+              page.waitFor("#faults tr", "agent09 loses power");
+            });
+        page.screenshot("large-what-if-node");
       }
       assertThat(errors).isEmpty();
     }

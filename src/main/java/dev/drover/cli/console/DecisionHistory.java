@@ -18,11 +18,13 @@ import dev.drover.format.yaml.YamlTreeReader;
 import dev.drover.model.Role;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.SubjectExplanation;
+import dev.drover.model.status.ResourceHistory;
 import dev.drover.simulator.page.HistoryTimeline;
 import dev.drover.simulator.page.Placement;
 import dev.drover.transport.http.HttpServer.Response;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 final class DecisionHistory implements AutoCloseable {
   private static final int PAGE_SIZE = 5;
   private static final int MAX_KEPT_DECISIONS = PAGE_SIZE + 2;
+  private static final Duration MAX_REPETITION_GAP = Duration.ofSeconds(2);
 
   private record Source(RecordingClient client, RecordingReplay replay) {}
 
@@ -70,8 +73,8 @@ final class DecisionHistory implements AutoCloseable {
             Objects.requireNonNullElse(watcher.current().json(), "{}"),
             new ProblemCollector("the status"));
     RecordingList list = source().client().list(Instant.EPOCH, findUnreachable(status));
-    List<RecordingSummary> all =
-        list.recordings().stream().filter(each -> each.changeCount() > 0).toList();
+    Map<RecordingSummary, Integer> counts = countRepetitions(list.recordings());
+    List<RecordingSummary> all = List.copyOf(counts.keySet());
     listed = all;
     String before = parameters.find("before");
     List<RecordingSummary> matching =
@@ -87,7 +90,9 @@ final class DecisionHistory implements AutoCloseable {
       Decision decision = tryReplay(summary, warnings);
       if (decision != null) {
         entries.put(
-            summary, new HistoryTimeline.Entry(summary.time(), describe(summary), decision));
+            summary,
+            new HistoryTimeline.Entry(
+                summary.time(), describe(summary, counts.getOrDefault(summary, 1)), decision));
       }
     }
     int next = page.isEmpty() ? all.size() : all.indexOf(page.get(page.size() - 1)) + 1;
@@ -123,9 +128,36 @@ final class DecisionHistory implements AutoCloseable {
         SubjectExplanationReport.of(explanation, StatePositionFinder.NONE, ReportForm.JSON));
   }
 
-  private static String describe(RecordingSummary summary) {
+  /**
+   * Returns the decisions with changes, and how often each was made in a row. The leader plans
+   * again whenever an agent sets an attribute, so that one failover could fill the page.
+   */
+  static Map<RecordingSummary, Integer> countRepetitions(List<RecordingSummary> recordings) {
+    Map<RecordingSummary, Integer> counts = new LinkedHashMap<>();
+    int first = 0;
+    for (int i = 0; i < recordings.size(); i++) {
+      if (i == 0 || !repeats(recordings.get(i), recordings.get(i - 1))) {
+        first = i;
+      }
+      if (recordings.get(first).changeCount() > 0) {
+        counts.merge(recordings.get(first), 1, Integer::sum);
+      }
+    }
+    return counts;
+  }
+
+  private static boolean repeats(RecordingSummary later, RecordingSummary earlier) {
+    return later.node().equals(earlier.node())
+        && later.changeCount() == earlier.changeCount()
+        && later.changes().equals(earlier.changes())
+        && !later.time().isAfter(earlier.time().plus(MAX_REPETITION_GAP));
+  }
+
+  private static String describe(RecordingSummary summary, int count) {
     int others = summary.changeCount() - 1;
-    return summary.changes().get(0).text() + (others == 0 ? "" : ", and " + others + " more");
+    return summary.changes().get(0).text()
+        + (others == 0 ? "" : ", and " + others + " more")
+        + (count == 1 ? "" : " (planned " + count + " times)");
   }
 
   private RecordingSummary find(String id) throws RejectedRequestException {
@@ -183,7 +215,7 @@ final class DecisionHistory implements AutoCloseable {
   }
 
   /** Reads the JSON of {@code drover status}, which every role may see. */
-  private static Placement readPlacement(YamlNode document) {
+  static Placement readPlacement(YamlNode document) {
     YamlNode status = get(document, "status");
     Placement placement = new Placement(new HashMap<>(), new HashSet<>(), new HashMap<>());
     for (YamlNode node : items(status, "nodes")) {
@@ -198,12 +230,18 @@ final class DecisionHistory implements AutoCloseable {
   private static void addServices(YamlNode resource, Placement placement) {
     items(resource, "members").forEach(member -> addServices(member, placement));
     if (get(resource, "activeOn") instanceof YamlNode.Mapping roles) {
+      // The timeline has one row for the instances of an anonymous clone.
+      boolean isUnique =
+          items(resource, "flags").stream()
+              .anyMatch(
+                  flag -> flag instanceof YamlNode.Scalar word && word.value().equals("unique"));
+      String name = text(resource, "name");
       for (String node : roles.entries().keySet()) {
         placement
             .services()
             .computeIfAbsent(node, unknown -> new HashMap<>())
             .put(
-                text(resource, "name"),
+                isUnique ? name : ResourceHistory.withoutInstanceNumber(name),
                 Role.valueOf(text(roles, node).toUpperCase(Locale.ROOT)).label());
       }
     }

@@ -53,6 +53,10 @@ public record LiveSimulation(SiteOption site, PrintWriter err) {
     ClusterState state = cluster.start().scenario().cluster();
     Instant now = cluster.start().scenario().startTime();
     ClusterAssessment before = cluster.planner().plan(state, now).decision().assessment();
+    return cluster.planner().plan(cleanUp(state, before, resource), now).decision();
+  }
+
+  static ClusterState cleanUp(ClusterState state, ClusterAssessment before, String resource) {
     Set<String> names = NameCheck.historyNames(before, resource);
     if (names.isEmpty()) {
       NameCheck.checkResource(state.configuration(), resource);
@@ -62,6 +66,10 @@ public record LiveSimulation(SiteOption site, PrintWriter err) {
       for (String name : names) {
         ClusterActionEffects.clearFailures(draft.node(node.name()), name);
         draft.node(node.name()).removeOperations(name, OperationRecord::recordsLastFailure);
+        // A probe that could not run keeps the resource away, although it has not failed there.
+        if (node.findHistory(name).filter(history -> !history.mayBeActive()).isPresent()) {
+          ResourceCleanup.of(state, Set.of(name), node.name()).accept(draft);
+        }
       }
     }
     for (ResourceAssessment primitive :
@@ -71,6 +79,6 @@ public record LiveSimulation(SiteOption site, PrintWriter err) {
             .accept(draft);
       }
     }
-    return cluster.planner().plan(draft.toState(), now).decision();
+    return draft.toState();
   }
 }

@@ -28,6 +28,7 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Moves resources to a node, bans them from one, and ends that again. The response is the index of
@@ -80,7 +81,10 @@ final class LocationCommandHandler {
         location.toOverride(
             request.state().configuration(), () -> assess(request), context.clock().instant());
     if (command.isSimulation()) {
-      simulate(withChanges(List.of(override)), request);
+      Decision decision = decide(withChanges(List.of(override)), request);
+      List<String> warnings =
+          explain(override, decision).map(text -> "warning: " + text).stream().toList();
+      request.respond().accept(ChangePreview.responseFor(decision, warnings));
     } else {
       set(override, request);
     }
@@ -101,17 +105,20 @@ final class LocationCommandHandler {
     Configuration configuration = request.state().configuration();
     NameCheck.checkResource(configuration, override.target());
     NameCheck.checkNode(configuration, override.name());
-    String explanation =
-        decide(withChanges(List.of(override)), request)
-            .explanation()
-            .explainMove(
-                override.target(),
-                override.name(),
-                Score.parse(String.valueOf(override.value()), Score.ZERO),
-                override.role() == Role.PROMOTED)
-            .map(StateReferenceCommands::describe)
-            .orElse("");
-    append(List.of(override), request, explanation);
+    Decision decision = decide(withChanges(List.of(override)), request);
+    append(List.of(override), request, explain(override, decision).orElse(""));
+  }
+
+  /** Returns why a move or ban has no effect; empty if it has. */
+  private static Optional<String> explain(ConfigurationOverride override, Decision decision) {
+    return decision
+        .explanation()
+        .explainMove(
+            override.target(),
+            override.name(),
+            Score.parse(String.valueOf(override.value()), Score.ZERO),
+            override.role() == Role.PROMOTED)
+        .map(StateReferenceCommands::describe);
   }
 
   /** Returns the effective configuration after changes of its overrides. */

@@ -128,6 +128,9 @@ export function matcher(id) {
   return (name) => name.toLowerCase().includes(wanted);
 }
 
+/** Returns the name without the number of an instance, unless the clone is unique. Such numbers change with each decision. */
+export const stableName = ({name, flags = []}) => (flags.includes('unique') ? name : name.replace(/:\d+$/, ''));
+
 export function withMembers(resource) {
   return [resource, ...(resource.members ?? []).flatMap(withMembers)];
 }

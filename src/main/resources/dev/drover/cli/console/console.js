@@ -34,6 +34,7 @@ function showView() {
     document.querySelector(`nav [href="#${name}"]`).setAttribute('aria-current', name === view ? 'page' : 'false');
   }
   closeInspector();
+  fill(byId('outcome'));
   window.scrollTo(0, 0);
   update();
 }

@@ -1,6 +1,6 @@
 // The panel about one resource or node: its operations, and the answer of `drover why`.
 
-import {box, button, byId, cluster, errorNotice, fill, latestOnly, showWhy, sleep, waiting, withMembers} from './common.js';
+import {box, button, byId, cluster, errorNotice, fill, latestOnly, showWhy, sleep, stableName, waiting, withMembers} from './common.js';
 import {openOperation} from './operation.js';
 
 const requestWhy = latestOnly();
@@ -44,7 +44,7 @@ function resourceOperations(resource, root) {
   const places = withMembers(root).flatMap((each) => Object.entries(each.activeOn ?? {}));
   const present = places.filter(([, role]) => !isPromotable || role === 'promoted').map(([node]) => node);
   const move = isPromotable
-    ? {operation: 'PROMOTE', label: `Switch over${outer}`, title: `Move the promoted role of ${root.name}`}
+    ? {operation: 'PROMOTE', label: `Switch over${outer}`, title: `Move the promoted role of ${root.name}`, instances: places.map(([node]) => node)}
     : {operation: 'MOVE', label: `Move${outer}`, title: `Move ${root.name}`};
   const isDisabled = (each) => each.targetRole === 'stopped';
   const disabled = isDisabled(root) ? root.name : subject;
@@ -62,7 +62,7 @@ function resourceOperations(resource, root) {
 function describeSelected() {
   const {nodes, resources} = cluster.status.status;
   const {kind, name} = selected;
-  const isSelected = (each) => each.id === name || each.name === name;
+  const isSelected = (each) => [each.id, each.name, stableName(each)].includes(name);
   const node = kind === 'node' && nodes.find((each) => each.name === name);
   const root = kind === 'resource' && resources.find((each) => withMembers(each).some(isSelected));
   if (root) {

@@ -13,9 +13,11 @@ export function openOperation(chosen) {
   operation = chosen;
   byId('dialog-title').textContent = chosen.title;
   byId('target-label').hidden = chosen.present === undefined;
-  const rank = ({name, state}) => (chosen.present?.includes(name) ? 1 : state.toLowerCase() === 'online' ? 0 : 2);
+  const rank = ({name, state}) => (chosen.present?.includes(name) ? 1 : state.toLowerCase() !== 'online' ? 3
+    : chosen.instances?.includes(name) === false ? 2 : 0);
   fill(byId('target'), [...cluster.status.status.nodes].sort((one, other) => rank(one) - rank(other)).map((node) => (
-    element('option', {value: node.name}, node.name + ['', ' (runs there now)', ` (${node.state.toLowerCase()})`][rank(node)]))));
+    element('option', {value: node.name}, node.name + ['', chosen.instances ? ' (promoted now)' : ' (runs there now)',
+      ' (has no instance)', ` (${node.state.toLowerCase()})`][rank(node)]))));
   fill(byId('outcome'));
   dialog.showModal();
   simulate();
@@ -34,6 +36,11 @@ async function simulate() {
   }
 }
 
+function mayPromote() {
+  return !['MAINTENANCE', 'DISABLE'].includes(operation.operation)
+    && cluster.status.status.resources.some(({flags}) => flags?.includes('promotable'));
+}
+
 function show(result, revision, isReplacement) {
   preview = {...result, revision, isReplacement};
   const {effect, notes, message} = JSON.parse(result.effect);
@@ -42,6 +49,8 @@ function show(result, revision, isReplacement) {
     element('h3', {}, 'Simulated effect'),
     element('div', {class: 'effect', tabindex: 0}, ...lines.map((line) => box('p', '', prose(line.replace(/^\* /, '• '))))),
     notes.map((note) => box('p', 'muted', prose(note))),
+    mayPromote() && box('p', 'muted', 'If an instance of a promotable clone starts, its agent may set a promotion score. '
+      + 'The preview does not know that score, so a promotion and further moves may follow.'),
     element('h3', {}, 'The same in a terminal'),
     command(result.command));
   updatePreview();

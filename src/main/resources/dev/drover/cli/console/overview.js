@@ -1,6 +1,6 @@
 // The overview: problems, then the nodes with their resources.
 
-import {box, button, byId, cluster, command, count, fill, firstOf, matcher, notice, prose, timeText, withMembers} from './common.js';
+import {box, button, byId, cluster, command, count, fill, firstOf, matcher, notice, prose, stableName, timeText, withMembers} from './common.js';
 import {inspect} from './inspector.js';
 
 /** With more resources than this, each node shows only a few, those with a problem first. */
@@ -9,19 +9,22 @@ const MAX_UNFOLDED = 60;
 const DAEMON_ROLES = {coordinates: 'leader', votes: 'witness', 'runs resources': 'worker node'};
 const FLAGS = ['failed', 'blocked', 'maintenance', 'unmanaged', 'orphan'];
 
-const primitives = (resource) => withMembers(resource).filter((each) => each.kind === 'primitive');
 const nodesOf = (resource) => Object.keys(resource.activeOn ?? {});
+/** A stopped orphan is only a remnant of the operation history. */
+const primitives = (resource) => withMembers(resource)
+  .filter((each) => each.kind === 'primitive' && (nodesOf(each).length > 0 || !each.flags?.includes('orphan')));
 
 function showProblems({problems = [], status}) {
   const subjects = new Map([
-    ...status.resources.flatMap(withMembers).map((resource) => [resource.name, 'resource']),
+    ...status.resources.flatMap(withMembers).flatMap((each) => [[each.name, 'resource'], [stableName(each), 'resource']]),
     ...status.nodes.map((node) => [node.name, 'node'])]);
   const show = ({severity, subject, sentence, command: fix}) => notice(severity,
     box('p', '', box('strong', 'severity', severity === 'error' ? 'Error' : 'Warning'), prose(sentence), ' ',
       subjects.has(subject) && button('', `problem ${sentence}`, (from) => inspect(subjects.get(subject), subject, from), 'Why?')),
     fix && command(fix));
   fill(byId('problems'), problems.length === 0
-    ? notice('ok', box('p', '', box('strong', 'severity', 'No problems'), 'Nothing needs your attention.'))
+    ? notice('ok', box('p', '', box('strong', 'severity', 'No problems'),
+      cluster.isStale ? 'That was the last known state. The present one is unknown.' : 'Nothing needs your attention.'))
     : firstOf('problems', problems, 4, show, updateOverview));
 }
 
@@ -63,12 +66,12 @@ function findEntries(status, matches) {
   const entries = new Map([undefined, ...nodes.keys()].map((name) => [name, []]));
   for (const root of status.resources) {
     const matchesRoot = withMembers(root).some((each) => matches(each.name));
-    const running = new Set(primitives(root).filter((each) => nodesOf(each).length > 0).map((each) => each.name));
+    const running = new Set(primitives(root).filter((each) => nodesOf(each).length > 0).map(stableName));
     const own = new Map();
     for (const resource of primitives(root)) {
       // The idle instances of a clone are listed once, and only if none runs.
-      const places = nodesOf(resource).length > 0 ? nodesOf(resource) : running.has(resource.name) ? [] : [undefined];
-      running.add(resource.name);
+      const places = nodesOf(resource).length > 0 ? nodesOf(resource) : running.has(stableName(resource)) ? [] : [undefined];
+      running.add(stableName(resource));
       places.filter((name) => matchesRoot || (name !== undefined && matches(name))).forEach((name) => {
         own.set(name, [...own.get(name) ?? [], {resource, ...describe(resource, nodes.get(name))}]);
       });
@@ -81,7 +84,7 @@ function findEntries(status, matches) {
 
 function resourceRow(className, place, resource, {tone, text}) {
   return button(`resource ${className}`, `${place} ${resource.id}`, (from) => inspect('resource', resource.id, from),
-    box('span', `dot ${tone}`), box('span', 'label', resource.name), box('span', `state ${tone}`, text));
+    box('span', `dot ${tone}`), box('span', 'label', stableName(resource)), box('span', `state ${tone}`, text));
 }
 
 function showEntries(place, entries, isFolded) {
@@ -108,17 +111,21 @@ function showLinks(daemon) {
 function nodeCard(name, node, daemon, entries, isFolded) {
   const isReached = daemon?.state !== 'not reached';
   const isFencing = cluster.status.fencing.some(({target, state}) => target === name && state === 'pending');
-  const state = isFencing ? 'being fenced' : node?.state.toLowerCase() ?? (isReached ? 'online' : 'unreachable');
-  const tone = node?.unclean || isFencing ? 'error' : state === 'online' ? 'ok' : node?.online || !node ? 'warning' : '';
+  const recorded = node?.state.toLowerCase() ?? 'online';
+  // The cluster counts a silent node as online until its grace period ends.
+  const isSilent = !isReached && (node === undefined || node.online) && !node?.unclean;
+  const state = isFencing ? 'being fenced' : isSilent ? 'unreachable' : recorded;
+  const tone = node?.unclean || isFencing || (node && isSilent) ? 'error' : state === 'online' ? 'ok' : node?.online || !node ? 'warning' : '';
   const total = entries.reduce((sum, {items}) => sum + items.length, 0);
   const role = lookUp(DAEMON_ROLES, daemon?.state.split(',')[0]);
+  const emptyText = node ? 'No resources' : cluster.status.status.nodes.length === 0 ? 'The cluster has no configuration yet' : 'Votes, and runs no resources';
   return box('section', `card machine ${tone}`,
     box('div', 'heading',
       box('h3', '', node ? button('', `node ${name}`, (from) => inspect('node', name, from), name) : name),
       role && role !== name && box('span', 'muted', role),
       box('span', `badge ${tone}`, state)),
     isFolded && total > 0 && box('p', 'muted', count(total, 'resource')),
-    entries.length > 0 ? showEntries(name, entries, isFolded) : box('p', 'muted', node ? 'No resources' : 'Votes, and runs no resources'),
+    entries.length > 0 ? showEntries(name, entries, isFolded) : box('p', 'muted', emptyText),
     showLinks(daemon));
 }
 

@@ -31,8 +31,25 @@ function folded(title, lines) {
 function showEffect({service, effect, nodes, downtimeMs, reason, risk}, isNamed) {
   const words = effect === 'moves' ? `moves to ${joinNames(nodes)}` : effect.replace('-instance', ' an instance').replace('-', ' ');
   return box('div', `consequence ${effect}`, isNamed && `${service}: `, words,
-    downtimeMs > 0 && `, down for ${duration(downtimeMs)}`,
+    downtimeMs > 0 && `, down for ${duration(downtimeMs).replaceAll(' ', '\u00a0')}`,
     reason && box('small', '', prose(reason)), risk && box('small', '', 'Risk: ', prose(risk)));
+}
+
+/** Says if single faults were left out, and offers to simulate those of a node or of the filter. */
+function showOmissions({limitReached, completedFaults, sequences}) {
+  const isCutShort = limitReached && completedFaults === 0;
+  const wanted = byId('fault-filter').value.trim();
+  const choice = (text) => button('action', `simulate ${text}`, () => {
+    byId('fault-filter').value = text;
+    return isRunning || run(text);
+  }, text);
+  const choices = new Set([wanted, ...cluster.status.status.nodes.map(({name}) => name)].filter((text) => text));
+  return (isCutShort || lastRun.onlyFaults !== '') && notice('warning',
+    box('p', '', box('strong', 'severity', 'Incomplete'),
+      lastRun.onlyFaults && `Only faults with "${lastRun.onlyFaults}" were chosen. `,
+      isCutShort && `There was time for only ${count(sequences, 'fault')}. `,
+      'This page says nothing about the others. Choose whose faults to simulate, or type a resource into the filter:'),
+    box('div', 'buttons', ...firstOf('choices', [...choices], 32, choice, showFaults)));
 }
 
 function showFaults() {
@@ -54,15 +71,8 @@ function showFaults() {
     cell('Fenced', row.fenced.join(', ')));
   const [rows, ...more] = firstOf('faults', table.filter((row) => matches(row.title) || affected(row).length > 0), 40, show, showFaults);
   const headers = ['Fault', ...hasColumns ? services : ['Affected resources'], 'Fenced'];
-  const wanted = byId('fault-filter').value.trim();
-  const isPartial = coverage.limitReached || lastRun.onlyFaults !== '';
   fill(byId('faults'),
-    isPartial && notice('warning', box('p', '',
-      box('strong', 'severity', 'Incomplete'),
-      lastRun.onlyFaults && `Only faults with "${lastRun.onlyFaults}" were simulated. `,
-      wanted === '' || wanted === lastRun.onlyFaults
-        ? 'To simulate other faults, type a node or resource into the filter.'
-        : button('', 'simulate faults', () => isRunning || run(wanted), `Simulate the faults with "${wanted}"`))),
+    showOmissions(coverage),
     violations.map(({faults, problems}) => notice('error',
       box('p', '', box('strong', 'severity', 'Unsafe'), faults.join(', then ') || 'without any fault'),
       list(problems.slice(0, 5).map(({text}) => prose(text))))),
@@ -100,7 +110,7 @@ async function run(onlyFaults = '') {
 
 export function updateWhatIf() {
   if (lastRun === undefined) {
-    run();
+    run(byId('fault-filter').value.trim());
     return;
   }
   byId('run-again').disabled = isRunning;

@@ -105,17 +105,14 @@ class ConsoleIT {
   }
 
   private static void whatIf(ConsolePage page) throws IOException {
+    // One fault is enough here, and all of them take many seconds.
+    page.browser().evaluate("document.getElementById('fault-filter').value = 'pcmk2 loses'");
     page.click("nav a", "What if");
     // The simulation starts from the present state, in which Peer runs on pcmk2.
     assertThat(page.waitFor("#faults tr", "pcmk2 loses power")).contains("moves to pcmk1");
     page.waitFor("#findings .notice", "");
     page.screenshot("what-if");
-    assertThat(
-            page.browser()
-                .evaluate(
-                    "fetch('api/explore?filter=pcmk1 loses').then((response) => response.text())"))
-        .contains("pcmk1 loses power")
-        .doesNotContain("pcmk2 loses power");
+    assertThat(page.waitFor("#faults", "Incomplete")).doesNotContain("pcmk1 loses power");
     page.click("nav a", "Overview");
   }
 

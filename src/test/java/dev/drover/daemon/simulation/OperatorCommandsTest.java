@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.LocationRequest;
+import dev.drover.controller.protocol.OperatorRequest.ChangeLocation;
 import dev.drover.controller.protocol.OperatorRequest.Encoded;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.state.OperatorRevocation;
+import dev.drover.model.Score;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -179,6 +182,11 @@ class OperatorCommandsTest {
       cluster.succeed("config-apply", Map.of("name", "c.xml", "text", cib));
       cluster.awaitRunning("web", "n1");
 
+      ChangeLocation simulation =
+          new ChangeLocation(new LocationRequest("web", "n2", Score.INFINITY, null, null), true);
+      assertThat(
+              cluster.succeed(simulation.encode().verb(), simulation.encode().arguments().values()))
+          .contains("\nwarning: `web` does not move to `n2` for now");
       String answer = cluster.succeed("amend", MOVE_TO_N2);
       assertTrue(
           answer.endsWith(

@@ -1,0 +1,64 @@
+package dev.drover.cli.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
+
+import dev.drover.daemon.recording.Decider;
+import dev.drover.daemon.recording.RecordingSummary;
+import dev.drover.format.yaml.ProblemCollector;
+import dev.drover.format.yaml.YamlTreeReader;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class DecisionHistoryTest {
+  private static RecordingSummary decision(int second, String... changes) {
+    return new RecordingSummary(
+        "n1",
+        second,
+        Instant.parse("2026-01-31T03:00:00Z").plusSeconds(second),
+        Decider.LEADER,
+        null,
+        Stream.of(changes).map(text -> new RecordingSummary.Change(text, null)).toList(),
+        changes.length,
+        List.of(),
+        0,
+        List.of());
+  }
+
+  @Test
+  void foldsOnlyImmediateRepetitions() {
+    RecordingSummary first = decision(1, "start web on n2");
+    RecordingSummary later = decision(30, "start web on n2");
+    RecordingSummary other = decision(31, "stop web on n2");
+
+    assertThat(
+            DecisionHistory.countRepetitions(
+                List.of(
+                    first,
+                    decision(2, "start web on n2"),
+                    decision(3, "start web on n2"),
+                    later,
+                    other,
+                    decision(32))))
+        .containsExactly(entry(first, 3), entry(later, 1), entry(other, 1));
+  }
+
+  @Test
+  void namesInstancesAsTheTimelineDoes() throws Exception {
+    String status =
+        """
+        {"status": {"resources": [
+          {"name": "db-clone", "members": [{"name": "db:1", "activeOn": {"n1": "promoted"}}]},
+          {"name": "ip-clone", "members": [{"name": "ip:1", "activeOn": {"n1": "started"}, "flags": ["unique"]}]}]}}
+        """;
+
+    assertThat(
+            DecisionHistory.readPlacement(
+                    YamlTreeReader.parse(status, new ProblemCollector("status")))
+                .services())
+        .containsExactly(entry("n1", Map.of("db", "Promoted", "ip:1", "Started")));
+  }
+}
