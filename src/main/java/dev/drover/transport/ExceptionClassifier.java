@@ -4,6 +4,7 @@ import dev.drover.transport.Disconnection.DisconnectReason;
 import dev.drover.transport.FrameCodec.ProtocolViolationException;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import java.net.ConnectException;
 import java.nio.channels.ClosedChannelException;
 import java.security.GeneralSecurityException;
 import javax.net.ssl.SSLException;
@@ -52,7 +53,7 @@ final class ExceptionClassifier {
     for (int depth = 0; depth < MAX_DEPTH && cause.getCause() != null; depth++) {
       cause = cause.getCause();
     }
-    return cause instanceof ProtocolViolationException
+    return cause instanceof ProtocolViolationException || cause instanceof ConnectException
         ? String.valueOf(cause.getMessage())
         : cause.getClass().getSimpleName() + ": " + cause.getMessage();
   }

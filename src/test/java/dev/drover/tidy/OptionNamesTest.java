@@ -52,7 +52,12 @@ class OptionNamesTest {
           "simulator/QuorumCheck.java",
           "simulator/SafetyChecks.java",
           // a restored cluster begins in maintenance
-          "cli/archive/ClusterRestoration.java");
+          "cli/archive/ClusterRestoration.java",
+          // a migration reads and writes Pacemaker's options, and previews the end of maintenance
+          "cli/migration/",
+          "daemon/command/MigrationHandler.java",
+          // without fencing, a new node needs no device
+          "daemon/command/FenceabilityCheck.java");
 
   /** Names that mean other things as well: tasks, verbs, keys of other files. */
   private static final Set<String> ORDINARY_WORDS =

@@ -121,7 +121,8 @@ final class MigrationHandler {
             status.toState().status(),
             List.of(),
             List.of(),
-            stored.lastChange());
+            stored.lastChange(),
+            stored.nodes());
     request.respondOk(new String(MessageCodec.encode(exported), StandardCharsets.UTF_8));
   }
 
