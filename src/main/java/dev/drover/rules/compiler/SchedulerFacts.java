@@ -110,6 +110,7 @@ final class SchedulerFacts {
               "ShutDownNode",
               "SkippableFencingDelay",
               "StopForAgentChange",
+              "UnconditionalStop",
               "Unclean",
               "UnrecoverableRemoteNode"));
 
