@@ -63,6 +63,7 @@ final class FencingCheck {
           !machine.isOn()
               || machine.services.hasFailedToStop
               || isCutOff(machine)
+              || isStranded(machine)
               || lacksLog(machine);
       if (isBroken) {
         lastBreakages.put(machine.name, time.millis());
@@ -89,6 +90,16 @@ final class FencingCheck {
                 member ->
                     !member.equals(machine.name)
                         && !cluster.network.isConnected(member, machine.name));
+  }
+
+  private boolean isStranded(SimulatedMachine machine) {
+    return cluster.nodes.list().version() > 0
+        && cluster.progress.isStranded(
+            machine,
+            cluster.machines().stream()
+                .filter(SimulatedMachine::isRunning)
+                .filter(cluster.nodes::isListed)
+                .toList());
   }
 
   private boolean lacksLog(SimulatedMachine machine) {

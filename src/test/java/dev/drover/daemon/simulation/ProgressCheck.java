@@ -224,7 +224,7 @@ final class ProgressCheck {
   }
 
   /** Whether a node has missed a change, and knows none of the members that could tell it. */
-  private boolean isStranded(SimulatedMachine machine, List<SimulatedMachine> group) {
+  boolean isStranded(SimulatedMachine machine, List<SimulatedMachine> group) {
     if (cluster.nodes.list().version() == 0) {
       return false;
     }
