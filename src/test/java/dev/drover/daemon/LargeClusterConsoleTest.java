@@ -68,7 +68,7 @@ class LargeClusterConsoleTest {
             return agents.operationsSince(0).stream()
                     .filter(each -> each.task().equals("start"))
                     .count()
-                >= count - 1;
+                >= count / 3 * 3;
           });
       pause(10);
       measureLoad("without a console");
