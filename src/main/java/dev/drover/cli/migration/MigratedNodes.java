@@ -9,12 +9,14 @@ import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.ResourceConfig.GuestNodeConfig;
 import dev.drover.model.config.SettingSet;
+import dev.drover.model.fact.Voters;
 import dev.drover.transport.peer.PeerRole;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -39,9 +41,11 @@ record MigratedNodes(Map<String, Node> nodes, List<String> differences) {
    * Combines the addresses and votes of Corosync with the names of Pacemaker.
    *
    * @param file the name of the corosync.conf
+   * @param addressed the nodes whose addresses the command line gives
    * @throws InputException if the two files describe different clusters
    */
-  static MigratedNodes of(CorosyncCluster corosync, String file, Configuration configuration)
+  static MigratedNodes of(
+      CorosyncCluster corosync, String file, Configuration configuration, Set<String> addressed)
       throws InputException {
     MigratedNodes all = new MigratedNodes(new LinkedHashMap<>(), new ArrayList<>());
     List<NodeConfig> members =
@@ -56,15 +60,18 @@ record MigratedNodes(Map<String, Node> nodes, List<String> differences) {
     for (NodeConfig node : members) {
       if (!all.nodes.containsKey(node.name())) {
         all.add(node.name(), node.name(), corosync.nodes().isEmpty());
-        all.differences.add(
-            corosync.nodes().isEmpty()
-                ? "%s has no address in corosync.conf: its name is used, unless you give `--address`"
-                    .formatted(node.name())
-                : "%s is in the CIB, but not in corosync.conf: it becomes a worker node; if it is gone, remove it with `crm_node --remove`"
-                    .formatted(node.name()));
+        if (!corosync.nodes().isEmpty()) {
+          all.differences.add(
+              "%s is in the CIB, but not in corosync.conf: it becomes a worker node; if it is gone, remove it with `crm_node --remove`"
+                  .formatted(node.name()));
+        } else if (!addressed.contains(node.name())) {
+          all.differences.add(
+              "corosync.conf has no `nodelist`: the name of %s is its address, unless you give `--address`"
+                  .formatted(node.name()));
+        }
       }
     }
-    if (all.voterCount() == 0) {
+    if (all.namesOf(PeerRole.MEMBER).isEmpty()) {
       throw new InputException(
           file, "no `node` with a vote, here or in the CIB", "at least one", null);
     }
@@ -110,7 +117,7 @@ record MigratedNodes(Map<String, Node> nodes, List<String> differences) {
   }
 
   private void add(String name, String hosts, boolean hadVote) {
-    boolean isMember = hadVote && voterCount() < MAX_VOTERS;
+    boolean isMember = hadVote && namesOf(PeerRole.MEMBER).size() < MAX_VOTERS;
     if (hadVote && !isMember) {
       differences.add(
           "%s becomes a worker node: a cluster has at most %d members".formatted(name, MAX_VOTERS));
@@ -118,8 +125,26 @@ record MigratedNodes(Map<String, Node> nodes, List<String> differences) {
     nodes.put(name, new Node(isMember ? PeerRole.MEMBER : PeerRole.WORKER, hosts));
   }
 
-  private long voterCount() {
-    return nodes.values().stream().filter(node -> node.role == PeerRole.MEMBER).count();
+  Voters voters() {
+    return new Voters(namesOf(PeerRole.MEMBER), namesOf(PeerRole.WITNESS), false);
+  }
+
+  private List<String> namesOf(PeerRole role) {
+    return nodes.keySet().stream()
+        .filter(name -> Objects.requireNonNull(nodes.get(name)).role == role)
+        .toList();
+  }
+
+  /** Says what replaces the quorum device. */
+  String describeWitness() {
+    return nodes.values().stream()
+        .filter(node -> node.role == PeerRole.WITNESS)
+        .findFirst()
+        .map(
+            witness ->
+                "the quorum device: a witness with one vote replaces it, so install Drover on "
+                    + witness.hosts)
+        .orElse("the quorum device: no witness replaces it");
   }
 
   private void addRemoteNode(ResourceConfig resource) {

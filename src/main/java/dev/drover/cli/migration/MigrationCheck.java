@@ -3,13 +3,10 @@ package dev.drover.cli.migration;
 import dev.drover.cli.common.LocalAgents;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.configuration.LocalObservations;
-import dev.drover.executor.PacemakerToolCheck;
 import dev.drover.format.StatePositionFinder;
-import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.ConfigurationSettings.Section;
-import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.Finding;
 import dev.drover.model.status.ClusterState;
@@ -19,12 +16,12 @@ import dev.drover.verification.Verification;
 import dev.drover.verification.VerificationReport;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The findings of {@code cluster verify} about a CIB, sorted by what they mean for a migration.
@@ -39,8 +36,13 @@ record MigrationCheck(List<Finding> blockers, List<Finding> unsupported, List<Fi
       Set.of("bundle-with-resource", "agent-missing", "parameter-unknown");
   private static final int MAX_FINDINGS = 100;
 
-  /** Checks a CIB with the built-in rules and the agents of this machine. */
-  static MigrationCheck of(PacemakerExport export, PrintWriter err) throws IOException {
+  /**
+   * Checks a CIB with the built-in rules and the agents of this machine.
+   *
+   * @param facts what is known beyond the CIB, such as the voters
+   */
+  static MigrationCheck of(PacemakerExport export, PrintWriter err, Object... facts)
+      throws IOException {
     Supplier<Scheduler> scheduler = SchedulerLoader.loadInBackground(null, err);
     Configuration configuration =
         ConfigurationSettings.replaceSets(
@@ -51,7 +53,12 @@ record MigrationCheck(List<Finding> blockers, List<Finding> unsupported, List<Fi
                     : sets);
     ClusterState state = new ClusterState(configuration, export.state().status());
     LocalAgents agents = LocalAgents.inUsualFolders();
-    Observations observations = LocalObservations.collect(configuration, agents);
+    Observations local = LocalObservations.collect(configuration, agents);
+    Observations observations =
+        new Observations(
+            Stream.concat(local.facts().stream(), Stream.of(facts)).toList(),
+            local.unchecked(),
+            local.isPrivate());
     Instant now = Instant.now();
     MigrationCheck check =
         new MigrationCheck(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
@@ -63,32 +70,11 @@ record MigrationCheck(List<Finding> blockers, List<Finding> unsupported, List<Fi
               : UNSUPPORTED.contains(finding.check()) ? check.unsupported : check.warnings)
           .add(finding);
     }
-    configuration.allResources().forEach(resource -> check.searchAgent(resource, agents));
+    configuration
+        .allResources()
+        .forEach(
+            resource -> check.unsupported.addAll(PacemakerDependencies.find(resource, agents)));
     return check;
-  }
-
-  /** A probe would adopt such a resource, and only its next start would fail. */
-  private void searchAgent(ResourceConfig resource, LocalAgents agents) {
-    AgentId agent = resource.agent();
-    if (agent == null || agent.provider() == null || !agents.isInstalled(agent)) {
-      return;
-    }
-    Path file =
-        agents.ocfRoot().resolve("resource.d").resolve(agent.provider()).resolve(agent.type());
-    addCalls(resource, PacemakerToolCheck.findUnsupportedCalls(file), "Drover refuses to start it");
-    addCalls(resource, PacemakerToolCheck.findCorosyncCalls(file), "that fails without Corosync");
-  }
-
-  private void addCalls(ResourceConfig resource, List<String> tools, String consequence) {
-    if (!tools.isEmpty()) {
-      unsupported.add(
-          Finding.ofResource(
-                  "agent-needs-pacemaker",
-                  resource.id(),
-                  "%s calls `%s`".formatted(resource.agent(), String.join("`, `", tools)),
-                  consequence)
-              .withRemedy("use another agent, or a systemd unit"));
-    }
   }
 
   /** Refuses a live migration with SBD or DLM. */

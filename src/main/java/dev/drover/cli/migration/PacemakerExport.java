@@ -48,6 +48,9 @@ record PacemakerExport(
   private static final Set<String> DROPPED_ATTRIBUTES =
       Set.of("shutdown", "terminate", "probe_complete", "#feature-set");
 
+  /** The classes of agents that only Pacemaker runs. */
+  private static final Set<String> UNSUPPORTED_STANDARDS = Set.of("heartbeat", "nagios", "upstart");
+
   /** Reads the output of {@code cibadmin --query}. */
   static PacemakerExport read(Path file, Consumer<String> onWarning)
       throws IOException, InputException {
@@ -71,8 +74,28 @@ record PacemakerExport(
           .overrides()
           .forEach(
               override -> warnings.removeIf(warning -> warning.found().equals(override.name())));
-      warnings.forEach(warning -> onWarning.accept(warning.toString()));
+      warnings.stream().map(InputProblem::toString).distinct().forEach(onWarning);
+      export.requireKnownStandards(input.name());
       return export;
+    }
+  }
+
+  private void requireKnownStandards(String file) throws InputException {
+    List<String> found =
+        state
+            .configuration()
+            .allResources()
+            .filter(
+                each ->
+                    each.agent() != null && UNSUPPORTED_STANDARDS.contains(each.agent().standard()))
+            .map(each -> "`%s` (%s)".formatted(each.id(), each.agent()))
+            .toList();
+    if (!found.isEmpty()) {
+      throw new InputException(
+          file,
+          "the agent of " + String.join(", ", found),
+          "an agent of a class that Drover runs",
+          "use an OCF agent or a systemd unit under Pacemaker, and export the CIB again");
     }
   }
 

@@ -119,7 +119,7 @@ final class PrepareCommand implements Callable<Integer> {
         CorosyncCluster.read(
             YamlTreeReader.load(corosyncFile, new ProblemCollector(source)), source);
     Configuration configuration = export.state().configuration();
-    MigratedNodes nodes = MigratedNodes.of(corosync, source, configuration);
+    MigratedNodes nodes = MigratedNodes.of(corosync, source, configuration, addresses.keySet());
     String name =
         clusterName != null
             ? clusterName
@@ -130,7 +130,13 @@ final class PrepareCommand implements Callable<Integer> {
     NewClusterNodes clusterNodes = createNodes(name, nodes);
     String clusterFile = export.clusterFile();
     ClusterFileReader.readStored(clusterFile, "the cluster file of " + cibFile, mistake -> {});
-    MigrationCheck check = MigrationCheck.of(export, err);
+    MigrationCheck check = MigrationCheck.of(export, err, nodes.voters());
+    Path folder = outputFolder == null ? Path.of(name) : outputFolder;
+    List<String> differences = new ArrayList<>(corosync.differences());
+    if (!corosync.witnessHost().isEmpty()) {
+      differences.add(nodes.describeWitness());
+    }
+    differences.addAll(nodes.differences());
 
     printList(
         "Nodes of cluster `%s`".formatted(name),
@@ -145,9 +151,7 @@ final class PrepareCommand implements Callable<Integer> {
                                 : each.getValue().role().text(),
                             each.getValue().hosts()))
             .toList());
-    printList(
-        "Different from Corosync",
-        Stream.concat(corosync.differences().stream(), nodes.differences().stream()).toList());
+    printList("Different from Corosync", differences);
     printList(
         "Not carried over",
         Stream.concat(
@@ -165,14 +169,17 @@ final class PrepareCommand implements Callable<Integer> {
         isForced
             ? Stream.concat(check.blockers().stream(), check.unsupported().stream()).toList()
             : check.unsupported());
-    printFindings("Other findings of `drover cluster verify`", check.warnings());
+    printFindings(
+        "Other findings of `drover cluster verify` (until the import, add `-f %s` to their commands)"
+            .formatted(folder.resolve(CLUSTER_FILE)),
+        check.warnings());
     if (!isForced) {
       check.requireNoBlockers();
     }
     if (isDryRun) {
       print("Nothing blocks the migration. No files were created.");
     } else {
-      create(outputFolder == null ? Path.of(name) : outputFolder, clusterNodes, clusterFile);
+      create(folder, clusterNodes, clusterFile);
     }
     return ExitCode.OK.number();
   }

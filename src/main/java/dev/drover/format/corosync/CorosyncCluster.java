@@ -68,6 +68,14 @@ public record CorosyncCluster(
           "`token: %s`: Drover suspects a node after 1 s; if your network needs longer, raise `heartbeat` in each site.yaml"
               .formatted(totem.get("token")));
     }
+    if (totem.all("interface").stream()
+        .anyMatch(link -> !link.get("knet_link_priority").isEmpty())) {
+      differences.add(
+          "`knet_link_priority`: links have no priority; `--address` can leave one out");
+    }
+    if (!root.all("nozzle").isEmpty()) {
+      differences.add("`nozzle`: this network device disappears when Corosync stops");
+    }
     return new CorosyncCluster(totem.get("cluster_name"), nodes, witnessHost, differences);
   }
 
@@ -129,8 +137,7 @@ public record CorosyncCluster(
               + "; a majority of the members is needed");
       return "";
     }
-    differences.add(
-        "the quorum device: a witness with one vote replaces it, so install Drover on " + host);
+
     return bracketed(host);
   }
 

@@ -107,6 +107,8 @@ class MigrateCommandTest {
         "node {;ring0_addr: b;quorum_votes: 2;} | '' | 0 | `quorum_votes: 2` of b: each member has one vote",
         "node {;ring0_addr: b;} | device {;net {;host: q;};} | 0 | witness: witness at q",
         "'' | device {;net {;host: q;};} | 0 | an odd number of members needs no witness",
+        "'' | };nozzle {;name: n | 0 | `nozzle`: this network device",
+        "'' | };totem {;interface {;knet_link_priority: 2;} | 0 | links have no priority",
         "'' | '' | 0 | b is in the CIB, but not in corosync.conf",
         "node {;ring0_addr: 10.0.0.3;} | '' | 65 | expected a node of the CIB: a, b",
         "node {;name: b;} | '' | 65 | corosync.conf:10:1: found a `node` without an address",
@@ -118,6 +120,71 @@ class MigrateCommandTest {
     assertThat(prepare(PAIR, NODE_A + node, quorum, "--dry-run"))
         .startsWith(exitCode + "\n")
         .contains(expected);
+  }
+
+  @Test
+  void reportsEachResourceThatNeedsPacemaker() throws IOException {
+    String resources =
+        """
+        <primitive id="ipmi" class="stonith" type="external/ipmi">
+         <instance_attributes id="i"><nvpair id="i1" name="passwd" value="lrm://"/></instance_attributes>
+        </primitive>
+        <primitive id="disk" class="stonith" type="fence_scsi"/>
+        <primitive id="keyed" class="stonith" type="fence_scsi">
+         <instance_attributes id="k"><nvpair id="k1" name="key" value="1"/></instance_attributes>
+        </primitive>
+        <primitive id="mail" class="ocf" provider="test" type="ClusterMon">
+         <instance_attributes id="c"><nvpair id="c1" name="extra_options" value="-r -E /bin/mail"/></instance_attributes>
+        </primitive>
+        <primitive id="page" class="ocf" provider="test" type="ClusterMon"/>
+        <primitive id="mirror" class="ocf" provider="test" type="drbd"/>
+        <primitive id="arbiter" class="ocf" provider="test" type="booth-site"/>
+        <primitive id="health" class="ocf" provider="test" type="storage-mon"/>
+        <primitive id="hana" class="ocf" provider="test" type="SAPHana"/>
+        """;
+    assertThat(prepare(CIB.replace("<!-- resources -->", resources), NODE_A, "", "--dry-run"))
+        .contains(
+            "`cibsecret get ipmi passwd`",
+            "ipmi: stonith:external/ipmi is a plugin",
+            "disk: fence_scsi derives",
+            "mail: it passes",
+            "mirror: DRBD",
+            "arbiter: booth",
+            "health: ocf:test:storage-mon calls",
+            "hana: the hooks")
+        .doesNotContain("keyed: fence_scsi derives", "page: it passes");
+  }
+
+  @Test
+  void namesTheResourcesOfClassesThatOnlyPacemakerRuns() throws IOException {
+    String job = "<primitive id=\"job\" class=\"upstart\" type=\"cron\"/>";
+    assertThat(prepare(CIB.replace("<!-- resources -->", job), NODE_A, "", "--dry-run"))
+        .startsWith("65\n")
+        .contains("`job` (upstart:cron)", "export the CIB again");
+  }
+
+  @Test
+  void reportFollowsTheOptions() throws IOException {
+    String fenced =
+        PAIR.replace("enabled\" value=\"false", "enabled\" value=\"true")
+            .replace(
+                "<!-- resources -->",
+                """
+            <primitive id="power" class="stonith" type="fence_test">
+             <instance_attributes id="p"><nvpair id="p1" name="pcmk_host_list" value="a b"/></instance_attributes>
+            </primitive>
+            """);
+    String nodes = NODE_A + "node {;ring0_addr: b;}";
+    String device = "device {;net {;host: q;};}";
+    assertThat(prepare(fenced, nodes, device, "--dry-run --witness w=other"))
+        .contains("install Drover on other", "add `-f shop/cluster.yaml`")
+        .doesNotContain("[fencing-race]");
+    assertThat(prepare(fenced, nodes, device, "--dry-run --witness none"))
+        .contains("no witness replaces it", "[fencing-race]")
+        .doesNotContain("install Drover");
+    assertThat(prepare(PAIR, "", "", "--dry-run --address a=10.1.1.1"))
+        .contains("the name of b is its address")
+        .doesNotContain("the name of a is");
   }
 
   @Test
