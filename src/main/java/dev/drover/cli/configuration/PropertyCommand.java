@@ -7,6 +7,7 @@ import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.InputException;
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition.OptionScope;
+import dev.drover.format.cib.CibReader;
 import dev.drover.format.configuration.OptionMistake;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.config.Configuration;
@@ -87,7 +88,24 @@ public final class PropertyCommand extends CommandWithSubcommands {
           List<String> words)
       throws IOException, InputException {
     return change.apply(
-        document -> set(document, document.parseOptions(words, OptionScope.CLUSTER)));
+        document ->
+            set(
+                document,
+                document.parseOptions(
+                    words, PropertyCommand::findReplacement, OptionScope.CLUSTER)));
+  }
+
+  /** Names the default that has replaced a property of Pacemaker 1, or else a similar option. */
+  private static @Nullable String findReplacement(OptionMistake mistake) {
+    String name = mistake.found();
+    String ofResources = CibReader.resourceDefaultFor(name);
+    String ofOperations = CibReader.operationDefaultFor(name);
+    if (ofResources != null) {
+      return "use `drover resource defaults update %s=VALUE`".formatted(ofResources);
+    }
+    return ofOperations == null
+        ? mistake.suggestion()
+        : "use `drover resource op defaults update %s=VALUE`".formatted(ofOperations);
   }
 
   @Command(

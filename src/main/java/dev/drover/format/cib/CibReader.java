@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a Cluster Information Base into a cluster state. The input may be compressed with gzip or
@@ -177,5 +178,15 @@ public final class CibReader {
 
   private static XmlElement configurationOf(XmlElement cib) {
     return cib.child("configuration").orElseGet(() -> XmlElement.of("configuration"));
+  }
+
+  /** Returns the resource default that has replaced a cluster option; null if there is none. */
+  public static @Nullable String resourceDefaultFor(String option) {
+    return SettingReader.FormerNames.resourceDefaults().get(option);
+  }
+
+  /** Returns the operation default that has replaced a cluster option; null if there is none. */
+  public static @Nullable String operationDefaultFor(String option) {
+    return SettingReader.FormerNames.operationDefaults().get(option);
   }
 }

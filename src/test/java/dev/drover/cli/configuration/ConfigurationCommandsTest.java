@@ -21,6 +21,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Changes cluster files by commands. */
 class ConfigurationCommandsTest extends FileCommandTestBase {
@@ -496,5 +498,66 @@ class ConfigurationCommandsTest extends FileCommandTestBase {
     assertEquals(
         "error: `cluster setup` is a command of `pcs`, not of Drover\nhint: use `drover cluster init`\n",
         out.toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "property set default-resource-stickiness=100 | resource defaults update resource-stickiness=VALUE",
+        "property set default-action-timeout=60s | resource op defaults update timeout=VALUE",
+        "resource update web-clone configfile=/etc/web | `drover resource update web` for a parameter",
+        "resource update web-clone notfy=true | did you mean `notify`?",
+        "resource update ip op monitor interval=30s op monitor interval=1min | drover resource op add ip"
+      })
+  void refusalNamesTheAlternative(String command, String alternative) throws IOException {
+    assertEquals(0, run("resource clone web"), out::toString);
+    String before = Files.readString(file);
+    assertEquals(65, run(command), out::toString);
+    assertThat(out.toString()).contains(alternative);
+    assertEquals(before, Files.readString(file));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"yaml, far, far", "yaml, machines, guest", "xml, far, far", "xml, vm, guest"})
+  void deleteRemovesWhatNamesARemoteOrGuestNode(String format, String resource, String node)
+      throws IOException {
+    writeFile(
+        """
+        nodes: [n1]
+        resources:
+          - {primitive: far, agent: "ocf:pacemaker:remote"}
+          - group: machines
+            members: [{primitive: vm, agent: "ocf:test:vm", options: {remote-node: guest}}]
+          - {primitive: power, agent: "stonith:fence_test"}
+        constraints:
+          - {locate: power, id: ban-far, on: far, score: -INFINITY}
+          - {locate: power, id: ban-guest, on: guest, score: -INFINITY}
+        fencing:
+          - {node: %s, level: 1, devices: [power]}
+        """
+            .formatted(node));
+    if (format.equals("xml")) {
+      StringWriter cib = new StringWriter();
+      Drover.run(
+          new PrintWriter(cib, true), new PrintWriter(out), "config", "convert", file.toString());
+      file = Files.writeString(folder.resolve("cib.xml"), cib.toString());
+    }
+    assertEquals(0, run("resource delete " + resource), out::toString);
+    assertThat(out.toString())
+        .contains("removed the constraint `ban-" + node, "removed the fencing levels of `" + node);
+    assertThat(Files.readString(file)).doesNotContain("ban-" + node, "devices").contains("ban-");
+  }
+
+  @Test
+  void deleteKeepsTheConstraintsOfANodeThatStaysAsWorker() throws IOException {
+    writeFile(
+        PAIR.replace("[n1, n2]", "[n1, n2, far]")
+            .replace("on: n1", "on: far")
+            .replace(
+                "resources:\n",
+                "resources:\n  - {primitive: far, agent: \"ocf:pacemaker:remote\"}\n"));
+    assertEquals(0, run("resource delete far"), out::toString);
+    assertThat(Files.readString(file)).contains("on: far");
   }
 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +79,17 @@ public final class ClusterDocument {
    */
   public Map<String, String> parseOptions(List<String> words, OptionScope... scopes)
       throws InputException {
+    return parseOptions(words, OptionMistake::suggestion, scopes);
+  }
+
+  /**
+   * Reads options from words.
+   *
+   * @param hint gives the hint for an unknown name; null to suggest {@code --force}
+   */
+  public Map<String, String> parseOptions(
+      List<String> words, Function<OptionMistake, @Nullable String> hint, OptionScope... scopes)
+      throws InputException {
     Map<String, String> options = new LinkedHashMap<>();
     for (Map.Entry<String, String> option : SettingWords.parseOptions(words, scopes).entrySet()) {
       String key = option.getKey();
@@ -98,7 +110,7 @@ public final class ClusterDocument {
             key,
             mistake.expected(),
             Objects.requireNonNullElse(
-                mistake.suggestion(), "use `--force` to store it as an option of your own"));
+                hint.apply(mistake), "use `--force` to store it as an option of your own"));
       }
     }
     return options;

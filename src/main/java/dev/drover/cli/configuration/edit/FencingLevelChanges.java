@@ -117,17 +117,24 @@ public final class FencingLevelChanges {
             (level == null || level.equals(YamlNodes.getText(map, "level")))
                 && (target == null || target.isOf(map))
                 && (devices.isEmpty() || devices.equals(devicesOf(map)));
-    YamlNode old = document.section(SECTION);
-    List<YamlNode> kept = new ArrayList<>(YamlNodes.items(old));
-    if (!kept.removeIf(each -> each instanceof YamlNode.Mapping map && isMeant.test(map))) {
+    if (!removeIf(isMeant)) {
       if (level != null && target == null && devices.isEmpty()) {
         throw document.problem(
             "no such fencing level", "one that `drover stonith level` lists", null);
       }
       document.addNote("there is no such fencing level: see `drover stonith level`");
-      return;
+    }
+  }
+
+  /** Removes levels, and returns whether there were any. */
+  boolean removeIf(Predicate<YamlNode.Mapping> isMeant) {
+    YamlNode old = document.section(SECTION);
+    List<YamlNode> kept = new ArrayList<>(YamlNodes.items(old));
+    if (!kept.removeIf(each -> each instanceof YamlNode.Mapping map && isMeant.test(map))) {
+      return false;
     }
     document.setSection(SECTION, ClusterDocument.copyOf(old, kept));
+    return true;
   }
 
   /** Returns whether a word is a target, and not a device. */

@@ -214,8 +214,12 @@ final class OperationChanges {
   }
 
   static boolean hasDisabledMonitor(@Nullable YamlNode operations) {
-    NamedOperation disabled = new NamedOperation(MONITOR, Map.of("enabled", "false"));
-    return items(operations).stream().anyMatch(item -> matches(item, disabled));
+    return contains(operations, new NamedOperation(MONITOR, Map.of("enabled", "false")));
+  }
+
+  /** Returns whether any operation has a name and all given settings. */
+  static boolean contains(@Nullable YamlNode operations, NamedOperation operation) {
+    return items(operations).stream().anyMatch(item -> matches(item, operation));
   }
 
   private static boolean hasName(YamlNode.Mapping item, NamedOperation operation) {

@@ -7,6 +7,7 @@ import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.yaml.OperationReader;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
+import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.ResourceConfig.OperationConfig;
 import java.util.ArrayList;
@@ -64,31 +65,58 @@ public final class ResourceChanges {
   public void update(String name, WordSections words) throws InputException {
     YamlNode.Mapping old = document.resource(name);
     List<String> options = new ArrayList<>(words.after("meta"));
+    List<String> inside = ResourceTree.names(List.of(old));
+    String updateInside = "use `drover resource update " + inside.get(inside.size() - 1) + "`";
     if (words.has("op") && words.after("op").isEmpty()) {
       throw new InvalidWordsException(
           "op", "an operation after it, such as `op start timeout=1min`");
     }
     if (ResourceTree.kind(old).equals("clone") && !words.has("op")) {
       options.addAll(words.first());
-    } else if (!words.first().isEmpty() || words.has("op")) {
+      String hint = updateInside + " for a parameter, or `--force` for an option of your own";
+      changeOptions(
+          name,
+          document.parseOptions(
+              options,
+              mistake -> mistake.hasSuggestion() ? mistake.suggestion() : hint,
+              optionScopes()));
+      return;
+    }
+    if (!words.first().isEmpty() || words.has("op")) {
       if (ResourceTree.kind(old).equals("clone")) {
-        List<String> inside = ResourceTree.names(List.of(old));
-        throw document.problem(
-            name,
-            "a primitive, which has operations",
-            "use `drover resource update " + inside.get(inside.size() - 1) + "`");
+        throw document.problem(name, "a primitive, which has operations", updateInside);
       }
       requirePrimitive(name);
       YamlNode parameters =
           SettingChanges.apply(YamlNodes.get(old, "parameters"), SettingWords.parse(words.first()));
-      YamlNode operations = YamlNodes.get(old, OPERATIONS);
-      for (NamedOperation change : OperationChanges.parse(words.after("op"))) {
-        noteKeptSettings(operations, change);
-        operations = OperationChanges.apply(operations, change);
-      }
+      YamlNode operations =
+          updateOperations(name, YamlNodes.get(old, OPERATIONS), words.after("op"));
       replace(old, with(with(old, "parameters", parameters), OPERATIONS, operations));
     }
     changeOptions(name, options);
+  }
+
+  /** Applies the changes in turn, and rejects one that would undo an earlier one. */
+  private @Nullable YamlNode updateOperations(
+      String name, @Nullable YamlNode old, List<String> words) throws InputException {
+    YamlNode operations = old;
+    List<NamedOperation> applied = new ArrayList<>();
+    for (NamedOperation change : OperationChanges.parse(words)) {
+      noteKeptSettings(operations, change);
+      operations = OperationChanges.apply(operations, change);
+      for (NamedOperation earlier : applied) {
+        if (!OperationChanges.contains(operations, earlier)) {
+          throw document.problem(
+              "two different changes of the same `%s`".formatted(change.name()),
+              "one",
+              "use `drover resource op add %s` for a further operation".formatted(name));
+        }
+      }
+      if (OperationChanges.contains(operations, change)) {
+        applied.add(change);
+      }
+    }
+    return operations;
   }
 
   /** Names the settings that {@code pcs} would reset. */
@@ -209,12 +237,30 @@ public final class ResourceChanges {
   /** Removes resources with their members, and everything that refers to them. */
   public void delete(List<String> names) throws InputException {
     List<String> before = document.resourceNames();
+    List<YamlNode> deleted = new ArrayList<>();
     for (String name : names) {
-      document.resource(name);
+      deleted.add(document.resource(name));
       document.addSubject(name);
+    }
+    RemoteNodes remoteNodes = RemoteNodes.of(document.configuration());
+    for (String node : remoteNodes.kinds().keySet()) {
+      // A node that is listed without a kind stays, as a plain worker node.
+      if (ResourceTree.names(deleted).contains(remoteNodes.machines().getOrDefault(node, node))
+          && YamlNodes.get(new NodeChanges(document).settings(node), "kind") != null) {
+        removeReferencesToNode(node);
+      }
     }
     names.forEach(name -> document.replaceResource(name, List.of()));
     removeReferences(before, names);
+  }
+
+  /** Removes the location constraints and fencing levels of a remote or guest node. */
+  private void removeReferencesToNode(String node) {
+    document.renameInConstraints(each -> node.equals(YamlNodes.getText(each, "on")), name -> null);
+    if (new FencingLevelChanges(document)
+        .removeIf(each -> node.equals(YamlNodes.getText(each, "node")))) {
+      document.addNote("removed the fencing levels of `" + node + "`");
+    }
   }
 
   /** Removes references to resources that are gone, and notes which were not named. */
