@@ -24,6 +24,13 @@ public record SiteFile(Path path) {
 
   /** Reads the file, with the latest nodes that are known here. */
   public SiteConfiguration read() throws InputException {
+    if (Files.notExists(path)) {
+      throw new InputException(
+          path.toString(),
+          "no such file",
+          "a site file",
+          "name one with `--site` or DROVER_SITE; the directory that `drover cluster init` created has `operator/site.yaml` for commands, and `NODE/site.yaml` for each daemon");
+    }
     SiteConfiguration site = SiteFileReader.read(path);
     NodeListFile nodes = NodeListFile.beside(path);
     try {

@@ -16,6 +16,7 @@ public record ConfiguredNodes(CommandClient client) {
   /** Adds a node unless a resource defines it, and returns why that has failed. */
   public Optional<String> add(String node) throws IOException {
     return edit(
+        node,
         document -> {
           if (!ListedNodes.remoteNodes(document.stored()).contains(node)) {
             new NodeChanges(document).add(node);
@@ -25,10 +26,10 @@ public record ConfiguredNodes(CommandClient client) {
 
   /** Removes a node, and returns why that has failed. */
   public Optional<String> remove(String node) throws IOException {
-    return edit(document -> new NodeChanges(document).remove(node));
+    return edit(node, document -> new NodeChanges(document).remove(node));
   }
 
-  private Optional<String> edit(ConfigurationEdit edit) throws IOException {
+  private Optional<String> edit(String node, ConfigurationEdit edit) throws IOException {
     try (ClusterStore store = new ClusterStore(client, true)) {
       if (store.isEmpty()) {
         return Optional.empty();
@@ -37,7 +38,11 @@ public record ConfiguredNodes(CommandClient client) {
           new ConfigurationChange(store, ConfigurationChange.Mode.PLAIN).run(edit);
       return result.exitCode() == 0 ? Optional.empty() : Optional.of(result.message());
     } catch (InputException invalid) {
-      return Optional.of(String.valueOf(invalid.getMessage()));
+      // The reader would call the name of a removed node misspelled.
+      return Optional.of(
+          invalid.problems().stream().allMatch(problem -> problem.found().equals(node))
+              ? "constraints or fencing levels refer to it"
+              : String.valueOf(invalid.getMessage()));
     }
   }
 }

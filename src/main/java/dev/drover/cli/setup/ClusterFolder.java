@@ -11,11 +11,13 @@ import dev.drover.transport.peer.SiteFileWriter;
 import dev.drover.transport.pki.CertificateIssuer;
 import dev.drover.transport.pki.CertificateIssuer.Credential;
 import dev.drover.transport.pki.PemFiles;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
@@ -128,6 +130,29 @@ public record ClusterFolder(Path path) {
     return SiteFile.in(nodeFolder(NewClusterNodes.OPERATOR));
   }
 
+  /** Reads the site file of the first operator, which shows that this is a cluster's directory. */
+  SiteConfiguration readOperatorSite() throws InputException {
+    if (!Files.isDirectory(path) || Files.notExists(operatorSite().path())) {
+      throw new InputException(
+          path.toString(),
+          Files.isDirectory(path) ? "no `operator/site.yaml`" : "no directory",
+          "the directory that `drover cluster init` created",
+          "name that directory last, on the machine that has it");
+    }
+    return operatorSite().read();
+  }
+
+  /** Reads the authority's certificate and key. The directory of a node has no such key. */
+  Credential readAuthority() throws IOException, GeneralSecurityException {
+    try {
+      return new PemFiles(path).readAuthority();
+    } catch (NoSuchFileException missing) {
+      throw new FileNotFoundException(
+          "%s: file not found%nhint: name the directory that `drover cluster init` created, because only that can issue certificates"
+              .formatted(missing.getFile()));
+    }
+  }
+
   /** Returns the directory of an operator with a name. */
   Path operatorFolder(String name) {
     return path.resolve(NewClusterNodes.OPERATOR + "-" + name);
@@ -146,8 +171,8 @@ public record ClusterFolder(Path path) {
     if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
       throw new FileAlreadyExistsException(folder.toString());
     }
-    SiteConfiguration site = operatorSite().read();
-    Credential authority = new PemFiles(path).readAuthority();
+    SiteConfiguration site = readOperatorSite();
+    Credential authority = readAuthority();
     Credential credential =
         createIssuer()
             .issue(

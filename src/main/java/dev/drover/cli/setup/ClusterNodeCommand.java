@@ -86,7 +86,7 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
       throws InputException {
     return folder == null
         ? site.createClient()
-        : new CommandClient(new ClusterFolder(folder).operatorSite().read());
+        : new CommandClient(new ClusterFolder(folder).readOperatorSite());
   }
 
   private static @Nullable NodeFolders foldersOf(@Nullable Path folder) {
@@ -185,6 +185,7 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
           try (NodeChangeClient client = flags.open(site, folder)) {
             client.send(new ChangeNodes(node, null, flags.isForced, flags.skipsOffline));
             client.awaitRemoval(node, list -> list.wasRemoved(node));
+            client.printRemoval(node, null);
           }
         });
   }
@@ -224,6 +225,7 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
             String node = running.node();
             if (client.nodes().isChanging(node) || client.nodes().wasRemoved(node)) {
               client.awaitRemoval(node, list -> list.wasRemoved(node));
+              client.printRemoval(node, null);
             } else {
               client.print(
                   "`%1$s` stays in the cluster. If its daemon has stopped, run `drover cluster start %1$s`."

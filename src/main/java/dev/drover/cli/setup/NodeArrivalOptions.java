@@ -9,7 +9,6 @@ import dev.drover.format.ShellCommand;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
-import dev.drover.transport.pki.PemFiles;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -72,10 +71,10 @@ final class NodeArrivalOptions {
       ClusterNodeCommand.ChangeFlags flags)
       throws IOException, InputException, GeneralSecurityException, InterruptedException {
     Duration validFor = Duration.ofDays(days.get());
-    SiteConfiguration operator = folder.operatorSite().read();
+    SiteConfiguration operator = folder.readOperatorSite();
     // Mistakes must show before the cluster changes.
     parse(operator.cluster(), text, null, operator.nodeList());
-    new PemFiles(folder.path()).readAuthority();
+    folder.readAuthority();
     NodeFolders folders = new NodeFolders(folder);
     try (NodeChangeClient client = flags.open(new CommandClient(operator), folders)) {
       NodeList before = client.nodes();
@@ -85,8 +84,7 @@ final class NodeArrivalOptions {
       SiteConfiguration template = folders.readTemplate(replaced, node.role(), before);
       NodeInstaller installer = NodeInstaller.create(List.of(node));
       if (isInstalled) {
-        installer.checkMachinesOf(
-            operator.cluster(), Stream.of(name, replaced).filter(Objects::nonNull).toList());
+        installer.checkMachinesOf(operator.cluster(), formerNames(name, replaced, before));
       }
       List<SiteConfiguration.Member> others =
           before.members().stream()
@@ -102,6 +100,9 @@ final class NodeArrivalOptions {
         NodeList accepted = client.nodes();
         boolean isLeaving = accepted.isIn(NodeList.Phase.LEAVING, replaced);
         client.awaitRemoval(replaced, list -> !isLeaving || !list.keeps(replaced, accepted));
+        if (!client.nodes().keeps(replaced, before)) {
+          client.printRemoval(replaced, name);
+        }
       }
       boolean isAwaited = client.nodes().isIn(NodeList.Phase.AWAITED, name);
       if (isAwaited) {
@@ -116,7 +117,7 @@ final class NodeArrivalOptions {
         client.print(describeNextSteps(node, folder));
       }
       if (isInstalled || waits || !isAwaited) {
-        client.await(list -> !list.isChanging(name));
+        client.awaitArrival(name, isInstalled);
         if (client.nodes().wasRemoved(name)) {
           throw new FailedCommandException(
               CommandResponse.rejected("the addition of `%s` was cancelled".formatted(name)));
@@ -128,6 +129,15 @@ final class NodeArrivalOptions {
                 : "`%s` has joined the cluster.".formatted(name));
       }
     }
+  }
+
+  /** Returns the nodes whose machine a new node may take over. */
+  static List<String> formerNames(String name, @Nullable String replaced, NodeList nodes) {
+    return Stream.concat(
+            Stream.of(name, replaced).filter(Objects::nonNull),
+            nodes.certifiedSince().keySet().stream().filter(nodes::wasRemoved))
+        .distinct()
+        .toList();
   }
 
   private NewClusterNodes parse(

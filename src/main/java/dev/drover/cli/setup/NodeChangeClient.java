@@ -15,6 +15,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeChangeClient implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+  /** Shorter steps are normal, and their advice would only alarm. */
+  private static final Duration QUIET_TIME = Duration.ofSeconds(5);
 
   private final CommandClient client;
   private final CommandSession session;
@@ -100,15 +104,39 @@ final class NodeChangeClient implements AutoCloseable {
   }
 
   /**
-   * Prints what the change waits for until a condition holds. Leaders and connections may change
-   * meanwhile.
+   * Waits until a node has joined, or its addition was cancelled.
+   *
+   * @param isStarted whether this command has started the node's daemon
    */
-  void await(Predicate<NodeList> isReached)
+  void awaitArrival(String node, boolean isStarted)
       throws IOException, GeneralSecurityException, InterruptedException {
-    long end = System.nanoTime() + timeout.toNanos();
+    await(
+        list -> !list.isChanging(node),
+        () ->
+            isStarted && nodes.isIn(NodeList.Phase.AWAITED, node)
+                ? "`%s` was started, but has not connected yet. See `journalctl -u drover` on its machine, and check that no firewall blocks the ports of the cluster."
+                    .formatted(node)
+                : progress);
+  }
+
+  /**
+   * Prints each long step until a condition holds. Leaders and connections may change meanwhile.
+   */
+  private void await(Predicate<NodeList> isReached, Supplier<String> currentStep)
+      throws IOException, GeneralSecurityException, InterruptedException {
+    long start = System.nanoTime();
+    long stepStart = start;
     String printed = "";
     while (!isReached.test(nodes)) {
-      if (System.nanoTime() - end > 0) {
+      String step = currentStep.get();
+      boolean isTimedOut = System.nanoTime() - start >= timeout.toNanos();
+      if ((isTimedOut || System.nanoTime() - stepStart >= QUIET_TIME.toNanos())
+          && !step.equals(printed)) {
+        printed = step;
+        err.println(step);
+        err.flush();
+      }
+      if (isTimedOut) {
         throw new FailedCommandException(
             CommandResponse.of(
                 ExitCode.TIMED_OUT.number(),
@@ -116,16 +144,12 @@ final class NodeChangeClient implements AutoCloseable {
                     .formatted(timeout.toSeconds())));
       }
       Thread.sleep(POLL_INTERVAL.toMillis());
-      String before = progress;
       Optional<CommandResponse> response = poll();
       if (response.isPresent()) {
         use(response.get());
       }
-      // Steps that end at once are not worth a line.
-      if (progress.equals(before) && !progress.equals(printed)) {
-        printed = progress;
-        err.println(progress);
-        err.flush();
+      if (!currentStep.get().equals(step)) {
+        stepStart = System.nanoTime();
       }
     }
   }
@@ -147,7 +171,7 @@ final class NodeChangeClient implements AutoCloseable {
    */
   void awaitRemoval(String node, Predicate<NodeList> hasLeft)
       throws IOException, GeneralSecurityException, InterruptedException {
-    await(list -> !list.isIn(NodeList.Phase.LEAVING, node));
+    await(list -> !list.isIn(NodeList.Phase.LEAVING, node), this::progress);
     if (!hasLeft.test(nodes)) {
       throw new FailedCommandException(
           CommandResponse.rejected("the removal of `%s` was cancelled".formatted(node)));
@@ -159,12 +183,23 @@ final class NodeChangeClient implements AutoCloseable {
               problem ->
                   Diagnostics.warning(
                       err,
-                      "the configuration still names `%s`, which the cluster ignores: %s%nhint: delete or change the constraints and fencing levels that name it, and then delete it under `nodes`"
+                      "the configuration still names `%s`, which the cluster ignores: %s%nhint: fix that, and run `drover cluster node remove %1$s` to delete it under `nodes`"
                           .formatted(node, problem)));
-      print(
-          "Removed `%s`; its certificate is rejected. If its machine is still in use, run `systemctl disable drover` there."
-              .formatted(node));
     }
+  }
+
+  /**
+   * Reports that a node has left, and what remains to do on its machine.
+   *
+   * @param successor the node that replaces it, perhaps on the same machine; null if there is none
+   */
+  void printRemoval(String node, @Nullable String successor) {
+    print(
+        "Removed %s`%s`; its certificate is rejected. If its machine is still in use%s, run `systemctl disable --now drover` there."
+            .formatted(
+                node.equals(successor) ? "the former " : "",
+                node,
+                successor == null ? "" : ", and does not become the new `" + successor + "`"));
   }
 
   /** Adds a node to the configuration. */

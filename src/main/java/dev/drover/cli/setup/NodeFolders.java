@@ -118,7 +118,7 @@ record NodeFolders(ClusterFolder cluster) {
     if (Files.exists(cluster.nodeFolder(node.name()))) {
       return;
     }
-    Credential authority = new PemFiles(cluster.path()).readAuthority();
+    Credential authority = cluster.readAuthority();
     Instant time =
         later(
             Instant.now(),

@@ -32,22 +32,28 @@ final class NodeInstaller {
     Result run(List<String> command) throws IOException, InterruptedException;
   }
 
+  /** A command of this machine that acts on the machine of a node. */
+  private record Step(NewClusterNodes.NewNode node, List<String> command) {}
+
   /** Enough to type a password, or for the first start of a daemon. */
   private static final Duration PROGRAM_TIMEOUT = Duration.ofMinutes(3);
 
   private static final Duration LEADER_TIMEOUT = Duration.ofMinutes(1);
   private static final Duration LEADER_POLL_INTERVAL = Duration.ofMillis(500);
 
+  /** The exit code by which {@code ssh} reports a failure of its own. */
+  private static final int SSH_FAILED = 255;
+
   private static final String CHECK_PACKAGE =
-      "command -v drover >/dev/null || { echo 'found no `drover`, expected the installed package'; exit 1; }";
+      "command -v drover >/dev/null || { echo 'found no `drover`, expected the installed package'; echo 'hint: install Drover there first'; exit 1; }";
 
   private static final String CHECK =
-      "if [ -e %1$s ]; then echo '%1$s already exists, expected a machine without a cluster'; exit 1; fi; "
+      "if [ -e %1$s ]; then echo '%1$s already exists, expected a machine without a cluster'; echo 'hint: check the address; if that cluster is no longer in use, stop Drover there, and move %1$s and its data away'; exit 1; fi; "
               .formatted(ClusterCommand.INSTALLATION_FOLDER)
           + CHECK_PACKAGE;
 
   private static final String CHECK_FORMER_NODE =
-      "site() { tr -d \"'\" <%1$s/site.yaml; }; if [ -e %1$s ] && ! { site | grep -qxF 'cluster: %2$s' && site | grep -qxF %3$s; }; then echo '%1$s belongs to another node, expected a machine without one'; exit 1; fi; "
+      "site() { tr -d \"'\" <%1$s/site.yaml; }; if [ -e %1$s ] && ! { site | grep -qxF 'cluster: %2$s' && site | grep -qxF %3$s; }; then echo '%1$s belongs to another node, expected a machine without one'; echo 'hint: check the address; if that node is no longer in use, stop Drover there, and move %1$s away'; exit 1; fi; "
           + CHECK_PACKAGE;
 
   private static final String START = "systemctl enable --quiet --now drover";
@@ -116,10 +122,14 @@ final class NodeInstaller {
 
   private void check(String script) throws IOException {
     for (NewClusterNodes.NewNode node : nodes) {
-      Result result = run(shell(node, script));
+      Result result = run(shell(node, script).command());
       if (result.exitCode() != 0) {
-        throw new IOException(
-            "%s (%s): %s".formatted(node.name(), host(node), describeFailure(result)));
+        String hint =
+            result.exitCode() == SSH_FAILED
+                ? "%nhint: check the address, and that `ssh root@%s` works; or omit `--install`, and copy the files yourself"
+                    .formatted(host(node))
+                : "";
+        throw new IOException(describeFailure(node, result) + hint);
       }
     }
   }
@@ -130,10 +140,10 @@ final class NodeInstaller {
    * @throws IOException if a command fails; the message contains it and the remaining ones
    */
   void install(ClusterFolder folder) throws IOException {
-    List<List<String>> commands = new ArrayList<>();
-    nodes.forEach(node -> commands.add(copy(node, folder, ClusterCommand.INSTALLATION_FOLDER)));
-    nodes.forEach(node -> commands.add(shell(node, START)));
-    runAll(commands);
+    List<Step> steps = new ArrayList<>();
+    nodes.forEach(node -> steps.add(copy(node, folder, ClusterCommand.INSTALLATION_FOLDER)));
+    nodes.forEach(node -> steps.add(shell(node, START)));
+    runAll(steps);
   }
 
   /**
@@ -156,33 +166,38 @@ final class NodeInstaller {
     }
   }
 
-  private void runAll(List<List<String>> commands) throws IOException {
-    for (int i = 0; i < commands.size(); i++) {
-      Result result = run(commands.get(i));
+  private void runAll(List<Step> steps) throws IOException {
+    for (int i = 0; i < steps.size(); i++) {
+      Result result = run(steps.get(i).command());
       if (result.exitCode() != 0) {
         throw new IOException(
             "%s%nhint: fix that, and continue with these commands:%n%s"
                 .formatted(
-                    describeFailure(result), describe(commands.subList(i, commands.size()))));
+                    describeFailure(steps.get(i).node(), result),
+                    describe(steps.subList(i, steps.size()))));
       }
     }
   }
 
-  private List<String> copy(NewClusterNodes.NewNode node, ClusterFolder folder, String target) {
+  private Step copy(NewClusterNodes.NewNode node, ClusterFolder folder, String target) {
     String source = folder.nodeFolder(node.name()).toString();
-    return isThisMachine.test(host(node))
-        ? List.of("cp", "-rp", source, target)
-        : List.of(
-            "scp",
-            "-rpq",
-            source,
-            "root@%s:%s".formatted(node.addresses().get(0).bracketedHost(), target));
+    return new Step(
+        node,
+        isThisMachine.test(host(node))
+            ? List.of("cp", "-rp", source, target)
+            : List.of(
+                "scp",
+                "-rpq",
+                source,
+                "root@%s:%s".formatted(node.addresses().get(0).bracketedHost(), target)));
   }
 
-  private List<String> shell(NewClusterNodes.NewNode node, String command) {
-    return isThisMachine.test(host(node))
-        ? List.of("sh", "-c", command)
-        : List.of("ssh", "root@" + host(node), command);
+  private Step shell(NewClusterNodes.NewNode node, String command) {
+    return new Step(
+        node,
+        isThisMachine.test(host(node))
+            ? List.of("sh", "-c", command)
+            : List.of("ssh", "root@" + host(node), command));
   }
 
   private static String host(NewClusterNodes.NewNode node) {
@@ -198,18 +213,20 @@ final class NodeInstaller {
     }
   }
 
-  private static String describeFailure(Result result) {
+  private static String describeFailure(NewClusterNodes.NewNode node, Result result) {
+    String machine = "%s (%s): ".formatted(node.name(), host(node));
     if (!result.hasExited()) {
-      return "no answer within %d minutes".formatted(PROGRAM_TIMEOUT.toMinutes());
+      return machine + "no answer within %d minutes".formatted(PROGRAM_TIMEOUT.toMinutes());
     }
-    return result.output().isEmpty() ? "exit code " + result.exitCode() : result.output();
+    return machine
+        + (result.output().isEmpty() ? "exit code " + result.exitCode() : result.output());
   }
 
-  private static String describe(List<List<String>> commands) {
-    return commands.stream()
+  private static String describe(List<Step> steps) {
+    return steps.stream()
         .map(
-            command ->
-                command.stream()
+            step ->
+                step.command().stream()
                     .map(ShellCommand::quote)
                     .collect(Collectors.joining(" ", "  ", "")))
         .collect(Collectors.joining(System.lineSeparator()));

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.drover.executor.process.TimeLimitedProgram.Result;
+import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerRole;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@code drover cluster init --install} without other machines. */
@@ -39,7 +41,7 @@ class NodeInstallerTest {
             IOException.class, () -> installer().install(new ClusterFolder(Path.of("shop"))));
     assertEquals(
         """
-        scp: no space left
+        bob (fd00::2): scp: no space left
         hint: fix that, and continue with these commands:
           scp -rpq shop/bob 'root@[fd00::2]:/etc/drover'
           sh -c 'systemctl enable --quiet --now drover'
@@ -57,6 +59,26 @@ class NodeInstallerTest {
     failure = new Result(false, -1, "");
     problem = assertThrows(IOException.class, installer()::checkMachines);
     assertEquals("bob (fd00::2): no answer within 3 minutes", problem.getMessage());
+  }
+
+  @Test
+  void saysWhatToCheckIfSshFails() {
+    failing = "ssh";
+    failure = new Result(true, 255, "Host key verification failed.");
+
+    assertThatThrownBy(installer()::checkMachines)
+        .hasMessageStartingWith("bob (fd00::2): Host key verification failed.")
+        .hasMessageContaining("hint: check the address, and that `ssh root@fd00::2` works");
+  }
+
+  @Test
+  void addedNodeMayTakeTheMachineOfARemovedNodeButNotOfAPresentOne() {
+    NodeList nodes =
+        new NodeList(4, List.of(), List.of("box", "old"), Map.of("box", 1L, "gone", 2L), null);
+
+    assertThat(NodeArrivalOptions.formerNames("bob", null, nodes)).containsExactly("bob", "gone");
+    assertThat(NodeArrivalOptions.formerNames("bob", "old", nodes))
+        .containsExactly("bob", "old", "gone");
   }
 
   @Test
