@@ -162,7 +162,8 @@ public final class ClusterObserver {
             : List.of(),
         addresses,
         replica == null || !isLeader ? List.of() : silentMembers(replica),
-        dependencies.failover().memberWithoutLog());
+        dependencies.failover().memberWithoutLog(),
+        context.site().nodeList().isIn(NodeList.Phase.LEAVING, context.node()));
   }
 
   /** Returns the voters whose heartbeats arrive here, but no answers to the log. */

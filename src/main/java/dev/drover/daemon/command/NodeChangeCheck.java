@@ -12,10 +12,10 @@ import dev.drover.transport.peer.NodeList.NewNode;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.peer.SiteConfiguration.Member;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -54,7 +54,7 @@ final class NodeChangeCheck {
   private static Optional<String> findConflict(NewNode node, NodeList others) {
     if (others.roleOf(node.name()) != null) {
       return Optional.of(
-          "`%s` is a node already%nhint: use `drover cluster node replace` to change its machine, role or addresses"
+          "`%s` is a node already%nhint: choose another name; to change its machine, role or addresses, run `drover cluster node replace %1$s %1$s=ADDRESS`"
               .formatted(node.name()));
     }
     if (node.certifiedSince()
@@ -74,15 +74,18 @@ final class NodeChangeCheck {
           "expected the name of `%s` with 1 to %d addresses"
               .formatted(node.name(), SiteConfiguration.MAX_LINKS));
     }
-    Set<Address> used =
-        new HashSet<>(others.members().stream().flatMap(NodeChangeCheck::allAddresses).toList());
+    Map<Address, String> owners = new HashMap<>();
+    others
+        .members()
+        .forEach(
+            other -> allAddresses(other).forEach(address -> owners.put(address, other.name())));
     return allAddresses(voter)
-        .filter(address -> !used.add(address))
+        .filter(address -> owners.putIfAbsent(address, voter.name()) != null)
         .findFirst()
         .map(
             address ->
-                "the address `%s` is in use%nhint: choose another address or port"
-                    .formatted(address));
+                "the address `%s` is in use by `%s`%nhint: choose another address or port"
+                    .formatted(address, owners.get(address)));
   }
 
   private static Stream<Address> allAddresses(Member member) {

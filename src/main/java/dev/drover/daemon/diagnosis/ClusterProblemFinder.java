@@ -1,5 +1,6 @@
 package dev.drover.daemon.diagnosis;
 
+import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
 import dev.drover.model.status.ClusterProblem;
 import java.util.Comparator;
 import java.util.List;
@@ -11,6 +12,18 @@ public final class ClusterProblemFinder {
 
   /** Returns the problems: first what does not work now, then what may have consequences later. */
   public static List<ClusterProblem> find(ClusterObservation observation) {
+    String node = observation.replication().node();
+    if (observation.replication().isLeaving()
+        && observation.leader() == null
+        && observation.otherNodes().stream().allMatch(OtherNode::isMissing)) {
+      // All else that this member knows may be outdated, and no other node must be confirmed off.
+      return List.of(
+          ClusterProblem.error(
+              node,
+              "%s was being removed, and reaches no other node: they reject it if its removal is complete. Run `drover cluster node list` on another member. If it is not listed there, turn Drover off here."
+                  .formatted(node),
+              "systemctl disable --now drover"));
+    }
     return Stream.of(
             new LeadershipProblems(observation).find(),
             new MembershipProblems(observation).find(),

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param addresses the address for replication of each other member
  * @param silentMembers the reachable members that do not answer this leader's log
  * @param memberWithoutLog the other of two members if it has lost its log; otherwise null
+ * @param isLeaving whether the removal of this member has begun, as far as it knows
  */
 public record ReplicationState(
     String node,
@@ -26,4 +27,5 @@ public record ReplicationState(
     List<Address> silentNetwork,
     Map<String, Address> addresses,
     List<String> silentMembers,
-    @Nullable String memberWithoutLog) {}
+    @Nullable String memberWithoutLog,
+    boolean isLeaving) {}

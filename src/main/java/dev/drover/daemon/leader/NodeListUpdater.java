@@ -296,13 +296,23 @@ public final class NodeListUpdater {
   public static boolean runsNothing(ClusterState state, String node) {
     Optional<NodeState> status = statusOf(state, node);
     return status
-            .filter(known -> known.wentOffline() && !known.hasLeftWithRunningResources())
+            .filter(
+                known ->
+                    (known.wentOffline() && !known.hasLeftWithRunningResources())
+                        || wasLostAfterItsStops(known))
             .isPresent()
         || (state.configuration().nodes().stream()
                 .noneMatch(configured -> configured.name().equals(node))
             && status
                 .filter(known -> known.belongsToCluster() || !known.history().isEmpty())
                 .isEmpty());
+  }
+
+  /** Such a node is not fenced, and will never be. */
+  private static boolean wasLostAfterItsStops(NodeState node) {
+    return node.wasLost()
+        && node.attributes().containsKey("shutdown")
+        && node.activeResources().isEmpty();
   }
 
   private static Optional<NodeState> statusOf(ClusterState state, String node) {

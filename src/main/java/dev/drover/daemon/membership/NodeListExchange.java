@@ -44,8 +44,11 @@ public final class NodeListExchange {
   private void changed(NodeList list) {
     for (String node : previous.names()) {
       if (!list.keeps(node, previous)) {
-        membership.reachableNodes().remove(node);
         membership.log().forget(node);
+        // The list may come from the successor itself, whose heartbeats arrive already.
+        if (list.roleOf(node) != previous.roleOf(node) || !messaging.linkStates().isAnyUp(node)) {
+          membership.reachableNodes().remove(node);
+        }
       }
     }
     previous = list;

@@ -11,8 +11,10 @@ import dev.drover.transport.Disconnection.DisconnectReason;
 import dev.drover.transport.Frame;
 import dev.drover.transport.peer.PeerIdentity;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +70,12 @@ public final class NodeConnections implements ConnectionListener {
   private static final Set<DisconnectReason> EXPECTED_CONNECT_FAILURES =
       EnumSet.of(DisconnectReason.UNREACHABLE, DisconnectReason.CLOSED_BY_REMOTE);
 
+  private static final Duration FAILURE_LOG_INTERVAL = Duration.ofMinutes(1);
+
+  /** The limit of different failed connections that are logged in that interval. */
+  private static final int MAX_LOGGED_FAILURES = 100;
+
+  private final Set<List<Object>> loggedFailures = new HashSet<>();
   private final NodeEventLoop loop;
   private final DaemonLogger daemonLogger;
   private final NodeListener listener;
@@ -209,14 +217,19 @@ public final class NodeConnections implements ConnectionListener {
   @Override
   public void connectFailed(Disconnection disconnection) {
     if (!EXPECTED_CONNECT_FAILURES.contains(disconnection.reason())) {
-      loop.execute(
-          () ->
-              daemonLogger.warn(
-                  "no connection with %s: %s (%s)"
-                      .formatted(
-                          disconnection.remoteAddress(),
-                          disconnection.reason(),
-                          disconnection.detail())));
+      loop.execute(() -> logConnectFailure(disconnection));
+    }
+  }
+
+  /** A rejected daemon tries again several times a second, each time from another port. */
+  private void logConnectFailure(Disconnection failure) {
+    String host = failure.remoteAddress().replaceFirst(":\\d+$", "");
+    List<Object> kind = List.of(host, failure.reason(), failure.detail());
+    if (loggedFailures.size() < MAX_LOGGED_FAILURES && loggedFailures.add(kind)) {
+      daemonLogger.warn(
+          "no connection with %s: %s (%s)"
+              .formatted(failure.remoteAddress(), failure.reason(), failure.detail()));
+      loop.schedule(FAILURE_LOG_INTERVAL, () -> loggedFailures.remove(kind));
     }
   }
 

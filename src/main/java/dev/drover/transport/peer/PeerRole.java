@@ -34,7 +34,7 @@ public enum PeerRole {
 
   /** Returns whether this is the role of a person or program, and not of a node. */
   public boolean isOperator() {
-    return OperatorRole.of(this).isPresent();
+    return this == OPERATOR || this == LIMITED_OPERATOR || this == READER;
   }
 
   /** Finds the role that {@link #text()} spells exactly so. */

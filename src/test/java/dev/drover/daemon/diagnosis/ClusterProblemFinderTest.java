@@ -114,7 +114,8 @@ class ClusterProblemFinderTest {
         List.of(),
         Map.of("b", new Address("10.0.0.2", 7801), "w", new Address("10.0.0.3", 7801)),
         List.of(),
-        null);
+        null,
+        false);
   }
 
   private static OtherNode node(String name, boolean isUp) {
@@ -287,7 +288,7 @@ class ClusterProblemFinderTest {
   void memberWithoutCopyOfState() {
     replication =
         new ReplicationState(
-            "a", null, null, List.of(), replication.addresses(), List.of("b"), null);
+            "a", null, null, List.of(), replication.addresses(), List.of("b"), null, false);
     assertProblems(
         "WARNING b: b is reachable, but does not receive the cluster state, so its vote is missing. Check whether a firewall blocks 10.0.0.2:7801. $ nc -zv 10.0.0.2 7801");
   }
@@ -362,7 +363,8 @@ class ClusterProblemFinderTest {
             List.of(new Address("10.0.0.254", 53)),
             replication.addresses(),
             List.of(),
-            null);
+            null,
+            false);
     assertEquals(
         "ERROR cluster: There is no quorum (1 of 2 votes): no service is started, moved or recovered until b is back, or this node has a network: it does not fence b, because none of 10.0.0.254:53 answers. $ ping 10.0.0.254",
         problems().get(0));
@@ -603,7 +605,7 @@ class ClusterProblemFinderTest {
   @Test
   void memberOfPairHasNoLog() {
     leader = null;
-    replication = new ReplicationState("a", null, null, List.of(), Map.of(), List.of(), "b");
+    replication = new ReplicationState("a", null, null, List.of(), Map.of(), List.of(), "b", false);
 
     assertTrue(
         problems().get(0).contains("b has lost its copy of the cluster state"),

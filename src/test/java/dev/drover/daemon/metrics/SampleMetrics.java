@@ -179,7 +179,8 @@ final class SampleMetrics implements AutoCloseable {
                         NOW,
                         "a",
                         new Votes(2, 3),
-                        new ReplicationState("a", null, null, List.of(), Map.of(), List.of(), null),
+                        new ReplicationState(
+                            "a", null, null, List.of(), Map.of(), List.of(), null, false),
                         state,
                         decision,
                         List.of(),

@@ -91,4 +91,17 @@ class NodeChangesTest {
       assertThat(change(cluster, "remove", older).names()).doesNotContain(older);
     }
   }
+
+  @Test
+  void removedMemberThatStartsAgainAdvisesNoConfirmation() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2, Setup.Feature.SPARE_MACHINES)) {
+      change(cluster, "remove", "n2");
+      cluster.machine("n2").powerOff();
+      cluster.boot("n2");
+      cluster.await("n2 runs", cluster.machine("n2")::isRunning);
+      assertThat(cluster.sendTo("n2", "status", Map.of()).text())
+          .contains("n2 was being removed")
+          .doesNotContain("fence confirm");
+    }
+  }
 }

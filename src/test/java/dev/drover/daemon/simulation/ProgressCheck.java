@@ -44,11 +44,17 @@ final class ProgressCheck {
   /** A service may be down for so long before {@code status} must report an error. */
   private static final long SILENT_MILLIS = 120_000;
 
+  /** After a fault, a service may still be starting for so long. */
+  private static final long START_MILLIS = 30_000;
+
+  /** The same if the machine of a guest node may have to move and boot first. */
+  private static final long GUEST_START_MILLIS = 75_000;
+
   private final SimulatedCluster cluster;
   private final Setup setup;
   private final VirtualTime time;
 
-  /** The boots in which a member of a pair has led or followed, and was not shut down since. */
+  /** The boots in which a member has led or followed, and was not shut down since. */
   private final Map<String, Integer> bootsWithContact = new HashMap<>();
 
   private final Map<String, Integer> secondsWithLeader = new HashMap<>();
@@ -111,7 +117,7 @@ final class ProgressCheck {
   }
 
   private void observeContact() {
-    for (String name : cluster.nodes.isPair() ? cluster.nodes.memberNames() : List.<String>of()) {
+    for (String name : cluster.nodes.memberNames()) {
       SimulatedMachine machine = cluster.machine(name);
       boolean hasLeader =
           machine.isRunning()
@@ -266,7 +272,7 @@ final class ProgressCheck {
   private boolean mustLead(List<SimulatedMachine> group) {
     List<SimulatedMachine> members =
         group.stream().filter(machine -> machine.site.role() == PeerRole.MEMBER).toList();
-    if (members.stream().noneMatch(this::canFence)) {
+    if (members.stream().noneMatch(this::canFence) || hasBootedWithoutFormerPartner(members)) {
       return false;
     }
     if (cluster.nodes.isPair()) {
@@ -279,6 +285,29 @@ final class ProgressCheck {
     return cluster.raft.isMajority(namesOf(group))
         && !lacksVotesForAddedMembers(members, group)
         && (group.size() > 1 || cluster.nodes.voterNames().size() == 1);
+  }
+
+  /**
+   * While a pair grows or shrinks, a member that has booted waits for the other one, as in any
+   * pair.
+   */
+  private boolean hasBootedWithoutFormerPartner(List<SimulatedMachine> members) {
+    NodeList list = cluster.nodes.list();
+    List<String> voters =
+        cluster.nodes.voterNames().stream()
+            .filter(name -> !list.isIn(NodeList.Phase.AWAITED, name))
+            .toList();
+    List<String> pair =
+        voters.size() == 2
+            ? voters
+            : voters.stream().filter(name -> !list.isChanging(name)).toList();
+    List<SimulatedMachine> present =
+        members.stream().filter(member -> pair.contains(member.name)).toList();
+    return list.change() != null
+        && pair.size() == 2
+        && cluster.nodes.memberNames().containsAll(pair)
+        && present.size() == 1
+        && !Objects.equals(bootsWithContact.get(present.get(0).name), present.get(0).boot);
   }
 
   /** Whether a member knows of no resource that is managed, so that it fences nobody. */
@@ -331,7 +360,7 @@ final class ProgressCheck {
       return Optional.of("the status of a removed node is kept");
     }
     for (SimulatedMachine machine : group) {
-      if (machine.process().isEnding) {
+      if (machine.process().isEnding && !list.isIn(NodeList.Phase.LEAVING, machine.name)) {
         return Optional.of("the daemon of " + machine.name + " does not end");
       }
       if (machine.site.role() != PeerRole.WORKER && !cluster.raft.hasLatestLog(machine.name)) {
@@ -412,7 +441,8 @@ final class ProgressCheck {
     if (cluster.machines().stream().anyMatch(machine -> machine.services.state("web").isActive())) {
       webSeenMillis = time.millis();
     } else if (time.millis() - webSeenMillis >= SILENT_MILLIS
-        && time.millis() - lastFaultMillis >= 30_000) {
+        && time.millis() - lastFaultMillis
+            >= (setup.has(Setup.Feature.GUEST_NODE) ? GUEST_START_MILLIS : START_MILLIS)) {
       webSeenMillis = time.millis() - SILENT_MILLIS / 2;
       long asked = webSeenMillis;
       for (String member : cluster.nodes.memberNames()) {
