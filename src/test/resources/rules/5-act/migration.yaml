@@ -20,6 +20,19 @@
     - with: {RunsInside: [far, machine]}
     - with: {DanglingMigration: [far, a]}
 
+"The connection to a connected guest node may be moved live with its machine, so that the node stays online":
+  fires:
+    given:
+      - WorkerSession: [guest, CONNECTED]
+      - RemoteConnection: {resource: guest, node: guest}
+      - RunsInside: [guest, machine]
+      - MigrationAllowed: machine
+    concludes:
+      - MigrationAllowed: guest
+  silent:
+    - changed: {WorkerSession: [guest, LOST]}
+    - changed: {MigrationAllowed: other}
+
 "A resource that allows live migration can migrate, unless it failed, is starting or is not managed":
   fires:
     given:

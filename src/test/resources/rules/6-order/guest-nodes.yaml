@@ -39,5 +39,6 @@
     concludes:
       - RemoteActionOrder: [vm, OTHER, vm, start, [FIRST_MUST_RUN, GUEST_ALLOWED]]
   silent:
+    - with: {WorkerSession: [vm, CONNECTED]}
     - changed: {RunsInside: [other, machine]}
 

@@ -13,7 +13,7 @@
     given: [{RunsInside: [vm, machine]}, {RemoteConnection: [vm, vm]}]
     concludes:
       - StartStopOrder: [machine, vm, [FIRST_REQUIRES_THEN, FIRST_MUST_RUN], [THEN_REQUIRES_FIRST, NOT_FOR_PROBES]]
-      - TaskOrder: [machine, monitor, vm, stop, [ORDERED]]
+      - TaskOrder: [machine, monitor, vm, stop, [ORDERED, UNLESS_CYCLE]]
   silent:
     - changed: {RemoteConnection: [far, far]}
     - with: {ManagementSuspended: vm}

@@ -50,6 +50,11 @@ public interface ActionDispatcher {
   /** Runs a task after a delay, with the time then, unless this leader has stopped deciding. */
   default void schedule(Duration delay, Consumer<Instant> task) {}
 
+  /** Schedules a task that gives a node up. It waits longer if this daemon has stood still. */
+  default void scheduleTimeout(Duration timeout, Consumer<Instant> task) {
+    schedule(timeout, task);
+  }
+
   /**
    * Whether remote and guest nodes are worker nodes that report to the leader. The controller then
    * runs the operations of their connections itself.

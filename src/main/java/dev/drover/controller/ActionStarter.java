@@ -4,6 +4,7 @@ import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.ClusterActionEffects;
+import dev.drover.controller.transition.MigrationTargets;
 import dev.drover.controller.transition.NotificationRecorder;
 import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.controller.transition.PlannedOperation;
@@ -122,6 +123,7 @@ final class ActionStarter {
       current.addEvent(EventLine.operationRequested(operation, action.reason(), transition.token));
       OperationHistoryWriter.recordStart(
           status.node(operation.node(), operation.remoteNode()), operation.entry(), now);
+      MigrationTargets.operationStarted(status, operation);
       if (round != null) {
         NotificationRecorder.recordSent(status, round, operation.instance(), action);
       }

@@ -5,6 +5,7 @@ import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.ActionRecorder;
 import dev.drover.controller.transition.ConcurrencyLimits;
 import dev.drover.controller.transition.HeldActionFinder;
+import dev.drover.controller.transition.MigrationTargets;
 import dev.drover.controller.transition.NotificationRecorder;
 import dev.drover.controller.transition.OwedNotifications;
 import dev.drover.controller.transition.PacemakerActionOrder;
@@ -56,6 +57,7 @@ final class ActiveTransition {
   private final ConcurrencyLimits limits;
   private final Set<String> uncleanNodes;
   private final RunningProbes runningProbes;
+  private final List<UnfinishedOperation> inherited;
 
   /** The resources, by the names that agents get, whose results may release held actions. */
   private final Set<String> awaitedResources = new HashSet<>();
@@ -77,6 +79,7 @@ final class ActiveTransition {
       List<Instance> probes) {
     this.decision = decision;
     this.token = token;
+    inherited = unfinished;
     basis = new PlanBasis(state, decision);
     recorder = new ActionRecorder(decision.decision());
     notifications =
@@ -106,6 +109,7 @@ final class ActiveTransition {
     Set<Integer> held =
         HeldActionFinder.find(decision, recorder.names(), notifications, unfinished, begunRounds);
     transition.hold(held);
+    holdDeparturesOf(MigrationTargets.awaited(state));
     runningProbes =
         new RunningProbes(
             decision,
@@ -128,6 +132,24 @@ final class ActiveTransition {
             .filter(node -> node.uncleanReason() != null)
             .map(NodeAssessment::name)
             .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /**
+   * Keeps the targets of running live migrations in the cluster: the rules see nothing there yet.
+   */
+  private void holdDeparturesOf(List<Instance> arrivals) {
+    for (Instance arrival : arrivals) {
+      awaitedResources.add(arrival.resource());
+      transition.hold(
+          decision().transition().executedActions().stream()
+              .filter(
+                  action ->
+                      action.task() == Task.SHUT_DOWN
+                          ? arrival.node().equals(action.node())
+                          : action.task() == Task.STOP && arrival.node().equals(action.resource()))
+              .map(Action::id)
+              .collect(Collectors.toSet()));
+    }
   }
 
   /**
@@ -165,6 +187,9 @@ final class ActiveTransition {
 
   /** Notes the end of an operation, and returns whether a new plan may release held actions. */
   boolean releasesHeldActions(Action ended, Instance instance) {
+    if (ended.task() == Task.CANCEL) {
+      return inherited.contains(new UnfinishedOperation(instance, Task.CANCEL));
+    }
     return (ended.task() == Task.MONITOR && runningProbes.probeEnded(instance))
         || awaitedResources.contains(instance.resource());
   }
@@ -204,7 +229,8 @@ final class ActiveTransition {
 
   /** Whether carrying out the transition changes the cluster, so that another one may be needed. */
   boolean hasEffect() {
-    return decision.decision().transition().hasEffect();
+    return decision.decision().transition().executedActions().stream()
+        .anyMatch(ActiveTransition::needsSequel);
   }
 
   /** Returns the limits and options that apply to the transition. */
@@ -228,7 +254,16 @@ final class ActiveTransition {
 
   void finish(Action action, boolean asExpected) {
     transition.finish(action, asExpected);
-    hasChangedAnything |= !action.isWithoutEffect();
+    hasChangedAnything |= needsSequel(action);
+  }
+
+  /**
+   * Whether an action calls for another plan. Some would be planned again without end:
+   * notifications of an instance that cannot stop, and the cancellation of its monitor if that has
+   * failed.
+   */
+  private static boolean needsSequel(Action action) {
+    return !action.isWithoutEffect() && action.task() != Task.CANCEL;
   }
 
   Transition.State state() {

@@ -7,6 +7,7 @@ import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.protocol.OperationReport;
 import dev.drover.controller.state.StatusDraft;
+import dev.drover.controller.transition.MigrationTargets;
 import dev.drover.controller.transition.NotificationRecorder;
 import dev.drover.controller.transition.OperationEffects;
 import dev.drover.controller.transition.PlannedNotifications;
@@ -27,6 +28,7 @@ import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.time.Instant;
@@ -373,7 +375,8 @@ public final class ClusterController {
     if (recorded == null || !recorded.belongsToCluster()) {
       return;
     }
-    if (recorded.attributes().containsKey("shutdown") && needsProbe(node, now)) {
+    if (recorded.attributes().containsKey("shutdown")
+        && (isMigrationTarget(recorded) || needsProbe(node, now))) {
       // A node that was leaving is fenced only for what its history shows, which is incomplete.
       current.edit(status -> status.node(node).attributes().remove("shutdown"));
     }
@@ -385,6 +388,11 @@ public final class ClusterController {
     current.edit(status -> status.node(node).markLost());
     needsPlan = true;
     planAndDispatch(now);
+  }
+
+  private static boolean isMigrationTarget(NodeState node) {
+    return node.history().stream()
+        .anyMatch(history -> history.attributes().containsKey(ResourceHistory.MIGRATION_SOURCE));
   }
 
   /** Whether the state of a resource on a node is unknown. */
@@ -515,6 +523,7 @@ public final class ClusterController {
           // A superseded operation has no result of its own; the one that supersedes it has one.
           if (result.status() != OperationResult.CANCELLED) {
             OperationEffects.record(status, operation, result, now);
+            MigrationTargets.operationEnded(status, operation);
           }
           NotificationRecorder.recordResult(status, operation, assignment.call(), result);
         });
@@ -552,7 +561,7 @@ public final class ClusterController {
    * Plans transitions and dispatches their actions until all that is left is to wait for results.
    */
   private void planAndDispatch(Instant now) {
-    updateSessions(now);
+    updateHistories(now);
     memoryRecorder.recordAttributes(now);
     if (isBatching) {
       return;
@@ -576,7 +585,7 @@ public final class ClusterController {
       }
       do {
         actionStarter.startReadyActions(transition, now);
-      } while (updateSessions(now) && !needsPlan);
+      } while (updateHistories(now) && !needsPlan);
       if (operationTracker.cancelUnwantedFencing(transition::includesFencing, dispatcher)) {
         current.messageQueued();
       }
@@ -615,11 +624,15 @@ public final class ClusterController {
   }
 
   /**
-   * Brings remote and guest nodes and their connections into line with their sessions.
+   * Brings the targets of live migrations into line with their sources, and remote and guest nodes
+   * with their sessions.
    *
    * @return whether an operation of a connection has ended
    */
-  private boolean updateSessions(Instant now) {
+  private boolean updateHistories(Instant now) {
+    ClusterState before = state();
+    current.set(MigrationTargets.probeForgotten(before, now));
+    needsPlan |= state() != before;
     needsPlan |= sessions.update(now);
     boolean hasAnyEnded = false;
     for (OperationAssignment assignment : operationTracker.assignmentsOfLeader()) {

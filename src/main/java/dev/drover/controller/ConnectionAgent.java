@@ -57,7 +57,7 @@ final class ConnectionAgent {
       String reason =
           "the daemon of %s has not connected within %d s"
               .formatted(entry.resource(), timeout.toSeconds());
-      dispatcher.schedule(timeout, now -> timeoutListener.timedOut(assignment, reason, now));
+      dispatcher.scheduleTimeout(timeout, now -> timeoutListener.timedOut(assignment, reason, now));
     }
   }
 

@@ -34,11 +34,6 @@ record ResourceRecords(ClusterState state, String resource) {
         .toList();
   }
 
-  /** Returns the running or last operation of the resource on a node. */
-  Optional<OperationRecord> latestOn(NodeState node) {
-    return node.findHistory(resource).flatMap(ResourceHistory::latestOperation);
-  }
-
   /**
    * Records the resource as started on a node, with the agent and parameters of its latest host.
    *

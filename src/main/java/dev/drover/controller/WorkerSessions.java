@@ -124,12 +124,7 @@ final class WorkerSessions {
     ResourceRecords earlier = new ResourceRecords(previous, machine);
     List<NodeState> hosts = earlier.hosts();
     List<NodeState> unproven = hosts.stream().filter(host -> !hasEndedOn(host, machine)).toList();
-    // After an interrupted migration, only the rules know where else the machine may run.
-    boolean mayHaveMigrated =
-        hosts.stream()
-            .flatMap(host -> earlier.latestOn(host).stream())
-            .anyMatch(latest -> latest.operation().isMigration());
-    if (!hosts.isEmpty() && unproven.isEmpty() && !mayHaveMigrated) {
+    if (!hosts.isEmpty() && unproven.isEmpty()) {
       guestFenced(guest, now);
     } else if (isInUse(guest)) {
       // Without this record, the rules would take the guest's resources for stopped.

@@ -184,6 +184,20 @@ public final class NodeDraft {
     }
   }
 
+  /** Returns the node from which a live migration may have moved a resource here, or null. */
+  public @Nullable String migrationSource(String resource) {
+    History history = histories.get(resource);
+    return history == null ? null : history.attributes.get(ResourceHistory.MIGRATION_SOURCE);
+  }
+
+  /** Sets the {@link #migrationSource} of a resource that has a history; null removes it. */
+  public void setMigrationSource(String resource, @Nullable String source) {
+    History history = histories.get(resource);
+    if (history != null) {
+      history.attributes.compute(ResourceHistory.MIGRATION_SOURCE, (name, old) -> source);
+    }
+  }
+
   /** Marks a resource to be probed again. */
   public void requestProbe(String resource) {
     History history = histories.get(resource);

@@ -93,7 +93,11 @@ public final class OperationEffects {
         && !operation.hasFailed()
         && status.toState().status().nodes().stream()
             .filter(target -> target.name().equals(operation.migrateTarget()))
-            .anyMatch(target -> target.activeResources().contains(operation.resource()));
+            .anyMatch(
+                target ->
+                    target.activeResources().contains(operation.resource())
+                        && status.node(target.name()).migrationSource(operation.resource())
+                            == null);
   }
 
   private static boolean endsWithStop(NodeDraft node, OperationHistoryWriter.HistoryEntry entry) {

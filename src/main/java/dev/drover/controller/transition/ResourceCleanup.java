@@ -7,6 +7,7 @@ import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ResourceHistory;
@@ -51,8 +52,13 @@ public final class ResourceCleanup {
             .filter(
                 node -> guests.contains(node.name()) && node.session() == SessionState.CONNECTED)
             .collect(Collectors.toMap(NodeState::name, node -> node));
+    Set<String> migrating =
+        MigrationTargets.awaited(state).stream()
+            .map(Instance::resource)
+            .collect(Collectors.toSet());
     return status ->
-        nodes.forEach(node -> forget(status.node(node), historyNames, connectedGuests.get(node)));
+        nodes.forEach(
+            node -> forget(status.node(node), historyNames, migrating, connectedGuests.get(node)));
   }
 
   /** Whether services stay on a remote node whose connection is stopped, so that none is probed. */
@@ -64,12 +70,16 @@ public final class ResourceCleanup {
    * Cleans up one node. A guest node is not probed if its machine is about to stop, so it keeps the
    * history of a service that works; else that service would not be stopped in order.
    *
+   * @param migrating these keep their histories too, because a probe may come before their arrival
    * @param guest the node's state if it is a connected guest node
    */
-  private static void forget(NodeDraft node, Set<String> historyNames, @Nullable NodeState guest) {
+  private static void forget(
+      NodeDraft node, Set<String> historyNames, Set<String> migrating, @Nullable NodeState guest) {
     for (String name : historyNames) {
       ClusterActionEffects.clearFailures(node, name);
-      if (guest != null && guest.findHistory(name).filter(ResourceCleanup::isWorking).isPresent()) {
+      if (migrating.contains(name)
+          || (guest != null
+              && guest.findHistory(name).filter(ResourceCleanup::isWorking).isPresent())) {
         node.removeOperations(name, OperationRecord::recordsLastFailure);
         node.requestProbe(name);
       } else {

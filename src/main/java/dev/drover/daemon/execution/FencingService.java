@@ -4,6 +4,7 @@ import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.StallAwareTimer;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.process.SystemTimer;
@@ -75,7 +76,7 @@ public final class FencingService implements AutoCloseable {
     this.monotonicClock = machine.monotonicClock();
     this.pauses = new PauseDetector(monotonicClock);
     history = new FencingHistory(MAX_HISTORY, clock);
-    TaskTimer waits = new StallAwareTimer(context, timer);
+    TaskTimer waits = new StallAwareTimer(context.loop(), monotonicClock);
     runner =
         new DeviceRunner(
             agents, new FenceAgentMetadataCache(agents, AgentMetadataReader::read), waits);

@@ -14,6 +14,7 @@ import dev.drover.controller.protocol.OperationReport;
 import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeEventLoop;
+import dev.drover.daemon.core.StallAwareTimer;
 import dev.drover.daemon.membership.NodeLossConfirmation;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.watchdog.LeaseClock;
@@ -196,16 +197,20 @@ public final class ActiveLeader
 
   @Override
   public void schedule(Duration delay, Consumer<Instant> task) {
-    dependencies
-        .loop()
-        .schedule(
-            delay,
-            () -> {
-              if (!isClosed) {
-                handleQueuedEvents();
-                task.accept(dependencies.clock().instant());
-              }
-            });
+    dependencies.loop().schedule(delay, () -> runUnlessClosed(task));
+  }
+
+  @Override
+  public void scheduleTimeout(Duration timeout, Consumer<Instant> task) {
+    new StallAwareTimer(dependencies.loop(), dependencies.monotonicClock())
+        .schedule(timeout, () -> runUnlessClosed(task));
+  }
+
+  private void runUnlessClosed(Consumer<Instant> task) {
+    if (!isClosed) {
+      handleQueuedEvents();
+      task.accept(dependencies.clock().instant());
+    }
   }
 
   /** Handles that a member or witness is reachable again, perhaps after an upgrade. */

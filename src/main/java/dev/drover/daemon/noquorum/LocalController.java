@@ -147,7 +147,8 @@ public final class LocalController implements ActionDispatcher {
 
   private LocalController start() {
     Instant now = context.clock().instant();
-    nodeWorker.reportLocally(this::resultReceived);
+    // Some results arrive at once, while the controller is still starting their operations.
+    nodeWorker.reportLocally(result -> context.loop().execute(() -> resultReceived(result)));
     NodeReport report = nodeWorker.createReport();
     report.unconfirmedResults().forEach(this::keepForLeader);
     controller.nodeReported(report, now);

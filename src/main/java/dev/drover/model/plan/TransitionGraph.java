@@ -24,15 +24,6 @@ public record TransitionGraph(
     return actions.stream().filter(Action::isExecuted).toList();
   }
 
-  /**
-   * Returns whether the transition changes anything, so that another decision may be needed.
-   * Without this check, a cluster without quorum would notify an instance that it cannot stop again
-   * and again.
-   */
-  public boolean hasEffect() {
-    return actions.stream().anyMatch(action -> action.isExecuted() && !action.isWithoutEffect());
-  }
-
   /** Orders resources as they were placed. */
   public Comparator<ResourceAssessment> byPlacementOrder() {
     Map<String, Integer> ranks = new HashMap<>();

@@ -30,6 +30,9 @@ public record ResourceHistory(
   /** The attribute that is {@code 1} if the resource was unmanaged since its last probe. */
   public static final String PROBE_AGAIN = "probe-again";
 
+  /** The attribute with the node from which a live migration may have moved the resource here. */
+  public static final String MIGRATION_SOURCE = "migration-source";
+
   /** Returns {@code web} for {@code web:0}. A name without an instance number is not changed. */
   public static String withoutInstanceNumber(String name) {
     int colon = name.lastIndexOf(':');
@@ -53,7 +56,8 @@ public record ResourceHistory(
 
   /** Returns false if the resource was last stopped, or was found stopped without a failure. */
   public boolean mayBeActive() {
-    return latestOperation().filter(latest -> !showsStopped(latest)).isPresent();
+    return attributes.containsKey(MIGRATION_SOURCE)
+        || latestOperation().filter(latest -> !showsStopped(latest)).isPresent();
   }
 
   private static boolean showsStopped(OperationRecord record) {

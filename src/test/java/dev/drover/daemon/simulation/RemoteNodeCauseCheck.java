@@ -51,6 +51,7 @@ final class RemoteNodeCauseCheck {
     }
     cluster
         .activeLeader()
+        .filter(leader -> cluster.machine(cluster.lastLeader()).isRunning())
         .ifPresent(
             leader -> {
               FailedOperation.of(leader.state().status()).stream()

@@ -153,12 +153,17 @@ final class SimulatedServices {
         setState(service, during);
         cluster.faults.triggered(Step.Trigger.OPERATION, machine.name);
       }
-      boolean isSlow = during != null && cluster.setup.has(Setup.Feature.SLOW_AGENTS);
+      if (call.task() == Task.MIGRATE_TO) {
+        cluster.faults.triggered(
+            Step.Trigger.OPERATION, call.metaAttributes().get("migrate_target"));
+      }
+      boolean isQuick = during == null && call.task() != Task.MIGRATE_TO;
+      boolean isSlow = cluster.setup.has(Setup.Feature.SLOW_AGENTS);
       if (!hangingTasks.contains(call.task().text())) {
         step(
             callTimes.getOrDefault(
                 call.task() + " " + service,
-                during == null ? time.between(5, 50) : time.between(50, isSlow ? 12_000 : 1_500)),
+                isQuick ? time.between(5, 50) : time.between(50, isSlow ? 12_000 : 1_500)),
             this::act);
       }
       step(

@@ -1,17 +1,17 @@
-package dev.drover.daemon.execution;
+package dev.drover.daemon.core;
 
-import dev.drover.daemon.core.NodeContext;
-import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.executor.process.TaskTimer;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 
 /**
- * Ends the delays and waits of fencing on the event loop. If the daemon has just stood still, the
- * delay lasts a little longer: the target may have returned, or another member may lead by now.
+ * Ends delays and timeouts on the event loop. If the daemon has just stood still, the delay lasts a
+ * little longer: the awaited node may have returned, or another member may lead by now.
  */
-final class StallAwareTimer implements TaskTimer {
+public final class StallAwareTimer implements TaskTimer {
   private static final Duration TICK = Duration.ofMillis(500);
   private static final Duration MIN_STALL = Duration.ofSeconds(1);
 
@@ -19,16 +19,16 @@ final class StallAwareTimer implements TaskTimer {
   private static final Duration CATCH_UP_TIME = Duration.ofSeconds(3);
 
   private final NodeEventLoop loop;
-  private final TaskTimer clock;
+  private final InstantSource monotonicClock;
 
-  StallAwareTimer(NodeContext context, TaskTimer clock) {
-    this.loop = context.loop();
-    this.clock = clock;
+  public StallAwareTimer(NodeEventLoop loop, InstantSource monotonicClock) {
+    this.loop = loop;
+    this.monotonicClock = monotonicClock;
   }
 
   @Override
   public Duration now() {
-    return clock.now();
+    return Duration.between(Instant.EPOCH, monotonicClock.instant());
   }
 
   @Override
