@@ -123,7 +123,7 @@ final class ActionStarter {
       current.addEvent(EventLine.operationRequested(operation, action.reason(), transition.token));
       OperationHistoryWriter.recordStart(
           status.node(operation.node(), operation.remoteNode()), operation.entry(), now);
-      MigrationTargets.operationStarted(status, operation);
+      MigrationTargets.operationStarted(status, operation, now);
       if (round != null) {
         NotificationRecorder.recordSent(status, round, operation.instance(), action);
       }

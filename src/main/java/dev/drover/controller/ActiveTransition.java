@@ -58,6 +58,7 @@ final class ActiveTransition {
   private final Set<String> uncleanNodes;
   private final RunningProbes runningProbes;
   private final List<UnfinishedOperation> inherited;
+  private final List<Instance> arriving;
 
   /** The resources, by the names that agents get, whose results may release held actions. */
   private final Set<String> awaitedResources = new HashSet<>();
@@ -80,6 +81,7 @@ final class ActiveTransition {
     this.decision = decision;
     this.token = token;
     inherited = unfinished;
+    arriving = MigrationTargets.arriving(state);
     basis = new PlanBasis(state, decision);
     recorder = new ActionRecorder(decision.decision());
     notifications =
@@ -109,7 +111,7 @@ final class ActiveTransition {
     Set<Integer> held =
         HeldActionFinder.find(decision, recorder.names(), notifications, unfinished, begunRounds);
     transition.hold(held);
-    holdDeparturesOf(MigrationTargets.awaited(state));
+    holdDeparturesOf(MigrationTargets.unseen(state));
     runningProbes =
         new RunningProbes(
             decision,
@@ -134,9 +136,7 @@ final class ActiveTransition {
             .collect(Collectors.toUnmodifiableSet());
   }
 
-  /**
-   * Keeps the targets of running live migrations in the cluster: the rules see nothing there yet.
-   */
+  /** Keeps the targets of live migrations in the cluster while the rules see nothing there. */
   private void holdDeparturesOf(List<Instance> arrivals) {
     for (Instance arrival : arrivals) {
       awaitedResources.add(arrival.resource());
@@ -187,8 +187,8 @@ final class ActiveTransition {
 
   /** Notes the end of an operation, and returns whether a new plan may release held actions. */
   boolean releasesHeldActions(Action ended, Instance instance) {
-    if (ended.task() == Task.CANCEL) {
-      return inherited.contains(new UnfinishedOperation(instance, Task.CANCEL));
+    if (isInEveryPlan(ended)) {
+      return inherited.contains(new UnfinishedOperation(instance, ended.task()));
     }
     return (ended.task() == Task.MONITOR && runningProbes.probeEnded(instance))
         || awaitedResources.contains(instance.resource());
@@ -229,8 +229,7 @@ final class ActiveTransition {
 
   /** Whether carrying out the transition changes the cluster, so that another one may be needed. */
   boolean hasEffect() {
-    return decision.decision().transition().executedActions().stream()
-        .anyMatch(ActiveTransition::needsSequel);
+    return decision.decision().transition().executedActions().stream().anyMatch(this::needsSequel);
   }
 
   /** Returns the limits and options that apply to the transition. */
@@ -258,12 +257,21 @@ final class ActiveTransition {
   }
 
   /**
-   * Whether an action calls for another plan. Some would be planned again without end:
-   * notifications of an instance that cannot stop, and the cancellation of its monitor if that has
-   * failed.
+   * Notifications do not count: those of an instance that cannot stop would be repeated for ever.
    */
-  private static boolean needsSequel(Action action) {
-    return !action.isWithoutEffect() && action.task() != Task.CANCEL;
+  private boolean needsSequel(Action action) {
+    return !action.isWithoutEffect() && !isInEveryPlan(action);
+  }
+
+  /**
+   * Whether the rules may plan an action again although it has succeeded: the cancellation of a
+   * failed monitor, or the stop on the target of a migration whose source is not fenced yet.
+   */
+  private boolean isInEveryPlan(Action action) {
+    return action.task() == Task.CANCEL
+        || (action.task() == Task.STOP
+            && arriving.stream()
+                .anyMatch(instance -> instance.equals(recorder.names().instanceOf(action))));
   }
 
   Transition.State state() {

@@ -523,7 +523,7 @@ public final class ClusterController {
           // A superseded operation has no result of its own; the one that supersedes it has one.
           if (result.status() != OperationResult.CANCELLED) {
             OperationEffects.record(status, operation, result, now);
-            MigrationTargets.operationEnded(status, operation);
+            MigrationTargets.operationEnded(status, operation, result);
           }
           NotificationRecorder.recordResult(status, operation, assignment.call(), result);
         });
@@ -631,7 +631,7 @@ public final class ClusterController {
    */
   private boolean updateHistories(Instant now) {
     ClusterState before = state();
-    current.set(MigrationTargets.probeForgotten(before, now));
+    current.set(MigrationTargets.probeForgotten(before));
     needsPlan |= state() != before;
     needsPlan |= sessions.update(now);
     boolean hasAnyEnded = false;
@@ -687,6 +687,12 @@ public final class ClusterController {
       // Resources that were unmanaged until now are probed first.
       current.set(withNotes);
       token = token.next();
+      decision = transitionPlanner.plan(state(), now);
+    }
+    for (ClusterState settled = MigrationTargets.settleNeglected(state(), decision.decision(), now);
+        settled != state();
+        settled = MigrationTargets.settleNeglected(state(), decision.decision(), now)) {
+      current.set(settled);
       decision = transitionPlanner.plan(state(), now);
     }
     if (memoryRecorder.recordDecision(decision, now)

@@ -3,6 +3,8 @@ package dev.drover.controller.transition;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
+import dev.drover.model.AgentId;
+import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.NotificationRound.Instance;
@@ -17,23 +19,35 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps track of the nodes to which a live migration may have moved a resource.
  *
  * <p>The rules learn that only from the source's record of {@code migrate_to}, which is deleted
  * when the source is fenced, shut down, restarted or cleaned up. So the target's history has a mark
- * until an operation there has settled the matter. If the source's record goes first, the resource
- * is recorded as started on the target, and is probed.
+ * until an operation there has settled the matter. If the source's record goes first, the target is
+ * probed. If the rules do not probe it, the resource is recorded as started there.
  */
 public final class MigrationTargets {
   private static final Set<TaskName> SETTLING = Set.of(Task.START, Task.STOP, Task.MIGRATE_FROM);
 
+  /** Replaces the source in a mark once the target's probe is requested. */
+  private static final String FORGOTTEN = "";
+
   private MigrationTargets() {}
 
   /** A marked history, with the state of the migration's source. */
-  private record Arrival(NodeState target, ResourceHistory history, Optional<NodeState> source) {
+  private record Mark(
+      NodeState target, ResourceHistory history, String sourceName, Optional<NodeState> source) {
+    Instance instance() {
+      return new Instance(history.resource(), target.name());
+    }
+
     Optional<ResourceHistory> sourceHistory() {
       return source.flatMap(node -> node.findHistory(history.resource()));
     }
@@ -52,88 +66,165 @@ public final class MigrationTargets {
     boolean isKnownToRules() {
       return hasRecord(record -> true) && sourceHistory().orElseThrow().mayBeActive();
     }
+
+    /** Until then the mark is all that shows that the resource may be active anywhere. */
+    boolean awaitsProbeOfSource() {
+      return sourceHistory().isEmpty() && source.filter(NodeState::belongsToCluster).isPresent();
+    }
+
+    /** The result of a running operation will settle the matter. */
+    boolean isIdle() {
+      return history.operations().stream().allMatch(record -> record.runningTask() == null);
+    }
   }
 
-  private static List<Arrival> arrivals(ClusterState state) {
-    List<Arrival> found = new ArrayList<>();
+  private static Stream<Mark> marks(ClusterState state) {
+    List<Mark> found = new ArrayList<>();
     List<NodeState> nodes = state.status().nodes();
     for (NodeState node : nodes) {
       for (ResourceHistory history : node.history()) {
         String source = history.attributes().get(ResourceHistory.MIGRATION_SOURCE);
         if (source != null) {
           found.add(
-              new Arrival(
+              new Mark(
                   node,
                   history,
+                  source,
                   nodes.stream().filter(other -> other.name().equals(source)).findFirst()));
         }
       }
     }
-    return found;
+    return found.stream();
   }
 
   /** Returns the resources that are on their way, each with its target. */
-  public static List<Instance> awaited(ClusterState state) {
-    return arrivals(state).stream()
-        .filter(Arrival::isRunning)
-        .map(arrival -> new Instance(arrival.history.resource(), arrival.target.name()))
+  public static List<Instance> arriving(ClusterState state) {
+    return marks(state).filter(Mark::isRunning).map(Mark::instance).toList();
+  }
+
+  /** Returns the marked instances that the rules take for stopped. */
+  public static List<Instance> unseen(ClusterState state) {
+    return marks(state)
+        .filter(mark -> mark.isRunning() || !mark.isKnownToRules())
+        .map(Mark::instance)
         .toList();
   }
 
-  /** Marks the target if an operation is a {@code migrate_to}. */
-  public static void operationStarted(StatusDraft status, PlannedOperation operation) {
-    HistoryEntry entry = operation.entry();
-    if (entry.task() == Task.MIGRATE_TO
-        && entry.target() != null
-        && !operation.isRemoteConnection()) {
-      NodeDraft target = status.node(entry.target());
-      target.setMigrationSource(entry.historyName(), operation.node());
-      // The rules would take the end of an earlier migration for the end of this one.
-      target.removeOperations(
-          entry.historyName(),
-          record -> record.operation() == Task.MIGRATE_FROM && !record.recordsLastFailure());
-    }
+  /** Returns the resources whose migration has neither ended nor failed. */
+  static Set<String> migrating(ClusterState state) {
+    return marks(state)
+        .filter(mark -> mark.hasRecord(record -> !record.hasFailed()))
+        .map(mark -> mark.history.resource())
+        .collect(Collectors.toSet());
   }
 
-  /** Removes a mark if an operation on the target has replaced it. */
-  public static void operationEnded(StatusDraft status, PlannedOperation operation) {
+  /** Marks the target if an operation is a {@code migrate_to}. */
+  public static void operationStarted(StatusDraft status, PlannedOperation operation, Instant now) {
+    HistoryEntry entry = operation.entry();
+    if (entry.task() != Task.MIGRATE_TO
+        || entry.target() == null
+        || operation.isRemoteConnection()) {
+      return;
+    }
+    NodeDraft target = status.node(entry.target());
+    String name = entry.historyName();
+    // The rules would take the end of an earlier migration for the end of this one.
+    target.removeOperations(
+        name, record -> record.operation() == Task.MIGRATE_FROM && !record.recordsLastFailure());
+    if (target.operations(name).isEmpty()) {
+      // The rules ignore a target that is never probed.
+      record(target, name, entry.agent(), Task.MONITOR, OcfExitCode.NOT_RUNNING, now);
+    }
+    target.setMigrationSource(name, operation.node());
+  }
+
+  /** Removes a mark if the result of an operation on the target has replaced it. */
+  public static void operationEnded(
+      StatusDraft status, PlannedOperation operation, OperationResult result) {
     HistoryEntry entry = operation.entry();
     NodeDraft node = status.node(operation.node(), operation.remoteNode());
-    if (SETTLING.contains(entry.task())
-        && node.migrationSource(entry.historyName()) != null
-        && !awaited(status.toState()).contains(new Instance(entry.historyName(), node.name()))) {
+    String source = node.migrationSource(entry.historyName());
+    if (source == null
+        || arriving(status.toState()).contains(new Instance(entry.historyName(), node.name()))) {
+      return;
+    }
+    // A probe that was not requested for this may have run before the arrival.
+    boolean reveals =
+        entry.task() == Task.MONITOR
+            && (source.equals(FORGOTTEN) || OcfExitCode.isRunning(result.exitCode()));
+    if (reveals || SETTLING.contains(entry.task())) {
       node.setMigrationSource(entry.historyName(), null);
     }
   }
 
+  /** Requests probes where a source has lost its record. Returns the same state if none has. */
+  public static ClusterState probeForgotten(ClusterState state) {
+    return change(
+        state,
+        mark ->
+            !mark.sourceName.equals(FORGOTTEN)
+                && !mark.isKnownToRules()
+                && !mark.awaitsProbeOfSource(),
+        MigrationTargets::requestProbe);
+  }
+
   /**
-   * Replaces the marks of which the rules can know nothing; returns the same state if there is
-   * none.
+   * Takes the next step for the marks that a decision would leave open for ever, because it neither
+   * probes nor fences. Returns the same state if there is none.
    */
-  public static ClusterState probeForgotten(ClusterState state, Instant now) {
-    List<Arrival> forgotten =
-        arrivals(state).stream()
-            .filter(arrival -> !arrival.isKnownToRules())
-            .filter(
-                arrival ->
-                    arrival.history.operations().stream()
-                        .allMatch(record -> record.runningTask() == null))
-            .toList();
-    if (forgotten.isEmpty()) {
+  public static ClusterState settleNeglected(ClusterState state, Decision decision, Instant now) {
+    return change(
+        state,
+        mark -> isNeglected(mark, decision),
+        (target, mark) -> {
+          requestProbe(target, mark);
+          if (mark.sourceName.equals(FORGOTTEN)) {
+            String name = mark.history.resource();
+            target.setMigrationSource(name, null);
+            record(target, name, mark.history.agent(), Task.START, OcfExitCode.OK, now);
+          }
+        });
+  }
+
+  private static boolean isNeglected(Mark mark, Decision decision) {
+    if (mark.isKnownToRules()) {
+      return decision
+          .assessment()
+          .findNode(mark.sourceName)
+          .filter(source -> !source.online() && source.uncleanReason() == null)
+          .isPresent();
+    }
+    Instance awaited =
+        new Instance(
+            mark.history.resource(),
+            mark.sourceName.equals(FORGOTTEN) ? mark.target.name() : mark.sourceName);
+    RecordedResourceNames names = new RecordedResourceNames(decision.assessment());
+    return decision.transition().executedActions().stream()
+        .noneMatch(action -> action.isProbe() && awaited.equals(names.instanceOf(action)));
+  }
+
+  private static ClusterState change(
+      ClusterState state, Predicate<Mark> which, BiConsumer<NodeDraft, Mark> edit) {
+    List<Mark> marks = marks(state).filter(Mark::isIdle).filter(which).toList();
+    if (marks.isEmpty()) {
       return state;
     }
     StatusDraft status = new StatusDraft(state);
-    for (Arrival arrival : forgotten) {
-      NodeDraft target = status.node(arrival.target.name());
-      String name = arrival.history.resource();
-      target.setMigrationSource(name, null);
-      OperationHistoryWriter.recordResult(
-          target,
-          HistoryEntry.simple(name, name, arrival.history.agent(), Task.START, 0, OcfExitCode.OK),
-          OperationResult.exited(OcfExitCode.OK),
-          now);
-      target.requestProbe(name);
-    }
+    marks.forEach(mark -> edit.accept(status.node(mark.target.name()), mark));
     return status.toState();
+  }
+
+  private static void requestProbe(NodeDraft target, Mark mark) {
+    target.setMigrationSource(mark.history.resource(), FORGOTTEN);
+    target.requestProbe(mark.history.resource());
+  }
+
+  private static void record(
+      NodeDraft node, String name, @Nullable AgentId agent, Task task, int exitCode, Instant now) {
+    OperationHistoryWriter.recordResult(
+        node,
+        HistoryEntry.simple(name, name, agent, task, 0, exitCode),
+        OperationResult.exited(exitCode),
+        now);
   }
 }

@@ -7,7 +7,6 @@ import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
-import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ResourceHistory;
@@ -52,10 +51,7 @@ public final class ResourceCleanup {
             .filter(
                 node -> guests.contains(node.name()) && node.session() == SessionState.CONNECTED)
             .collect(Collectors.toMap(NodeState::name, node -> node));
-    Set<String> migrating =
-        MigrationTargets.awaited(state).stream()
-            .map(Instance::resource)
-            .collect(Collectors.toSet());
+    Set<String> migrating = MigrationTargets.migrating(state);
     return status ->
         nodes.forEach(
             node -> forget(status.node(node), historyNames, migrating, connectedGuests.get(node)));

@@ -111,7 +111,9 @@ public record OperationRecord(
 
   /** Whether this is a failed live migration, which is not recorded as the last failure. */
   public boolean recordsFailedMigration() {
-    return operation.isMigration() && exitCode != OcfExitCode.OK;
+    return operation.isMigration()
+        && status != OperationResult.PENDING
+        && exitCode != OcfExitCode.OK;
   }
 
   /** Returns whether the operation has ended with another result than the expected one. */

@@ -159,9 +159,12 @@ final class FencingCheck {
     return lastCauses.getOrDefault(node, 0L) >= millis - RETURN_MILLIS;
   }
 
-  /** Whether a machine was off, cut off or without a daemon at a time or later, even briefly. */
+  /** Whether a machine was off, cut off, without a daemon or being fenced at a time or later. */
   boolean wasDisturbedSince(String machine, long millis) {
-    return lastDisturbances.getOrDefault(machine, 0L) >= millis;
+    return lastDisturbances.getOrDefault(machine, 0L) >= millis
+        || lastRequests.entrySet().stream()
+            .anyMatch(
+                request -> request.getKey().get(1).equals(machine) && request.getValue() >= millis);
   }
 
   void deviceCallEnded(String member, String target) {

@@ -3,108 +3,149 @@ package dev.drover.daemon.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.daemon.simulation.Setup.Feature;
+import dev.drover.format.report.FailedOperation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Interrupts the live migration of a guest's machine, in which {@code web} runs. */
+/** Interrupts live migrations: of {@code web}, or of the guest's machine in which it runs. */
 class LiveMigrationTest {
   private static final Duration MIGRATION_TIME = Duration.ofSeconds(10);
 
-  /** A cluster in which the machine has begun to move from one follower to another. */
-  private record Migration(ScriptedCluster cluster, String source, String target)
-      implements AutoCloseable {
-    static Migration begin() {
-      ScriptedCluster cluster =
-          new ScriptedCluster(Setup.of(5, 1, Feature.GUEST_NODE, Feature.LIVE_MIGRATION));
-      cluster.start(cluster.simulation.setup.configuration());
-      cluster.awaitRunning("web", "w1");
-      String leader = cluster.awaitLeader();
-      List<String> followers =
-          cluster.simulation.setup.memberNames().stream()
-              .filter(name -> !name.equals(leader))
-              .toList();
-      Migration migration = new Migration(cluster, followers.get(0), followers.get(1));
-      migration.moveTo(migration.source);
-      cluster.awaitRunning("vm", migration.source);
-      cluster.awaitIdle();
-      cluster.machine(migration.source).services.callTimes.put("migrate_to vm", MIGRATION_TIME);
-      migration.moveTo(migration.target);
-      cluster.runFor(Duration.ofSeconds(1));
-      return migration;
-    }
+  private ScriptedCluster cluster;
+  private String resource;
+  private String source;
+  private String target;
 
-    private void moveTo(String node) {
-      cluster.succeed(
-          "amend", Map.of("kind", "PLACE", "subject", "vm", "name", node, "value", "INFINITY"));
-    }
+  @AfterEach
+  void close() {
+    cluster.close();
+  }
 
-    void assertUndisturbed() {
-      cluster.awaitRunning("vm", target);
-      cluster.assertFenced();
-      assertThat(cluster.countLogLines("w1: power on")).as(cluster::log).isEqualTo(1);
-      assertThat(cluster.isRunning("web", "w1")).isTrue();
-    }
+  private void beginToMigrateMachine() {
+    begin(Setup.of(5, 1, Feature.GUEST_NODE, Feature.LIVE_MIGRATION), "vm", text -> text);
+  }
 
-    @Override
-    public void close() {
-      cluster.close();
-    }
+  private void beginToMigrateWeb(UnaryOperator<String> edit) {
+    begin(
+        Setup.of(5, 0),
+        "web",
+        text -> edit.apply(text.replace("priority: 10", "allow-migrate: true")));
+  }
+
+  /** Begins a migration between two followers. */
+  private void begin(Setup setup, String migrated, UnaryOperator<String> edit) {
+    cluster = new ScriptedCluster(setup);
+    resource = migrated;
+    cluster.boot(setup.machineNames().toArray(String[]::new));
+    String leader = cluster.awaitLeader();
+    List<String> followers =
+        setup.memberNames().stream().filter(name -> !name.equals(leader)).toList();
+    source = followers.get(0);
+    target = followers.get(1);
+    cluster.apply(
+        edit.apply(setup.configuration().replaceFirst("(locate: web, on:) n\\d", "$1 " + source)));
+    cluster.awaitLog(
+        "web on " + (setup.has(Feature.GUEST_NODE) ? "w1" : source) + ": monitor succeeded");
+    moveAndWait(source);
+    cluster.machine(source).services.callTimes.put("migrate_to " + resource, MIGRATION_TIME);
+    move(target);
+    cluster.runFor(Duration.ofSeconds(1));
+  }
+
+  private void move(String node) {
+    cluster.succeed(
+        "amend", Map.of("kind", "PLACE", "subject", resource, "name", node, "value", "INFINITY"));
+  }
+
+  private void moveAndWait(String node) {
+    move(node);
+    cluster.awaitRunning(resource, node);
+    cluster.awaitIdle();
+  }
+
+  private void assertGuestArrivesUndisturbed() {
+    cluster.awaitRunning("vm", target);
+    cluster.assertFenced();
+    assertThat(cluster.countLogLines("w1: power on")).as(cluster::log).isEqualTo(1);
+    assertThat(cluster.countLogLines("w1: down")).as(cluster::log).isZero();
+    assertThat(cluster.isRunning("web", "w1")).isTrue();
+  }
+
+  private void shutDownTarget() {
+    cluster.machine(target).shutDown();
+    cluster.await("the daemon has exited", () -> cluster.machine(target).process() == null);
+    cluster.runFor(MIGRATION_TIME);
+    assertThat(cluster.isRunning(resource, target)).as(cluster::log).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"power", "vm"})
+  void cleanupDoesNotRestartTheGuest(String cleaned) {
+    beginToMigrateMachine();
+    cluster.succeed("cleanup", Map.of("resource", cleaned));
+    assertGuestArrivesUndisturbed();
   }
 
   @Test
-  void newPlanDoesNotRestartTheGuest() {
-    try (Migration migration = Migration.begin()) {
-      migration.cluster.succeed("cleanup", Map.of("resource", "power"));
-      migration.assertUndisturbed();
-    }
+  void runningMigrationIsNoFailure() {
+    beginToMigrateMachine();
+    assertThat(FailedOperation.of(cluster.simulation.activeLeader().orElseThrow().state().status()))
+        .isEmpty();
   }
 
   @Test
   void secondMigrationToTheSameTargetSurvivesANewPlan() {
-    try (Migration migration = Migration.begin()) {
-      ScriptedCluster cluster = migration.cluster;
-      cluster.awaitRunning("vm", migration.target);
-      cluster.awaitIdle();
-      migration.moveTo(migration.source);
-      cluster.awaitRunning("vm", migration.source);
-      cluster.awaitIdle();
-      migration.moveTo(migration.target);
-      cluster.succeed("cleanup", Map.of("resource", "power"));
-      migration.assertUndisturbed();
-    }
+    beginToMigrateMachine();
+    moveAndWait(target);
+    moveAndWait(source);
+    move(target);
+    cluster.succeed("cleanup", Map.of("resource", "power"));
+    assertGuestArrivesUndisturbed();
   }
 
-  @Test
-  void cleanupOfTheMachineDoesNotRestartTheGuest() {
-    try (Migration migration = Migration.begin()) {
-      migration.cluster.succeed("cleanup", Map.of("resource", "vm"));
-      migration.assertUndisturbed();
-    }
+  /** The agent is killed by the next daemon, or completes the migration before that starts. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 8})
+  void machineIsFoundAfterTheDaemonOfTheSourceWasKilled(int secondsLater) {
+    beginToMigrateMachine();
+    cluster.runFor(Duration.ofSeconds(secondsLater));
+    cluster.machine(source).killDaemon();
+    assertGuestArrivesUndisturbed();
   }
 
   @Test
   void targetShutsDownOnlyAfterItHasStoppedWhatArrives() {
-    try (Migration migration = Migration.begin()) {
-      ScriptedCluster cluster = migration.cluster;
-      cluster.machine(migration.target).shutDown();
-      cluster.await(
-          "the daemon has exited", () -> cluster.machine(migration.target).process() == null);
-      cluster.assertLogged("agent: migrate vm", migration.target + ": agent: stop vm");
-      cluster.assertFenced();
-    }
+    beginToMigrateMachine();
+    shutDownTarget();
   }
 
   @Test
-  void machineIsFoundOnTheTargetIfTheSourceLosesItsRecord() {
-    try (Migration migration = Migration.begin()) {
-      ScriptedCluster cluster = migration.cluster;
-      cluster.runFor(MIGRATION_TIME.minusSeconds(2));
-      // The agent completes the migration without its daemon.
-      cluster.machine(migration.source).killDaemon();
-      cluster.awaitLog("vm on " + migration.target + ": probe");
-      migration.assertUndisturbed();
-    }
+  void targetThatIsNeverProbedStopsWhatArrives() {
+    beginToMigrateWeb(
+        text -> text + "  - {locate: web, on: %s, score: 0, discovery: never}\n".formatted(target));
+    shutDownTarget();
+  }
+
+  @Test
+  void withoutFencingTheTargetDoesNotWaitForALostSource() {
+    beginToMigrateWeb(text -> text.replace("fencing-action: reboot", "fencing-enabled: false"));
+    cluster.cutPower(source);
+    shutDownTarget();
+  }
+
+  @Test
+  void stopOnTheTargetIsRepeatedOnlyWithTheFencingOfTheSource() {
+    beginToMigrateWeb(text -> text);
+    cluster.breakFencing();
+    cluster.cutPower(source);
+    cluster.runFor(Duration.ofMinutes(1));
+    assertThat(cluster.countLogLines("web on " + target + ": stop requested"))
+        .isBetween(1L, 2 * cluster.countLogLines(source + ": fencing requested"));
   }
 }

@@ -1,5 +1,6 @@
 package dev.drover.daemon.simulation;
 
+import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.simulation.SimulatedServices.State;
 import dev.drover.format.report.FailedOperation;
 import java.util.EnumSet;
@@ -104,10 +105,9 @@ final class RemoteNodeCauseCheck {
             || leaderlessMillis >= since;
     // A move ends the services that the cluster may not stop.
     boolean isInMaintenance =
-        cluster
-            .activeLeader()
-            .filter(leader -> Operator.isInMaintenance(leader.state(), guest.name))
-            .isPresent();
+        cluster.machines().stream()
+            .flatMap(machine -> machine.member().map(ClusterMember::activeLeader).stream())
+            .anyMatch(leader -> Operator.isInMaintenance(leader.state(), guest.name));
     if (!hasCause
         && !isInMaintenance
         && cluster.setup.services().stream()
