@@ -112,6 +112,7 @@ final class ActiveTransition {
         HeldActionFinder.find(decision, recorder.names(), notifications, unfinished, begunRounds);
     transition.hold(held);
     holdDeparturesOf(MigrationTargets.unseen(state));
+    holdOtherMigrations();
     runningProbes =
         new RunningProbes(
             decision,
@@ -134,6 +135,23 @@ final class ActiveTransition {
             .filter(node -> node.uncleanReason() != null)
             .map(NodeAssessment::name)
             .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /**
+   * A migration to another target does not continue the running one, and would replace its record.
+   */
+  private void holdOtherMigrations() {
+    for (Action action : decision().transition().executedActions()) {
+      Instance source =
+          action.task() == Task.MIGRATE_TO ? recorder.names().instanceOf(action) : null;
+      if (source != null
+          && inherited.contains(new UnfinishedOperation(source, Task.MIGRATE_TO))
+          && !arriving.contains(
+              new Instance(
+                  source.resource(), String.valueOf(action.parameters().get("migrate_target"))))) {
+        transition.hold(Set.of(action.id()));
+      }
+    }
   }
 
   /** Keeps the targets of live migrations in the cluster while the rules see nothing there. */

@@ -644,7 +644,7 @@ public final class ClusterController {
             ConnectionAgent.toRecord(assignment),
             result,
             now);
-        connectionAgent.operationEnded(assignment.operation(), result);
+        connectionAgent.operationEnded(assignment.operation(), result, now);
         hasAnyEnded = true;
       }
     }

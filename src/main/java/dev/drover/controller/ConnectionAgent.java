@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -104,7 +105,7 @@ final class ConnectionAgent {
   }
 
   /** Updates the session after the result of an operation was recorded. */
-  void operationEnded(PlannedOperation operation, OperationResult result) {
+  void operationEnded(PlannedOperation operation, OperationResult result, Instant now) {
     String name = operation.entry().resource();
     NodeState node = NodeStateUpdates.findNode(current.state(), name);
     if (node == null || !result.equals(OK)) {
@@ -117,6 +118,18 @@ final class ConnectionAgent {
         && node.session() == SessionState.CONNECTED
         && hostsOf(name).isEmpty()) {
       boolean isLeaving = node.attributes().containsKey("shutdown");
+      Optional<String> newHost =
+          Optional.ofNullable(RemoteNodes.of(current.state().configuration()).machines().get(name))
+              .flatMap(
+                  machine ->
+                      new ResourceRecords(current.state(), machine).arrivalFrom(operation.node()));
+      if (newHost.isPresent() && !isLeaving) {
+        // Until the connection starts there, any new plan would take the guest for lost.
+        current.edit(
+            status ->
+                new ResourceRecords(current.state(), name).recordStart(status, newHost.get(), now));
+        return;
+      }
       current.edit(
           status ->
               status

@@ -51,6 +51,26 @@ record ResourceRecords(ClusterState state, String resource) {
     return model.isPresent();
   }
 
+  /**
+   * Returns the node on which the resource has arrived, if its last operation on a node has moved
+   * it there.
+   */
+  Optional<String> arrivalFrom(String source) {
+    return Optional.ofNullable(NodeStateUpdates.findNode(state, source))
+        .flatMap(node -> node.findHistory(resource))
+        .flatMap(ResourceHistory::latestOperation)
+        .filter(
+            latest ->
+                latest.operation() == Task.MIGRATE_TO
+                    && !latest.awaitsResult()
+                    && !latest.hasFailed())
+        .map(OperationRecord::migrateTarget)
+        .filter(
+            target ->
+                hosts().stream()
+                    .anyMatch(host -> host.name().equals(target) && host.belongsToCluster()));
+  }
+
   /** Records the resource as stopped on all its hosts. */
   void recordStop(StatusDraft status, Instant now) {
     for (NodeState host : hosts()) {

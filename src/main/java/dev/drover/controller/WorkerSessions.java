@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -222,7 +223,7 @@ final class WorkerSessions {
   /**
    * Records the connection of a connected node as started if it has lost its history or its host.
    *
-   * @return false if the node has no connection any more
+   * @return false if the node has no connection any more, or no node can host it
    */
   private boolean keepConnected(String name, Instant now) {
     ResourceRecords connection = records(name);
@@ -237,19 +238,18 @@ final class WorkerSessions {
     ResourceRecords earlier = new ResourceRecords(previous, name);
     Stream<NodeState> candidates =
         machine != null ? records(machine).hosts().stream() : possibleHosts(earlier.hosts());
-    candidates
-        .findFirst()
-        .ifPresent(
-            host ->
-                current.edit(
-                    status -> {
-                      connection.recordStop(status, now);
-                      if (!earlier.recordStart(status, host.name(), now)) {
-                        connection.recordStart(status, host.name(), now);
-                      }
-                      status.node(name).flags().remove(NodeState.FENCED);
-                    }));
-    return true;
+    Optional<NodeState> nextHost = candidates.findFirst();
+    nextHost.ifPresent(
+        host ->
+            current.edit(
+                status -> {
+                  connection.recordStop(status, now);
+                  if (!earlier.recordStart(status, host.name(), now)) {
+                    connection.recordStart(status, host.name(), now);
+                  }
+                  status.node(name).flags().remove(NodeState.FENCED);
+                }));
+    return nextHost.isPresent() || machine != null;
   }
 
   /** Returns the nodes that can hold a connection until the rules place it, its last host first. */

@@ -100,6 +100,14 @@ class LiveMigrationTest {
   }
 
   @Test
+  void migrationToAnotherNodeWaitsForTheRunningOne() {
+    beginToMigrateWeb(text -> text);
+    moveAndWait(cluster.awaitLeader());
+    cluster.assertFenced();
+    assertThat(cluster.countLogLines("migrate_to failed")).as(cluster::log).isZero();
+  }
+
+  @Test
   void secondMigrationToTheSameTargetSurvivesANewPlan() {
     beginToMigrateMachine();
     moveAndWait(target);

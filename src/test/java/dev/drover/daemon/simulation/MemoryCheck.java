@@ -4,15 +4,15 @@ import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.model.status.ClusterMemory;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 
 /** Checks that every leader remembers each fencing in its log, whichever leader has recorded it. */
 final class MemoryCheck {
   private final SimulatedCluster cluster;
 
-  /** The fencings of nodes that were removed afterwards, which deletes their memory. */
-  private final Set<FencingRecord> forgotten = new HashSet<>();
+  /** How often the target of each fencing was removed before it. A removal deletes its memory. */
+  private final Map<FencingRecord, Integer> removals = new HashMap<>();
 
   /** With a clock that is behind, a later fencing may have an earlier time. */
   private boolean hasClockJumped;
@@ -37,10 +37,9 @@ final class MemoryCheck {
   }
 
   private void check(String leader, ClusterMemory memory, FencingRecord record) {
-    if (cluster.nodes.list().wasRemoved(record.target())) {
-      forgotten.add(record);
-    }
-    if (forgotten.contains(record)) {
+    int count = cluster.nodes.countRemovals(record.target());
+    if (removals.computeIfAbsent(record, first -> count) < count
+        || cluster.nodes.list().wasRemoved(record.target())) {
       return;
     }
     ClusterMemory.Fencing remembered = memory.fencings().get(record.target());

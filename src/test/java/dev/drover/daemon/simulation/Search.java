@@ -25,6 +25,8 @@ import picocli.CommandLine.Spec;
 /** The command behind {@code src/test/simulation/run}. */
 @Command(name = "run", description = "Search for faults in simulated clusters, or replay a story.")
 final class Search implements Callable<Integer> {
+  private static final int PROGRESS_INTERVAL = 500;
+
   @Option(names = "--from", description = "The first seed (default: 1).")
   long firstSeed = 1;
 
@@ -134,7 +136,10 @@ final class Search implements Callable<Integer> {
                 print(line);
               }
             });
-    finished.incrementAndGet();
+    int count = finished.incrementAndGet();
+    if (count % PROGRESS_INTERVAL == 0 && count < seedCount) {
+      print("%d of %d seeds".formatted(count, seedCount));
+    }
     if (printsDigest) {
       print("%s: %08x".formatted(name, digest.getValue()));
     }
