@@ -21,6 +21,9 @@ final class RemoteNodeCauseCheck {
           Step.Kind.MAINTENANCE,
           Step.Kind.CHANGE_NODES);
 
+  /** The host that the machine has left, until its migration is complete; otherwise empty. */
+  String migrationSource = "";
+
   private final SimulatedCluster cluster;
   private final Set<FailedOperation> seenFailures = new HashSet<>();
   private long leaderSeenMillis;
@@ -88,6 +91,7 @@ final class RemoteNodeCauseCheck {
   void vmChanging(SimulatedMachine host, State before, State during) {
     if (during == State.STARTING) {
       hasAgentFailed = false;
+      migrationSource = "";
       if (host.name.equals(movedFrom) && !mayHaveBeenPlacedAnew()) {
         throw violation("restarts", host);
       }
@@ -102,6 +106,8 @@ final class RemoteNodeCauseCheck {
             || hasAgentFailed
             || cluster.fencingCheck.hadCauseSince(guest.name, since)
             || cluster.fencingCheck.wasDisturbedSince(host.name, since)
+            || (!migrationSource.isEmpty()
+                && cluster.fencingCheck.wasDisturbedSince(migrationSource, since))
             || leaderlessMillis >= since;
     // A move ends the services that the cluster may not stop.
     boolean isInMaintenance =

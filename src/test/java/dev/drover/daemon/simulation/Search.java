@@ -100,7 +100,11 @@ final class Search implements Callable<Integer> {
           for (long seed = nextSeed.getAndIncrement();
               seed < firstSeed + seedCount && violations.get() < maxViolations;
               seed = nextSeed.getAndIncrement()) {
-            run("seed " + seed, StoryGenerator.generate(seed, mixes), StoryGenerator.LENGTH);
+            try {
+              run("seed " + seed, StoryGenerator.generate(seed, mixes), StoryGenerator.LENGTH);
+            } catch (RuntimeException e) {
+              throw new IllegalStateException("seed " + seed + " cannot be simulated", e);
+            }
           }
           return null;
         };

@@ -226,7 +226,12 @@ final class SimulatedMachine implements Closeable {
         whenDone(started, daemon.replicationFailed(), this::killDaemon);
       }
     } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      if (!isDiskFull) {
+        throw new UncheckedIOException(e);
+      }
+      // A new node cannot store its list of nodes, and exits with that error.
+      killDaemon();
+      return;
     }
     whenDone(started, started.daemon.stopRequested(), this::shutDown);
   }

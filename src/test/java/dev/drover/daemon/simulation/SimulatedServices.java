@@ -248,6 +248,7 @@ final class SimulatedServices {
       if (state(service) != State.STARTED) {
         return fail();
       }
+      cluster.remoteCheck.migrationSource = call.task() == Task.MIGRATE_TO ? machine.name : "";
       if (call.task() == Task.MIGRATE_TO) {
         SimulatedMachine target = cluster.machine(call.metaAttributes().get("migrate_target"));
         if (!target.isOn() || !cluster.network.isConnected(machine.name, target.name)) {
