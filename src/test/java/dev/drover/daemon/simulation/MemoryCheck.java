@@ -38,8 +38,8 @@ final class MemoryCheck {
 
   private void check(String leader, ClusterMemory memory, FencingRecord record) {
     int count = cluster.nodes.countRemovals(record.target());
-    if (removals.computeIfAbsent(record, first -> count) < count
-        || cluster.nodes.list().wasRemoved(record.target())) {
+    int before = cluster.nodes.list().wasRemoved(record.target()) ? count - 1 : count;
+    if (removals.computeIfAbsent(record, first -> before) < count) {
       return;
     }
     ClusterMemory.Fencing remembered = memory.fencings().get(record.target());
