@@ -103,7 +103,10 @@ final class FencingCheck {
   }
 
   private boolean lacksLog(SimulatedMachine machine) {
-    return cluster.nodes.isPair()
+    // A member that is being removed may lose its log before its vote.
+    boolean isOneOfTwo =
+        cluster.nodes.voterNames().size() == 2 && cluster.nodes.memberNames().size() == 2;
+    return (cluster.nodes.isPair() || isOneOfTwo)
         && machine.site.role() == PeerRole.MEMBER
         && (!cluster.raft.hasLatestLog(machine.name)
             || cluster.raft.stalledVoters.contains(machine.name));
