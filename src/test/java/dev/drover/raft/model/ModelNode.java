@@ -101,6 +101,11 @@ final class ModelNode implements RaftNode, GroupView {
     checkElectionTimeout();
   }
 
+  /** A member can be elected while its vote is being removed. */
+  private boolean hasCommittedOwnRemoval() {
+    return !log.voters().contains(name) && log.votersIndex() <= commitIndex;
+  }
+
   private void postponeElection() {
     electionMillis =
         time.millis()
@@ -118,7 +123,7 @@ final class ModelNode implements RaftNode, GroupView {
       postponeElection();
       if (leadership == null && log.voters().isCurrent(name)) {
         startElection(Ballot.PRE_VOTE);
-      } else if (leadership == null && hasBeenVoter) {
+      } else if (leadership == null ? hasBeenVoter : hasCommittedOwnRemoval()) {
         // Ratis closes the log of a member that was removed while the log was open.
         hasFailed = true;
         stepDown();
