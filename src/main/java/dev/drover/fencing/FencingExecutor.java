@@ -48,6 +48,7 @@ public final class FencingExecutor {
   /** The maximum number of requests at a time. */
   static final int MAX_REQUESTS = 200;
 
+  private final String localNode;
   private final DeviceRunner runner;
   private final TargetCheck targetCheck;
   private final FencingHistory history;
@@ -78,11 +79,13 @@ public final class FencingExecutor {
 
   /** Creates an executor without devices, see {@link #configure}. */
   public FencingExecutor(
+      String localNode,
       DeviceRunner runner,
       TargetCheck targetCheck,
       FencingHistory history,
       TaskTimer timer,
       RandomGenerator random) {
+    this.localNode = localNode;
     this.runner = runner;
     this.targetCheck = targetCheck;
     this.history = history;
@@ -137,7 +140,7 @@ public final class FencingExecutor {
       runningRequest =
           new RunningRequest(
               attempts, history.requestStarted(request), timer.now(), new CompletableFuture<>());
-      procedure = new FencingProcedure(configuration, targetCheck, attempts);
+      procedure = new FencingProcedure(localNode, configuration, targetCheck, attempts);
       runningRequests.put(RequestKey.of(request), runningRequest);
     }
     CompletableFuture<FencingResult> result = runningRequest.result().copy();

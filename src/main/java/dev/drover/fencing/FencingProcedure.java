@@ -16,6 +16,7 @@ import java.util.function.Function;
 
 /** Tries fencing levels and devices in order until a request succeeds or none is left. */
 final class FencingProcedure {
+  private final String localNode;
   private final FencingConfiguration configuration;
   private final TargetCheck targetCheck;
   private final DeviceAttemptRunner attempts;
@@ -27,7 +28,11 @@ final class FencingProcedure {
   private record CheckedDevice(FencingDevice device, CompletableFuture<CheckResult> checkResult) {}
 
   FencingProcedure(
-      FencingConfiguration configuration, TargetCheck targetCheck, DeviceAttemptRunner attempts) {
+      String localNode,
+      FencingConfiguration configuration,
+      TargetCheck targetCheck,
+      DeviceAttemptRunner attempts) {
+    this.localNode = localNode;
     this.configuration = configuration;
     this.targetCheck = targetCheck;
     this.attempts = attempts;
@@ -128,7 +133,25 @@ final class FencingProcedure {
   }
 
   private CompletableFuture<Boolean> runDevice(FencingDevice device) {
-    return attempts.runDevice(device, request.action());
+    if (request.action() != FenceAgentAction.ON || request.node().equalsIgnoreCase(localNode)) {
+      return attempts.runDevice(device, request.action());
+    }
+    return attempts
+        .metadata(device, request.action())
+        .thenCompose(
+            metadata -> {
+              if (metadata != null && !metadata.unfencesOwnMachine()) {
+                return attempts.runDevice(device, request.action());
+              }
+              if (metadata != null) {
+                attempts.recordSkipped(
+                    device.id(),
+                    request.action(),
+                    "its agent unfences only the machine that runs it, so %s must be a reachable member"
+                        .formatted(request.node()));
+              }
+              return CompletableFuture.completedFuture(false);
+            });
   }
 
   /** Checks all devices at the same time, so that the delays of slow ones do not add up. */

@@ -51,6 +51,7 @@ class DeviceConcurrencyTest {
       DeviceRunner runner = new DeviceRunner(agents, metadataCache, timer);
       FencingExecutor fencingExecutor =
           new FencingExecutor(
+              "n2",
               runner,
               new TargetCheck(runner, timer),
               new FencingHistory(500, InstantSource.system()),

@@ -55,7 +55,10 @@ public final class FakeFenceAgents implements FenceAgent, FenceAgentMetadataRead
     return this;
   }
 
-  /** Adds an agent with these actions. {@code on*} means that unfencing is required. */
+  /**
+   * Adds an agent with these actions. {@code on*} means that unfencing is required, and {@code
+   * on@*} that it runs on the target.
+   */
   public FakeFenceAgents addAgent(String agent, String parameter, String... actions) {
     metadata.put(
         agent,
@@ -70,8 +73,12 @@ public final class FakeFenceAgents implements FenceAgent, FenceAgentMetadataRead
                 .map(
                     each ->
                         new AgentMetadata.Action(
-                            each.replace("*", ""),
-                            Map.of("automatic", String.valueOf(each.endsWith("*")))))
+                            each.replaceAll("[@*]", ""),
+                            Map.of(
+                                "automatic",
+                                String.valueOf(each.endsWith("*")),
+                                "on_target",
+                                String.valueOf(each.contains("@")))))
                 .toList()));
     return this;
   }

@@ -86,6 +86,17 @@ class FencingLevelsTest {
   }
 
   @Test
+  void agentThatUnfencesItsOwnMachineRunsOnlyOnTheTarget() {
+    setup.addDevice("a").addPowerSwitch("b").fenceAgents.addAgent("fence_a", "port", "on@*", "off");
+    assertEquals(Certainty.FAILED, setup.runRequest(FenceAgentAction.ON).certainty());
+    assertEquals(List.of(), setup.fenceAgents.calls());
+
+    setup.localNode = "n1";
+    assertEquals(Certainty.SUCCEEDED, setup.runRequest(FenceAgentAction.ON).certainty());
+    assertEquals(List.of("3600 fence_a on n1"), setup.fenceAgents.calls());
+  }
+
+  @Test
   void doesNotTurnOnDevicesThatDoNotCutPower() {
     setup.addDevice("a").addDevice("b").addLevel(1, "a", "b");
     setup

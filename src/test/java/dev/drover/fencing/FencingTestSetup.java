@@ -32,6 +32,10 @@ public final class FencingTestSetup {
       new DeviceRunner(fenceAgents, new FenceAgentMetadataCache(fenceAgents, fenceAgents), timer);
   public final TargetCheck targetCheck = new TargetCheck(deviceRunner, timer);
   final FencingHistory history = new FencingHistory(3, () -> Instant.EPOCH.plus(timer.now()));
+
+  /** The node that runs the agents. */
+  String localNode = "n2";
+
   private final List<FencingDevice> devices = new ArrayList<>();
   private final List<FencingLevel> levels = new ArrayList<>();
 
@@ -69,7 +73,7 @@ public final class FencingTestSetup {
     FencingConfiguration setup =
         new FencingConfiguration(List.copyOf(devices), new FencingTopology(levels, Map.of()));
     FencingExecutor fencingExecutor =
-        new FencingExecutor(deviceRunner, targetCheck, history, timer, new Random(1));
+        new FencingExecutor(localNode, deviceRunner, targetCheck, history, timer, new Random(1));
     fencingExecutor.configure(setup);
     return fencingExecutor;
   }

@@ -29,7 +29,12 @@ final class RealFenceAgents implements AutoCloseable {
   FencingExecutor createExecutor(FencingConfiguration configuration) {
     FencingExecutor fencingExecutor =
         new FencingExecutor(
-            deviceRunner, new TargetCheck(deviceRunner, timer), history, timer, new Random(1));
+            "n2",
+            deviceRunner,
+            new TargetCheck(deviceRunner, timer),
+            history,
+            timer,
+            new Random(1));
     fencingExecutor.configure(configuration);
     return fencingExecutor;
   }

@@ -82,7 +82,12 @@ public final class FencingService implements AutoCloseable {
             agents, new FenceAgentMetadataCache(agents, AgentMetadataReader::read), waits);
     fencingExecutor =
         new FencingExecutor(
-            runner, new TargetCheck(runner, timer), history, waits, machine.random());
+            context.node(),
+            runner,
+            new TargetCheck(runner, timer),
+            history,
+            waits,
+            machine.random());
   }
 
   /** Replaces the fencing devices and levels by those of a configuration. */

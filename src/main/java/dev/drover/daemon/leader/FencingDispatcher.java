@@ -75,7 +75,7 @@ final class FencingDispatcher {
     return deviceAccess
         .get()
         .chooseExecutor(
-            candidates(assignment.target()),
+            candidates(assignment),
             assignment.target(),
             Objects.requireNonNullElse(assignment.levels(), List.of()),
             assignment.previousFailures());
@@ -92,14 +92,19 @@ final class FencingDispatcher {
   }
 
   /**
-   * Returns the members that can fence a node. The node itself is returned only if there is no
-   * other.
+   * Returns the members that can carry out an assignment. A member is fenced by itself only if
+   * there is no other, but is the first to unfence itself, because some agents must run on their
+   * target.
    */
-  private List<String> candidates(String target) {
+  private List<String> candidates(FencingAssignment assignment) {
+    String target = assignment.target();
     Set<String> others = new TreeSet<>(fencingMembers.get());
     others.remove(node);
     others.remove(target);
     List<String> candidates = new ArrayList<>();
+    if (assignment.action().equals("on") && fencingMembers.get().contains(target)) {
+      candidates.add(target);
+    }
     if (!target.equals(node)) {
       candidates.add(node);
     }

@@ -61,8 +61,16 @@ public record FenceAgentMetadata(AgentMetadata declared) {
    * device isolates it until then.
    */
   public boolean requiresUnfencing() {
+    return hasFlagForOn("automatic");
+  }
+
+  /** Checks whether {@code on} gives access to the machine on which the agent runs. */
+  public boolean unfencesOwnMachine() {
+    return hasFlagForOn("on_target");
+  }
+
+  private boolean hasFlagForOn(String flag) {
     return declared.actions().stream()
-        .anyMatch(
-            each -> each.name().equals(FenceAgentAction.ON.apiName()) && each.isTrue("automatic"));
+        .anyMatch(each -> each.name().equals(FenceAgentAction.ON.apiName()) && each.isTrue(flag));
   }
 }

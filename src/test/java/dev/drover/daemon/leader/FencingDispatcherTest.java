@@ -54,6 +54,18 @@ class FencingDispatcherTest {
   }
 
   @Test
+  void memberIsTheFirstToUnfenceItself() {
+    FencingDispatcher fencingDispatcher = dispatcher("a", "b", "c");
+    for (String target : List.of("c", "worker")) {
+      for (int failures = 0; failures < 2; failures++) {
+        fencingDispatcher.assign(
+            new FencingAssignment(LeaderToken.NONE, failures, target, "on", 0, failures, 0, null));
+      }
+    }
+    assertEquals(List.of("c", "b", "b", "a"), assignedMembers);
+  }
+
+  @Test
   void onlyMembersWithAUsableDeviceTakeTurns() {
     access =
         new FencingDeviceAccess(
