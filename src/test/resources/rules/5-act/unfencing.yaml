@@ -11,6 +11,24 @@
     - with: {ShutdownRequested: n1}
     - with: {Node: {id: n1, kind: GUEST}}
 
+"A remote node whose daemon answers can be unfenced while its connection starts":
+  fires:
+    given:
+      - UnfencingUsed: ""
+      - WorkerSession: [far, READY]
+      - Node: {id: far, kind: REMOTE}
+      - ConnectionPlaced: far
+      - CanBeFenced: far
+    concludes: [{CanBeUnfenced: far}]
+  silent:
+    - with: {LeftToPacemaker: ""}
+    - without: {UnfencingUsed: ""}
+    - changed: {WorkerSession: [far, ABSENT]}
+    - changed: {Node: {kind: GUEST}}
+    - changed: {ConnectionPlaced: other}
+    - changed: {CanBeFenced: other}
+    - with: {Unclean: far}
+
 "A node that was never unfenced is unfenced before it is used":
   fires:
     given: [{CanBeUnfenced: n1}]
