@@ -10,6 +10,7 @@ import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterMemory.Location;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.FailureTimes;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ResourceHistory;
@@ -19,7 +20,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /**
  * Keeps the cluster's memory up to date. The memory changes together with the rest of the state,
@@ -57,9 +60,15 @@ final class MemoryRecorder {
     set(memory);
   }
 
-  /** Records whether the clock is behind the remembered times. */
+  /** Records whether the clock is behind the remembered times, or those of results. */
   void adjustToClock(Instant now) {
-    set(memory().at(now.toEpochMilli()));
+    LongStream.Builder times = LongStream.builder();
+    for (NodeState node : current.state().status().nodes()) {
+      node.history()
+          .forEach(history -> history.operations().forEach(each -> times.add(each.lastChange())));
+      FailureTimes.read(node.attributes()).forEach(each -> each.seconds().forEach(times::add));
+    }
+    set(memory().at(now.toEpochMilli(), times.build().map(TimeUnit.SECONDS::toMillis)));
   }
 
   /**

@@ -34,6 +34,11 @@ public record ClockLag(List<Step> steps) {
     return time - of(time);
   }
 
+  /** Converts a recorded time in seconds to the present clock. */
+  public long secondsOnPresentClock(long seconds) {
+    return steps.isEmpty() ? seconds : toPresentClock(seconds * 1000) / 1000;
+  }
+
   /**
    * Returns the lag with which no time is in the future. Such times move back together, so that
    * their distances stay. A time that the clock has reached has no lag any more.

@@ -195,6 +195,11 @@ public record ClusterMemory(
    * @return this object if nothing has changed
    */
   public ClusterMemory at(long now) {
+    return at(now, LongStream.empty());
+  }
+
+  /** Does the same as {@link #at(long)}, with a lag that also covers other recorded times. */
+  public ClusterMemory at(long now, LongStream otherTimes) {
     return thisIfEqual(
         new ClusterMemory(
             fencings,
@@ -205,7 +210,7 @@ public record ClusterMemory(
                 (resource, skipped) ->
                     skipped.ends.stream().anyMatch(end -> end > now) ? skipped : null),
             reboots,
-            clockLag.update(times(), now)));
+            clockLag.update(LongStream.concat(times(), otherTimes), now)));
   }
 
   private LongStream times() {

@@ -208,7 +208,7 @@ public final class DecisionInput {
         new HistoryCollector(state, nodes, definitions, resources, parameters());
     histories = historyCollector.histories();
     resultCount = historyCollector.resultCount();
-    failCounts = FailCountFacts.of(nodes, resources);
+    failCounts = FailCountFacts.of(nodes, resources, state.status().memory().clockLag());
     findNotableHistories();
     return historyCollector.distinctOutcomes();
   }
@@ -241,7 +241,7 @@ public final class DecisionInput {
     facts.addAll(MigrationFacts.of(nodes, histories));
     facts.addAll(fencingDeviceDefinitions(parameters()));
     facts.addAll(failCounts);
-    facts.addAll(FailCountFacts.timesOf(nodes, resources));
+    facts.addAll(FailCountFacts.timesOf(nodes, resources, state.status().memory().clockLag()));
     histories.stream()
         .filter(SortedHistory::mustProbeAgain)
         .map(

@@ -2,6 +2,7 @@ package dev.drover.scheduler.facts;
 
 import dev.drover.model.fact.CountedFailure;
 import dev.drover.model.fact.RecordedFailCount;
+import dev.drover.model.status.ClockLag;
 import dev.drover.model.status.FailCount;
 import dev.drover.model.status.FailureTimes;
 import dev.drover.model.status.ResourceHistory;
@@ -14,7 +15,7 @@ import java.util.Objects;
 final class FailCountFacts {
   private FailCountFacts() {}
 
-  static List<RecordedFailCount> of(NodeTable nodes, ResourceTable resources) {
+  static List<RecordedFailCount> of(NodeTable nodes, ResourceTable resources, ClockLag lag) {
     List<RecordedFailCount> facts = new ArrayList<>();
     for (NodeTable.NodeEntry node : nodes.entries()) {
       FailCount.read(node.attributes(), name -> failName(name, resources))
@@ -26,13 +27,14 @@ final class FailCountFacts {
                           ResourceHistory.withoutInstanceNumber(name),
                           node.id(),
                           failCount.count().value(),
-                          Objects.requireNonNullElse(failCount.lastFailure(), 0L))));
+                          lag.secondsOnPresentClock(
+                              Objects.requireNonNullElse(failCount.lastFailure(), 0L)))));
     }
     return facts;
   }
 
   /** Returns a fact for each failure whose time is known. */
-  static List<CountedFailure> timesOf(NodeTable nodes, ResourceTable resources) {
+  static List<CountedFailure> timesOf(NodeTable nodes, ResourceTable resources, ClockLag lag) {
     List<CountedFailure> facts = new ArrayList<>();
     for (NodeTable.NodeEntry node : nodes.entries()) {
       for (FailureTimes times : FailureTimes.read(node.attributes())) {
@@ -44,7 +46,7 @@ final class FailCountFacts {
                   ResourceHistory.withoutInstanceNumber(name),
                   node.id(),
                   times.operation(),
-                  seconds));
+                  lag.secondsOnPresentClock(seconds)));
         }
       }
     }

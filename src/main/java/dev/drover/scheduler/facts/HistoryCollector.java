@@ -4,6 +4,7 @@ import dev.drover.model.AgentId;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.fact.OperationResultCodes;
 import dev.drover.model.fact.RecordedResult;
+import dev.drover.model.status.ClockLag;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
@@ -22,6 +23,7 @@ final class HistoryCollector {
 
   private final ResourceDefinitions definitions;
   private final ResourceTable resources;
+  private final ClockLag clockLag;
   private final AgentParameterResolver parameters;
   private final List<SortedHistory> histories = new ArrayList<>();
 
@@ -65,6 +67,7 @@ final class HistoryCollector {
     this.definitions = definitions;
     this.parameters = parameters;
     this.resources = resources;
+    this.clockLag = state.status().memory().clockLag();
     for (NodeState report : state.status().nodes()) {
       NodeTable.NodeEntry node = nodes.entryOf(report);
       if (node != null) {
@@ -213,7 +216,7 @@ final class HistoryCollector {
         outcome.status(),
         outcome.rc(),
         outcome.expected(),
-        record.lastChange(),
+        clockLag.secondsOnPresentClock(record.lastChange()),
         record.recordsLastFailure(),
         owner.isBundled,
         ParameterDigests.operationToRepeat(record),
