@@ -3,6 +3,7 @@ package dev.drover.controller;
 import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.transition.FencingEffects;
+import dev.drover.model.AgentId;
 import dev.drover.model.NodeKind;
 import dev.drover.model.SessionState;
 import dev.drover.model.config.MigrationPhase;
@@ -10,6 +11,7 @@ import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.ResourceHistory;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -73,6 +75,9 @@ final class WorkerSessions {
         followMachine(name, machine, now);
       }
       updateSession(name, now);
+      if (!remoteNodes.kinds().containsKey(name) && !isInUse(name)) {
+        forgetStoppedConnection(name, now);
+      }
     }
     previous = current.state();
     boolean hasChanged = hasFencedGuest || (previous != before && !previous.equals(before));
@@ -168,6 +173,27 @@ final class WorkerSessions {
       current.edit(
           status -> records(name).recordMonitorFailure(status, name + " does not answer", now));
       setSession(name, recorded, SessionState.LOST);
+    }
+  }
+
+  /** The rules delete no history on a node in standby, so the node would stay a remote node. */
+  private void forgetStoppedConnection(String name, Instant now) {
+    List<NodeState> formerHosts =
+        current.state().status().nodes().stream()
+            .filter(
+                node ->
+                    node.findHistory(name)
+                        .map(ResourceHistory::agent)
+                        .filter(AgentId::isRemoteConnection)
+                        .isPresent())
+            .toList();
+    if (!formerHosts.isEmpty() && records(name).hosts().isEmpty()) {
+      current.edit(
+          status -> {
+            records(name).forgetFailures(status);
+            formerHosts.forEach(host -> status.node(host.name()).removeHistory(name));
+          });
+      updateSession(name, now);
     }
   }
 

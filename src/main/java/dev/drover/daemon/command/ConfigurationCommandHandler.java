@@ -19,6 +19,7 @@ import dev.drover.controller.state.ListedNodes;
 import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
+import dev.drover.daemon.command.check.DroppedNodeCheck;
 import dev.drover.daemon.command.check.NewSettingsCheck;
 import dev.drover.daemon.command.check.OperatingSettings;
 import dev.drover.daemon.command.check.RemoteNodeCheck;
@@ -33,6 +34,7 @@ import dev.drover.model.config.Secrets;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.source.InvalidRulesException;
+import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.util.List;
@@ -268,9 +270,13 @@ final class ConfigurationCommandHandler {
     ReplicatedState.View present = replicatedState.current();
     new RemoteNodeCheck(
             context.site().members().stream().map(SiteConfiguration.Member::name).toList(),
-            context.site().workerNodes(),
+            context.site().workerNodes().stream()
+                .filter(node -> !context.site().nodeList().isIn(NodeList.Phase.LEAVING, node))
+                .toList(),
             versions)
         .check(configuration, present.state(), file.isForced() || file.isRestored());
+    DroppedNodeCheck.check(
+        ListedNodes.applyTo(configuration, present.snapshot().nodes()), present.state());
     if (!file.isRestored()) {
       NewSettingsCheck.check(file.name(), configuration, present.state().configuration());
     }

@@ -6,6 +6,7 @@ import dev.drover.controller.transition.WatchdogFencingTimeout;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.leader.ActiveLeader;
+import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.fact.ValueParser;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.status.ClusterState;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -58,8 +60,10 @@ final class FenceabilityCheck {
       return;
     }
     Map<String, CompletableFuture<Boolean>> lookups = new LinkedHashMap<>();
+    Set<String> guests = RemoteNodes.of(state.configuration()).machines().keySet();
     for (String node : after.names()) {
-      if (needsDevice(node, after, policy)
+      if (!guests.contains(node)
+          && needsDevice(node, after, policy)
           && (!needsDevice(node, before, policy) || losesItsDevices(node, before, after, policy))) {
         FencingAssignment assignment =
             new FencingAssignment(

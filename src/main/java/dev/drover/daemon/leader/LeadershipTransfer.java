@@ -57,7 +57,7 @@ public final class LeadershipTransfer {
         && !successors().isEmpty()) {
       // Otherwise this node would confirm its own shutdown before another member leads.
       leader.clusterController().pausePlanning();
-    } else if (isUnused(leader.clusterController().state())) {
+    } else if (isUnused(leader.clusterController().state(), node)) {
       allowShutdownOfUnusedNode(leader, node);
       return;
     }
@@ -70,21 +70,24 @@ public final class LeadershipTransfer {
     }
   }
 
-  /** Allows a shutdown that the rules never would, because they know no node yet. */
+  /** Allows a shutdown that the rules never would, because they do not know the node. */
   private void allowShutdownOfUnusedNode(ActiveLeader leader, String node) {
     leader.confirmShutdown(node);
     leader
         .clusterController()
         .changeStatus(
             status -> status.node(node).markShutDown(Set.of()),
-            node + ": shutdown allowed (the cluster has no configuration)",
+            node + ": shutdown allowed (the configuration does not have this node)",
             context.clock().instant());
   }
 
-  /** Whether the cluster has no configuration, and has never run a resource. */
-  private static boolean isUnused(ClusterState state) {
-    return state.configuration().nodes().isEmpty()
-        && state.status().nodes().stream().allMatch(node -> node.history().isEmpty());
+  /** Whether a node is not in the configuration, if there is one yet, and runs no resource. */
+  private static boolean isUnused(ClusterState state, String name) {
+    return state.configuration().nodes().stream()
+            .noneMatch(node -> node.name().equalsIgnoreCase(name))
+        && state.status().nodes().stream()
+            .filter(node -> node.name().equals(name))
+            .allMatch(node -> node.session() == null && node.activeResources().isEmpty());
   }
 
   /** Has the resources of a node moved elsewhere. */
@@ -166,7 +169,7 @@ public final class LeadershipTransfer {
     if (leadershipManager.activeLeader() == leader) {
       leader.clusterController().start(context.clock().instant());
       ClusterState state = leader.clusterController().state();
-      if (isUnused(state) && nodesShuttingDown(state).contains(context.node())) {
+      if (isUnused(state, context.node()) && nodesShuttingDown(state).contains(context.node())) {
         allowShutdownOfUnusedNode(leader, context.node());
       }
     }

@@ -323,7 +323,6 @@ public final class NodeListUpdater {
     for (NodeState status : leader.state().status().nodes()) {
       String node = status.name();
       if (list.wasRemoved(node)
-          && !status.remote()
           && leader.state().configuration().nodes().stream()
               .noneMatch(each -> each.name().equals(node))) {
         leader

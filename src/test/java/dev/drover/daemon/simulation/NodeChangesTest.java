@@ -9,6 +9,7 @@ import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,45 @@ class NodeChangesTest {
       cluster.awaitStatus("n2 was shut down");
       assertThat(cluster.send("nodes-change", Map.of("leaving", "n3")).text())
           .contains("would lose its quorum without n3");
+    }
+  }
+
+  @Test
+  void guestNeedsNoDevice() {
+    try (ScriptedCluster cluster =
+        new ScriptedCluster(Setup.of(3, 1, Setup.Feature.WATCHDOGS, Setup.Feature.GUEST_NODE))) {
+      cluster.start(cluster.configuration());
+      assertThat(cluster.send("nodes-change", Map.of("leaving", "n3")).text())
+          .contains("no device could fence n1, n2 after");
+    }
+  }
+
+  @Test
+  void nodeIsDroppedFromTheConfigurationOnlyWhileItRunsNothing() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3, Setup.Feature.SPARE_MACHINES)) {
+      String without = cluster.simulation.setup.configuration().replace("nodes: [n1, ", "nodes: [");
+      assertThat(cluster.send("config-apply", Map.of("name", "c.yaml", "text", without)).text())
+          .contains("`n1` is missing", "web", "drover cluster node remove n1");
+
+      cluster.begin(Step.Kind.STANDBY, "n1");
+      cluster.awaitRunningElsewhere("web", "n1");
+      cluster.awaitIdle();
+      cluster.apply(without);
+      assertThat(change(cluster, "remove", "n1").names()).containsExactly("n2", "n3");
+      cluster.assertFenced();
+    }
+  }
+
+  @Test
+  void leavingWorkerNodeDoesNotBecomeARemoteNode() {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(1, 1))) {
+      cluster.start(cluster.simulation.setup.configuration());
+      cluster.awaitRunning("web", "w1");
+      cluster.machine("w1").services.callTimes.put("stop web", Duration.ofSeconds(10));
+      cluster.succeed("nodes-change", Map.of("leaving", "w1"));
+      String remote = Setup.of(1, 1, Setup.Feature.REMOTE_NODE).configuration();
+      assertThat(cluster.send("config-apply", Map.of("name", "c.yaml", "text", remote)).text())
+          .contains("is not a worker node");
     }
   }
 
