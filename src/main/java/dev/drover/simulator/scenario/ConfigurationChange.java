@@ -5,6 +5,7 @@ import dev.drover.model.config.Configuration;
 import dev.drover.model.config.Configuration.ConstraintsByType;
 import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.ConfigurationSettings.Section;
+import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
 import java.util.ArrayList;
@@ -60,8 +61,9 @@ public sealed interface ConfigurationChange extends ScenarioEvent {
   record NodeAttributes(String node, Map<String, String> values) implements ConfigurationChange {
     @Override
     public Configuration applyTo(Configuration before) {
+      boolean isListed = before.nodes().stream().anyMatch(each -> each.name().equals(node));
       return ConfigurationSettings.replaceSets(
-          before,
+          isListed ? before : RemoteNodes.declaredIn(before),
           (section, owner, sets) ->
               section == Section.NODE_ATTRIBUTES && owner.equals(node)
                   ? setValues(sets, node + "-attributes", values)
