@@ -283,6 +283,9 @@ final class ProgressCheck {
               && !isAllInMaintenance(first));
     }
     return cluster.raft.isMajority(namesOf(group))
+        // Only an absent leader may know that a vote was removed.
+        && members.stream()
+            .anyMatch(member -> cluster.raft.isMajorityKnownTo(member.name, namesOf(group)))
         && !lacksVotesForAddedMembers(members, group)
         && (group.size() > 1 || cluster.nodes.voterNames().size() == 1);
   }

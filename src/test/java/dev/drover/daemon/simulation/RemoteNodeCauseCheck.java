@@ -64,8 +64,12 @@ final class RemoteNodeCauseCheck {
                   .forEach(this::checkFailure);
               leaderSeenMillis = cluster.time.millis();
             });
-    // Without quorum, a host stops the machine under its services.
-    if (cluster.time.millis() - leaderSeenMillis > 2_000
+    noteMissingLeader();
+  }
+
+  /** Without quorum, a host stops the machine under its services. */
+  private void noteMissingLeader() {
+    if (cluster.time.millis() - leaderSeenMillis >= 2_000
         || !cluster.network.replicationBlocks.isEmpty()) {
       leaderlessMillis = cluster.time.millis();
     }
@@ -99,11 +103,13 @@ final class RemoteNodeCauseCheck {
       return;
     }
     stopMillis = cluster.time.millis();
+    noteMissingLeader();
     SimulatedMachine guest = cluster.hypervisor.guest().orElseThrow();
     long since = stopMillis - REACTION_MILLIS;
     boolean hasCause =
         before != State.STARTED
             || hasAgentFailed
+            || guest.services.hasFailedToStop
             || cluster.fencingCheck.hadCauseSince(guest.name, since)
             || cluster.fencingCheck.wasDisturbedSince(host.name, since)
             || (!migrationSource.isEmpty()

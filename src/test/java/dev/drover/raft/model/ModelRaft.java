@@ -96,6 +96,13 @@ public final class ModelRaft {
         .orElse(false);
   }
 
+  /**
+   * Returns whether members are a majority of the voters in one member's copy of the latest log.
+   */
+  public boolean isMajorityKnownTo(String member, Set<String> members) {
+    return votersKnownTo(member).filter(voters -> voters.isMajority(members::contains)).isPresent();
+  }
+
   /** Returns whether a member is a voter of the latest log, and has a copy of it. */
   public boolean hasLatestLog(String member) {
     return latestLog()
