@@ -9,6 +9,20 @@
     - with: {InMaintenance: vm}
     - with: {Unmanaged: [web, web]}
 
+"What a live migration left on a guest node is lost when the guest node is offline":
+  fires:
+    given:
+      - UnconditionalStop: [web, guest, true]
+      - Node: {id: guest, kind: GUEST}
+    concludes:
+      - LostWithGuestNode: [web, guest]
+  silent:
+    - changed: {UnconditionalStop: [web, guest, false]}
+    - changed: {Node: {kind: REMOTE}}
+    - with: {Online: guest}
+    - with: {InMaintenance: guest}
+    - with: {Unmanaged: web}
+
 "The resource that hosts a guest node is recovered if a resource was lost with the guest node":
   fires:
     given: [{LostWithGuestNode: [web, vm]}, {RemoteConnection: [vm, vm]}, {RunsInside: [vm, machine]}]

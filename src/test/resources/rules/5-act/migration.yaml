@@ -59,6 +59,7 @@
     - changed: {Placed: {role: STOPPED}}
     - with: {Unclean: {node: a}}
     - with: {Unclean: {node: b}}
+    - with: {GuestNodeDown: a}
     - with: {UnfinishedMigration: [vm, a, b]}
 
 "An unfinished live migration goes on while its target is still where the resource is placed":
@@ -79,6 +80,7 @@
     - with: {Active: [vm, c, STARTED, 4]}
     - with: {Unclean: {node: a}}
     - with: {Unclean: {node: b}}
+    - with: {GuestNodeDown: a}
 
 "A resource whose unfinished live migration cannot go on is stopped everywhere":
   fires:

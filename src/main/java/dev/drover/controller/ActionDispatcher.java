@@ -62,4 +62,9 @@ public interface ActionDispatcher {
   default boolean hasWorkerSessions() {
     return false;
   }
+
+  /** Whether a node will report what became of the operations that are recorded as running. */
+  default boolean receivesReportsFrom(String node) {
+    return true;
+  }
 }

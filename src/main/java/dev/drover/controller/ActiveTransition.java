@@ -27,7 +27,9 @@ import dev.drover.model.status.NotificationRound;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -166,8 +168,25 @@ final class ActiveTransition {
                           ? arrival.node().equals(action.node())
                           : action.task() == Task.STOP && arrival.node().equals(action.resource()))
               .map(Action::id)
+              .filter(id -> !precedesFencing(id))
               .collect(Collectors.toSet()));
     }
+  }
+
+  /** A lost guest is fenced by a stop of its machine, which may have to follow other stops. */
+  private boolean precedesFencing(int id) {
+    List<Action> actions = decision().transition().actions();
+    Set<Integer> seen = new HashSet<>();
+    Deque<Integer> open = new ArrayDeque<>(List.of(id));
+    while (!open.isEmpty()) {
+      int next = open.remove();
+      if (seen.add(next)) {
+        decision.order().forEachSuccessor(next, open::add);
+      }
+    }
+    return seen.stream()
+        .map(each -> actions.get(each - 1))
+        .anyMatch(action -> action.task() == Task.FENCE && action.isExecuted());
   }
 
   /**

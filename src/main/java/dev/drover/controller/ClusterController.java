@@ -9,7 +9,6 @@ import dev.drover.controller.protocol.OperationReport;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.MigrationTargets;
 import dev.drover.controller.transition.NotificationRecorder;
-import dev.drover.controller.transition.OperationEffects;
 import dev.drover.controller.transition.PlannedNotifications;
 import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.controller.transition.RecordedResourceNames;
@@ -522,8 +521,7 @@ public final class ClusterController {
         status -> {
           // A superseded operation has no result of its own; the one that supersedes it has one.
           if (result.status() != OperationResult.CANCELLED) {
-            OperationEffects.record(status, operation, result, now);
-            MigrationTargets.operationEnded(status, operation, result);
+            MigrationTargets.recordResult(status, operation, result, now);
           }
           NotificationRecorder.recordResult(status, operation, assignment.call(), result);
         });
@@ -725,7 +723,9 @@ public final class ClusterController {
 
   private List<UnfinishedOperation> unfinishedOperations() {
     List<UnfinishedOperation> all = new ArrayList<>(operationTracker.unfinishedOperations());
-    all.addAll(recordedOperations.ofUnreportedNodes(state()));
+    recordedOperations.ofUnreportedNodes(state()).stream()
+        .filter(operation -> dispatcher.receivesReportsFrom(operation.instance().node()))
+        .forEach(all::add);
     return all;
   }
 }

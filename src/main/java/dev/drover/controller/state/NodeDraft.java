@@ -7,6 +7,7 @@ import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ReportedMembership;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -226,6 +227,15 @@ public final class NodeDraft {
    * interrupted is removed.
    */
   public void daemonRestarted() {
+    // The history is all that shows an arrival if the node is never probed.
+    histories.values().stream()
+        .filter(history -> history.attributes.containsKey(ResourceHistory.MIGRATION_SOURCE))
+        .forEach(
+            history ->
+                history
+                    .operations
+                    .values()
+                    .removeIf(operation -> operation.runningTask() == Task.MIGRATE_FROM));
     histories
         .entrySet()
         .removeIf(

@@ -16,7 +16,9 @@ import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -31,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The rules learn that only from the source's record of {@code migrate_to}, which is deleted
  * when the source is fenced, shut down, restarted or cleaned up. So the target's history has a mark
  * until an operation there has settled the matter. If the source's record goes first, the target is
- * probed. If the rules do not probe it, the resource is recorded as started there.
+ * probed. If the rules do not probe it, the resource is recorded as started there, and likewise on
+ * a source that has lost its history.
  */
 public final class MigrationTargets {
   private static final Set<TaskName> SETTLING = Set.of(Task.START, Task.STOP, Task.MIGRATE_FROM);
@@ -138,14 +141,26 @@ public final class MigrationTargets {
     target.setMigrationSource(name, operation.node());
   }
 
-  /** Removes a mark if the result of an operation on the target has replaced it. */
-  public static void operationEnded(
-      StatusDraft status, PlannedOperation operation, OperationResult result) {
+  /** Records the result of an operation, and removes a mark that it replaces. */
+  public static void recordResult(
+      StatusDraft status, PlannedOperation operation, OperationResult result, Instant now) {
     HistoryEntry entry = operation.entry();
     NodeDraft node = status.node(operation.node(), operation.remoteNode());
     String source = node.migrationSource(entry.historyName());
-    if (source == null
-        || arriving(status.toState()).contains(new Instance(entry.historyName(), node.name()))) {
+    boolean isArriving =
+        source != null && arriving(status.toState()).contains(operation.instance());
+    if (isArriving && entry.task() == Task.MONITOR) {
+      // Agents report the paused copy of a virtual machine as running.
+      node.clearProbeRequest(entry.historyName());
+      return;
+    }
+    OperationEffects.record(status, operation, result, now);
+    if (entry.task() == Task.MIGRATE_TO
+        && entry.target() != null
+        && node.name().equals(status.node(entry.target()).migrationSource(entry.historyName()))) {
+      noteMarkOfTarget(node, entry);
+    }
+    if (source == null || isArriving) {
       return;
     }
     // A probe that was not requested for this may have run before the arrival.
@@ -154,6 +169,17 @@ public final class MigrationTargets {
             && (source.equals(FORGOTTEN) || OcfExitCode.isRunning(result.exitCode()));
     if (reveals || SETTLING.contains(entry.task())) {
       node.setMigrationSource(entry.historyName(), null);
+    }
+  }
+
+  private static void noteMarkOfTarget(NodeDraft source, HistoryEntry entry) {
+    for (OperationRecord record : source.operations(entry.historyName())) {
+      if (record.operation() == Task.MIGRATE_TO && !record.recordsLastFailure()) {
+        Map<String, String> attributes = new LinkedHashMap<>(record.attributes());
+        attributes.put(OperationRecord.TARGET_MARKED, "1");
+        source.recordOperation(
+            entry.historyName(), entry.agent(), record.withAttributes(attributes));
+      }
     }
   }
 
@@ -176,12 +202,16 @@ public final class MigrationTargets {
     return change(
         state,
         mark -> isNeglected(mark, decision),
-        (target, mark) -> {
-          requestProbe(target, mark);
+        (status, mark) -> {
+          String name = mark.history.resource();
+          requestProbe(status, mark);
           if (mark.sourceName.equals(FORGOTTEN)) {
-            String name = mark.history.resource();
+            NodeDraft target = status.node(mark.target.name());
             target.setMigrationSource(name, null);
             record(target, name, mark.history.agent(), Task.START, OcfExitCode.OK, now);
+          } else if (mark.awaitsProbeOfSource()) {
+            NodeDraft source = status.node(mark.sourceName);
+            record(source, name, mark.history.agent(), Task.START, OcfExitCode.OK, now);
           }
         });
   }
@@ -204,17 +234,18 @@ public final class MigrationTargets {
   }
 
   private static ClusterState change(
-      ClusterState state, Predicate<Mark> which, BiConsumer<NodeDraft, Mark> edit) {
+      ClusterState state, Predicate<Mark> which, BiConsumer<StatusDraft, Mark> edit) {
     List<Mark> marks = marks(state).filter(Mark::isIdle).filter(which).toList();
     if (marks.isEmpty()) {
       return state;
     }
     StatusDraft status = new StatusDraft(state);
-    marks.forEach(mark -> edit.accept(status.node(mark.target.name()), mark));
+    marks.forEach(mark -> edit.accept(status, mark));
     return status.toState();
   }
 
-  private static void requestProbe(NodeDraft target, Mark mark) {
+  private static void requestProbe(StatusDraft status, Mark mark) {
+    NodeDraft target = status.node(mark.target.name());
     target.setMigrationSource(mark.history.resource(), FORGOTTEN);
     target.requestProbe(mark.history.resource());
   }

@@ -232,6 +232,12 @@ public final class LocalController implements ActionDispatcher {
     return true;
   }
 
+  /** Without quorum, a wait for a guest node would keep this node's own resources running. */
+  @Override
+  public boolean receivesReportsFrom(String node) {
+    return purpose != Purpose.NO_QUORUM || node.equals(context.node());
+  }
+
   @Override
   public void notifyFencedNode(String node) {
     // The leader that had the node fenced does that.

@@ -53,6 +53,12 @@ public record OperationRecord(
    */
   private static final String FOLLOWED_BY = "followed-by";
 
+  /**
+   * The attribute of a {@code migrate_to} whose target had {@link ResourceHistory#MIGRATION_SOURCE}
+   * when it ended. Without that mark, the target's results are newer, whatever their times say.
+   */
+  public static final String TARGET_MARKED = "target-marked";
+
   // A name that begins with "is" would add a field to messages and data files.
 
   /**

@@ -6,6 +6,7 @@ import dev.drover.model.fact.RecordedResult;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import java.util.ArrayList;
@@ -88,8 +89,9 @@ final class MigrationFacts {
         nodeId(record.migrateTarget()),
         targetResult(migrateFrom),
         hasNewerChange(source, record),
-        hasNewerResult(
-            target, isTargetRecordComparable && migrateFrom != null ? migrateFrom : record),
+        isTargetRecordComparable && migrateFrom != null
+            ? hasNewerResult(target, migrateFrom)
+            : hasNewerResultOnTarget(target, record),
         hasFinishedOperation(source),
         hasFinishedOperation(target));
   }
@@ -137,6 +139,24 @@ final class MigrationFacts {
             && monitor.exitCode() == NOT_RUNNING
             && monitor.status() == 0
             && OperationRecordOrder.compare(monitor, since) > 0);
+  }
+
+  /** Compares times only if it must, because they depend on the clocks of several leaders. */
+  private static boolean hasNewerResultOnTarget(
+      @Nullable SortedHistory target, OperationRecord migrateTo) {
+    if (target == null || !migrateTo.attributes().containsKey(OperationRecord.TARGET_MARKED)) {
+      return hasNewerResult(target, migrateTo);
+    }
+    ResourceHistory history = target.recordedHistory();
+    String source = history.attributes().get(ResourceHistory.MIGRATION_SOURCE);
+    // A probe that finds the resource running removes the mark, but does not end the migration.
+    return !isSameNode(source, migrateTo.migrateSource())
+        && (hasNewerChange(target, migrateTo)
+            || history.operations().stream()
+                .filter(record -> record.id().endsWith("_last_0"))
+                .anyMatch(
+                    record ->
+                        record.operation() != Task.MONITOR || record.exitCode() == NOT_RUNNING));
   }
 
   private static boolean hasNewerChange(@Nullable SortedHistory history, OperationRecord since) {

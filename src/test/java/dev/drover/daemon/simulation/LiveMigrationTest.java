@@ -21,6 +21,7 @@ class LiveMigrationTest {
   private String resource;
   private String source;
   private String target;
+  private boolean isTargetListedFirst;
 
   @AfterEach
   void close() {
@@ -46,8 +47,8 @@ class LiveMigrationTest {
     String leader = cluster.awaitLeader();
     List<String> followers =
         setup.memberNames().stream().filter(name -> !name.equals(leader)).toList();
-    source = followers.get(0);
-    target = followers.get(1);
+    source = followers.get(isTargetListedFirst ? 1 : 0);
+    target = followers.get(isTargetListedFirst ? 0 : 1);
     cluster.apply(
         edit.apply(setup.configuration().replaceFirst("(locate: web, on:) n\\d", "$1 " + source)));
     cluster.awaitLog(
@@ -89,6 +90,69 @@ class LiveMigrationTest {
   void cleanupDoesNotRestartTheGuest(String cleaned) {
     beginToMigrateMachine();
     cluster.succeed("cleanup", Map.of("resource", cleaned));
+    assertGuestArrivesUndisturbed();
+  }
+
+  @Test
+  void probeOfThePausedCopyDoesNotEndTheMigration() {
+    isTargetListedFirst = true;
+    beginToMigrateMachine();
+    cluster.succeed("cleanup", Map.of("resource", "vm"));
+    assertGuestArrivesUndisturbed();
+    assertThat(cluster.isLogged("web on w1: stop requested")).as(cluster::log).isFalse();
+  }
+
+  @Test
+  void sourceThatIsNeverProbedKeepsWhatHasNotLeft() {
+    beginToMigrateWeb(
+        text -> text + "  - {locate: web, on: %s, score: 0, discovery: never}\n".formatted(source));
+    cluster.machine(source).killDaemon();
+    cluster.awaitRunning("web", target);
+    cluster.assertFenced();
+    assertThat(cluster.isRunning("web", source)).as(cluster::log).isFalse();
+  }
+
+  @Test
+  void targetThatIsNeverProbedKeepsWhatHasArrived() {
+    beginToMigrateWeb(
+        text -> text + "  - {locate: web, on: %s, score: 0, discovery: never}\n".formatted(target));
+    cluster.machine(target).services.callTimes.put("migrate_from web", MIGRATION_TIME);
+    cluster.awaitLog("web on " + target + ": migrate_from requested");
+    cluster.runFor(Duration.ofSeconds(1));
+    cluster.machine(target).killDaemon();
+    moveAndWait(cluster.awaitLeader());
+    cluster.assertFenced();
+  }
+
+  /** The stop on the target is later than the migration, although its time is earlier. */
+  @ParameterizedTest
+  @ValueSource(strings = {"migrate_to", "migrate_from"})
+  void failedMigrationIsRecoveredOnceAfterTheClockWasSetBack(String failing) {
+    beginToMigrateWeb(text -> text);
+    String node = failing.equals("migrate_to") ? source : target;
+    cluster.machine(node).services.failingTasks.add(failing);
+    cluster.awaitLog("web on " + node + ": " + failing + " failed");
+    cluster.machine(cluster.awaitLeader()).clockOffset = Duration.ofHours(-1);
+    cluster.awaitRunning("web", target);
+    cluster.awaitIdle();
+    String other = cluster.awaitLeader();
+    cluster.machine(target).services.failingTasks.add("migrate_to");
+    long starts = cluster.countCalls("start web");
+    move(other);
+    cluster.assertFenced();
+    assertThat(cluster.countCalls("start web") - starts).as(cluster::log).isEqualTo(1);
+    assertThat(cluster.isRunning("web", other)).as(cluster::log).isTrue();
+  }
+
+  /** An earlier stop on the target does not end the migration, although its time is later. */
+  @Test
+  void migrationSurvivesANewPlanAfterTheClockWasSetBack() {
+    beginToMigrateMachine();
+    moveAndWait(target);
+    moveAndWait(source);
+    cluster.machine(cluster.awaitLeader()).clockOffset = Duration.ofHours(-1);
+    move(target);
+    cluster.succeed("cleanup", Map.of("resource", "power"));
     assertGuestArrivesUndisturbed();
   }
 

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.simulation.Setup.Feature;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the worker node {@code w1}, which {@code web} prefers, as a remote or guest node. */
 class RemoteNodesTest {
@@ -76,6 +79,49 @@ class RemoteNodesTest {
   }
 
   @Test
+  void clockThatIsSetBackRepeatsTheReconnectIntervalOnce() {
+    try (ScriptedCluster cluster = started(1, Feature.REMOTE_NODE, Feature.RECONNECT_INTERVAL)) {
+      cluster.machine("w1").reset();
+      cluster.awaitLog("w1: fencing succeeded");
+      cluster.machine("n1").clockOffset = Duration.ofHours(-1);
+      cluster.awaitLog("w1 on n1: start succeeded", 2);
+    }
+  }
+
+  @Test
+  void returningRemoteNodeIsUnfencedBeforeItIsUsed() {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(1, 1, Feature.REMOTE_NODE))) {
+      cluster.start(
+          cluster
+              .simulation
+              .setup
+              .configuration()
+              .replace("primitive: power,", "primitive: power, options: {provides: unfencing},"));
+      cluster.awaitRunning("web", "w1");
+      Runnable restorePower = cluster.cutPower("w1");
+      cluster.awaitRunning("web", "n1");
+      restorePower.run();
+      cluster.awaitRunning("web", "w1");
+      String log = cluster.log();
+      assertThat(log.substring(log.indexOf("w1: is fenced")))
+          .containsSubsequence("w1: unfencing succeeded", "web on w1: probe requested");
+    }
+  }
+
+  @Test
+  void deletedConnectionIsForgottenOnANodeInStandby() {
+    try (ScriptedCluster cluster = started(2, Feature.REMOTE_NODE)) {
+      cluster.begin(Step.Kind.STANDBY, "n2");
+      Runnable endStandby = cluster.begin(Step.Kind.STANDBY, "w1");
+      cluster.awaitRunning("web", "n1");
+      cluster.apply(Setup.of(2, 1).configuration());
+      endStandby.run();
+      cluster.awaitRunning("web", "w1");
+      cluster.assertFenced();
+    }
+  }
+
+  @Test
   void connectionMovesAndLosesItsHostWithoutDisturbingTheNode() {
     try (ScriptedCluster cluster = started(3, Feature.REMOTE_NODE)) {
       long stops = cluster.countCalls("stop web");
@@ -124,6 +170,26 @@ class RemoteNodesTest {
       cluster.awaitRunning("web", "w1");
       cluster.assertFenced();
       assertThat(cluster.succeed("why", Map.of("subject", "w1"))).contains("w1 runs web");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void memberWithoutQuorumDoesNotWaitForAStartOnAGuest(boolean isHost) {
+    try (ScriptedCluster cluster = started(3, Feature.GUEST_NODE, Feature.PROMOTABLE)) {
+      cluster.machine("w1").services.callTimes.put("start db", Duration.ofSeconds(15));
+      long starts = cluster.countCalls("start db w1");
+      cluster.machine("w1").services.kill("db");
+      cluster.await("db restarts", () -> cluster.countCalls("start db w1") > starts);
+      String host = cluster.simulation.hypervisor.lastHost();
+      List<String> members = cluster.simulation.setup.memberNames();
+      String survivor =
+          members.stream().filter(name -> name.equals(host) == isHost).findFirst().orElseThrow();
+      members.stream().filter(name -> !name.equals(survivor)).forEach(cluster::cutPower);
+      SimulatedServices services = cluster.machine(survivor).services;
+      cluster.await(
+          "all is stopped",
+          () -> !services.state("db").isActive() && !services.state("vm").isActive());
     }
   }
 

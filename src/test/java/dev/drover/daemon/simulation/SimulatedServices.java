@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,6 +94,14 @@ final class SimulatedServices {
     }
   }
 
+  /** Returns the agents of other machines that are moving a service here. */
+  private Stream<Agent> senders(String service) {
+    return cluster.machines().stream()
+        .flatMap(other -> other.services.agents.stream())
+        .filter(agent -> agent.isSending && agent.service.equals(service))
+        .filter(agent -> machine.name.equals(agent.call.metaAttributes().get("migrate_target")));
+  }
+
   void powerLost() {
     agents.clear();
     states.clear();
@@ -126,6 +135,9 @@ final class SimulatedServices {
     /** The state while this agent works; null if it changes nothing, or has done so. */
     private @Nullable State during;
 
+    /** Whether the target of this migration has a paused copy of the service. */
+    private boolean isSending;
+
     private Agent(DaemonProcess daemon, AgentCall call, Consumer<AgentResult> whenEnded) {
       this.daemon = daemon;
       this.call = call;
@@ -153,7 +165,11 @@ final class SimulatedServices {
         setState(service, during);
         cluster.faults.triggered(Step.Trigger.OPERATION, machine.name);
       }
+      if (call.task() == Task.STOP) {
+        senders(service).forEach(sender -> sender.isSending = false);
+      }
       if (call.task() == Task.MIGRATE_TO) {
+        isSending = before == State.STARTED;
         cluster.faults.triggered(
             Step.Trigger.OPERATION, call.metaAttributes().get("migrate_target"));
       }
@@ -187,6 +203,7 @@ final class SimulatedServices {
     private void act() {
       int exitCode = failingTasks.contains(call.task().text()) ? fail() : succeed();
       during = null;
+      isSending = false;
       Runnable exit =
           () ->
               step(
@@ -216,7 +233,8 @@ final class SimulatedServices {
       if (call.task() == Task.MONITOR) {
         lastMonitors.put(service, time.millis());
         return switch (now) {
-          case STOPPED, DEAD, STARTING -> OcfExitCode.NOT_RUNNING;
+          case STOPPED, DEAD, STARTING ->
+              senders(service).findAny().isPresent() ? OcfExitCode.OK : OcfExitCode.NOT_RUNNING;
           case STARTED, PROMOTING, STOPPING -> OcfExitCode.OK;
           case PROMOTED, DEMOTING -> OcfExitCode.PROMOTED;
           case BROKEN -> OcfExitCode.GENERIC_ERROR;
@@ -243,7 +261,10 @@ final class SimulatedServices {
           : after.isActive() ? OcfExitCode.GENERIC_ERROR : OcfExitCode.NOT_RUNNING;
     }
 
-    /** Moves the service at once, so that it never runs on both machines or on none. */
+    /**
+     * Moves the service at once, so that it never runs on both machines or on none. Until then, as
+     * with libvirt, a probe on the target finds it running, and a stop there ends the migration.
+     */
     private int migrate() {
       if (state(service) != State.STARTED) {
         return fail();
@@ -253,6 +274,10 @@ final class SimulatedServices {
         SimulatedMachine target = cluster.machine(call.metaAttributes().get("migrate_target"));
         if (!target.isOn() || !cluster.network.isConnected(machine.name, target.name)) {
           return fail();
+        }
+        if (!isSending) {
+          cluster.failedServices.add(service);
+          return OcfExitCode.GENERIC_ERROR;
         }
         cluster.agentCalled(machine.name, "migrate", service);
         target.services.setState(service, State.STARTED);
