@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Tries fencing levels and devices in order until a request succeeds or none is left. */
 final class FencingProcedure {
@@ -56,11 +57,23 @@ final class FencingProcedure {
 
   private CompletableFuture<Boolean> runDevices() {
     return request.action() == FenceAgentAction.ON
-        ? findUnfencingDevices()
-            .thenCompose(
-                devices ->
-                    devices.isEmpty() ? tryLevelsOrDevices() : allSucceed(devices, this::runDevice))
+        ? findUnfencingDevices().thenCompose(this::unfence)
         : tryLevelsOrDevices();
+  }
+
+  /** Other devices are used only if it is certain that none of these isolates the node. */
+  private CompletableFuture<Boolean> unfence(List<CheckedDevice> candidates) {
+    List<FencingDevice> devices =
+        candidates.stream()
+            .filter(each -> each.checkResult().join().canFence())
+            .map(CheckedDevice::device)
+            .toList();
+    if (!devices.isEmpty()) {
+      return allSucceed(devices, this::runDevice);
+    }
+    return candidates.stream().allMatch(each -> each.checkResult().join().isCertain())
+        ? tryLevelsOrDevices()
+        : anySucceeds(candidates, this::canFence);
   }
 
   private CompletableFuture<Boolean> tryLevelsOrDevices() {
@@ -178,31 +191,29 @@ final class FencingProcedure {
             });
   }
 
-  /** Returns the devices that isolate the node until it is unfenced. */
-  private CompletableFuture<List<FencingDevice>> findUnfencingDevices() {
-    CompletableFuture<List<FencingDevice>> found = CompletableFuture.completedFuture(List.of());
+  /**
+   * Returns the devices that isolate nodes until they are unfenced, with their completed checks.
+   */
+  private CompletableFuture<List<CheckedDevice>> findUnfencingDevices() {
+    CompletableFuture<List<CheckedDevice>> found = CompletableFuture.completedFuture(List.of());
     for (CheckedDevice candidate : checkDevices(configuration.devices())) {
       found =
           found.thenCombine(
-              canUnfence(candidate),
-              (before, isUnfencing) -> {
-                List<FencingDevice> devices = new ArrayList<>(before);
-                if (isUnfencing) {
-                  devices.add(candidate.device());
-                }
-                return devices;
-              });
+              requiresUnfencing(candidate),
+              (before, isUnfencing) ->
+                  isUnfencing
+                      ? Stream.concat(before.stream(), Stream.of(candidate)).toList()
+                      : before);
     }
     return found;
   }
 
-  private CompletableFuture<Boolean> canUnfence(CheckedDevice candidate) {
+  private CompletableFuture<Boolean> requiresUnfencing(CheckedDevice candidate) {
     return attempts
         .capabilities(candidate.device())
         .thenCombine(
             candidate.checkResult(),
-            (capabilities, checkResult) ->
-                capabilities.requiresUnfencing() && checkResult.canFence());
+            (capabilities, checkResult) -> capabilities.requiresUnfencing());
   }
 
   /**

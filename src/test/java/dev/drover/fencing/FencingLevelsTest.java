@@ -97,6 +97,16 @@ class FencingLevelsTest {
   }
 
   @Test
+  void powerSwitchDoesNotUnfenceInPlaceOfADeviceThatCannotBeAsked() {
+    setup.addDevice("a", "pcmk_host_list", "").addPowerSwitch("b");
+    setup
+        .fenceAgents
+        .addAgent("fence_a", "port", "on*", "off", "status")
+        .setAnswers("fence_a status", FakeFenceAgents.FAILURE);
+    assertEquals(Certainty.FAILED, setup.runRequest(FenceAgentAction.ON).certainty());
+  }
+
+  @Test
   void doesNotTurnOnDevicesThatDoNotCutPower() {
     setup.addDevice("a").addDevice("b").addLevel(1, "a", "b");
     setup

@@ -75,7 +75,8 @@ public record FencingAssignment(
 
   /** Returns the assignment for one member, without the devices that this member may not use. */
   public FencingAssignment forMember(String member, FencingDeviceAccess access) {
-    Set<String> excluded = access.excludedDevices(member, target);
+    // Without a banned device, an unfencing could succeed and leave the node isolated.
+    Set<String> excluded = access.excludedDevices(action.equals("on") ? target : member, target);
     return new FencingAssignment(
         token,
         number,

@@ -206,6 +206,9 @@ public final class LocalController implements ActionDispatcher {
 
   @Override
   public void startFencing(FencingAssignment assignment) {
+    if (assignment.action().equals("on")) {
+      return; // the next leader unfences this node
+    }
     needsFencing |= assignment.target().equals(context.node());
     if (purpose == Purpose.NO_QUORUM && assignment.target().equals(context.node())) {
       rebootOrPowerOff.accept(assignment.action());

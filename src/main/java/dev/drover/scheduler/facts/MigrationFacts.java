@@ -109,7 +109,10 @@ final class MigrationFacts {
         nodeId(record.migrateSource()),
         target.node(),
         targetResult(record),
-        hasNewerResult(source, migrateTo != null && succeeded(migrateTo) ? migrateTo : record),
+        // A source that has lost its half has only newer results.
+        (migrateTo == null && endsWithChangeOrAbsence(source))
+            || hasNewerResult(
+                source, migrateTo != null && succeeded(migrateTo) ? migrateTo : record),
         false,
         hasFinishedOperation(source),
         hasFinishedOperation(target));
@@ -147,16 +150,19 @@ final class MigrationFacts {
     if (target == null || !migrateTo.attributes().containsKey(OperationRecord.TARGET_MARKED)) {
       return hasNewerResult(target, migrateTo);
     }
-    ResourceHistory history = target.recordedHistory();
-    String source = history.attributes().get(ResourceHistory.MIGRATION_SOURCE);
+    String source = target.recordedHistory().attributes().get(ResourceHistory.MIGRATION_SOURCE);
     // A probe that finds the resource running removes the mark, but does not end the migration.
     return !isSameNode(source, migrateTo.migrateSource())
-        && (hasNewerChange(target, migrateTo)
-            || history.operations().stream()
-                .filter(record -> record.id().endsWith("_last_0"))
-                .anyMatch(
-                    record ->
-                        record.operation() != Task.MONITOR || record.exitCode() == NOT_RUNNING));
+        && (endsWithChangeOrAbsence(target) || hasNewerChange(target, migrateTo));
+  }
+
+  /** Whether the last result changed the resource's state, or found it stopped. */
+  private static boolean endsWithChangeOrAbsence(@Nullable SortedHistory history) {
+    return history != null
+        && history.records().stream()
+            .filter(record -> record.id().endsWith("_last_0"))
+            .anyMatch(
+                record -> record.operation() != Task.MONITOR || record.exitCode() == NOT_RUNNING);
   }
 
   private static boolean hasNewerChange(@Nullable SortedHistory history, OperationRecord since) {

@@ -7,9 +7,8 @@ import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.FixedClockMachine;
 import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.TestSites;
 import dev.drover.format.yaml.ClusterFileReader;
-import dev.drover.transport.peer.PeerRole;
-import dev.drover.transport.peer.SiteConfiguration;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -33,31 +32,13 @@ class TwoMemberFencingTest {
         - {node: b, level: 1, devices: [left, right]}
       """;
 
-  private static SiteConfiguration siteOf(String node) {
-    Path unused = Path.of("unused");
-    return new SiteConfiguration(
-        "pair",
-        node,
-        PeerRole.MEMBER,
-        unused,
-        List.of(),
-        new SiteConfiguration.TlsFiles(unused, unused, unused),
-        SiteConfiguration.Heartbeat.DEFAULT,
-        SiteConfiguration.ElectionTimeout.DEFAULT,
-        SiteConfiguration.Timeouts.DEFAULT,
-        SiteConfiguration.ResourceAgents.DEFAULT,
-        List.of(),
-        null,
-        List.of());
-  }
-
   @Test
   void usesLevelsThatRulesChose() throws Exception {
     InstantSource clock = InstantSource.fixed(Instant.parse("2026-05-04T10:00:00Z"));
     DaemonLogger logger = new DaemonLogger(new PrintWriter(new StringWriter()));
     List<FencingAssignment> requests = new ArrayList<>();
     new TwoMemberFencing(
-            new NodeContext(siteOf("a"), null, new FixedClockMachine(clock), logger),
+            new NodeContext(TestSites.of("a"), null, new FixedClockMachine(clock), logger),
             "b",
             SchedulerLoader.create(Path.of("rules"))::decideWithAgentCalls,
             ClusterFileReader.read(CLUSTER, "cluster.yaml"),

@@ -157,6 +157,22 @@ class LiveMigrationTest {
   }
 
   @Test
+  void sourceThatReturnsAfterTheClockWasSetBackCausesNoRestart() {
+    beginToMigrateWeb(text -> text);
+    cluster.machine(target).services.failingTasks.add("migrate_from");
+    cluster.machine(target).services.callTimes.put("stop web", Duration.ofSeconds(15));
+    cluster.awaitLog("web on " + target + ": migrate_from failed");
+    cluster.machine(cluster.awaitLeader()).clockOffset = Duration.ofHours(-1);
+    long starts = cluster.countCalls("start web");
+    cluster.machine(source).reset();
+    cluster.assertFenced(source);
+    assertThat(cluster.countCalls("start web") - starts).as(cluster::log).isEqualTo(1);
+    assertThat(cluster.countLogLines("web on " + source + ": stop requested"))
+        .as(cluster::log)
+        .isEqualTo(1);
+  }
+
+  @Test
   void runningMigrationIsNoFailure() {
     beginToMigrateMachine();
     assertThat(FailedOperation.of(cluster.simulation.activeLeader().orElseThrow().state().status()))

@@ -92,6 +92,25 @@ class NodeChangesTest {
   }
 
   @Test
+  void nodeKeepsItsNameAndId() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      String text = cluster.simulation.setup.configuration().replace("on: n2", "on: n1");
+      Map.of(
+              "{n1: {id: n2}, n2: {id: n1}}", "by which the cluster knows",
+              "[n1, N2]", "`n2` is missing")
+          .forEach(
+              (nodes, error) ->
+                  assertThat(
+                          cluster
+                              .send(
+                                  "config-apply",
+                                  Map.of("name", "c.yaml", "text", text.replace("[n1, n2]", nodes)))
+                              .text())
+                      .contains(error));
+    }
+  }
+
+  @Test
   void leavingWorkerNodeDoesNotBecomeARemoteNode() {
     try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(1, 1))) {
       cluster.start(cluster.simulation.setup.configuration());

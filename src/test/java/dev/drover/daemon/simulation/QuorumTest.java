@@ -48,6 +48,24 @@ class QuorumTest {
   }
 
   @Test
+  void memberOfAMinorityIsNotResetByItsUnfencing() {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(5, 0, Setup.Feature.WATCHDOGS))) {
+      cluster.start(
+          cluster
+              .configuration()
+              .replace(
+                  "constraints:",
+                  "  - {primitive: fabric, agent: \"stonith:fence_simulated\", options: {provides: unfencing}}\nconstraints:"));
+      cluster.shutDown("n1", "n2");
+      cluster.shutDown("n3", "n4", "n5");
+      cluster.boot("n1", "n2");
+      cluster.awaitLog("the rules decide what n1 does without quorum");
+      cluster.runFor(Duration.ofMinutes(2));
+      assertEquals(2, cluster.countLogLines("n1: power on"), cluster::log);
+    }
+  }
+
+  @Test
   void memberWithoutQuorumStopsItsResources() {
     try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
       List<Runnable> powerSupplies = List.of(cluster.cutPower("n2"), cluster.cutPower("n3"));

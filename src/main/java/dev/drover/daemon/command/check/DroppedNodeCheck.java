@@ -2,14 +2,15 @@ package dev.drover.daemon.command.check;
 
 import dev.drover.controller.state.ListedNodes;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.NodeConfig;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import java.util.HashSet;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
- * Rejects a configuration without a node on which resources may be active. The rules would take
- * them for stopped, and start them elsewhere.
+ * Rejects a configuration with which the rules would lose sight of a node's resources, and start
+ * them elsewhere: one without the node, or one that gives its id to another node.
  */
 public final class DroppedNodeCheck {
   private DroppedNodeCheck() {}
@@ -21,18 +22,33 @@ public final class DroppedNodeCheck {
    */
   public static void check(Configuration configuration, ClusterState present) {
     Set<String> dropped = nodeNames(present.configuration());
-    nodeNames(configuration).forEach(dropped::remove);
+    dropped.removeAll(nodeNames(configuration));
     for (NodeState node : present.status().nodes()) {
       if (dropped.contains(node.name()) && !node.activeResources().isEmpty()) {
         throw new IllegalArgumentException(
             "the node `%s` is missing under `nodes`, but %s may be active there%nhint: keep the node, or remove it with `drover cluster node remove %1$s DIR`"
                 .formatted(node.name(), String.join(", ", node.activeResources())));
       }
+      configuration.nodes().forEach(configured -> checkId(configured, node, present));
+    }
+  }
+
+  /** The state of a node keeps the id that the node had at its first report. */
+  private static void checkId(NodeConfig configured, NodeState other, ClusterState present) {
+    if (configured.id().equals(other.id())
+        && !configured.name().equals(other.name())
+        && present.configuration().nodes().stream()
+            .noneMatch(
+                node ->
+                    node.id().equals(configured.id()) && node.name().equals(configured.name()))) {
+      throw new IllegalArgumentException(
+          "the node `%s` has the id `%s`, by which the cluster knows `%s`%nhint: keep the ids of the nodes, and give a new node an unused one"
+              .formatted(configured.name(), configured.id(), other.name()));
     }
   }
 
   private static Set<String> nodeNames(Configuration configuration) {
-    Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    Set<String> names = new HashSet<>();
     configuration.nodes().forEach(node -> names.add(node.name()));
     names.addAll(ListedNodes.remoteNodes(configuration));
     return names;
