@@ -72,7 +72,8 @@ class LiveCommandTreeTest {
   @BeforeAll
   void start(@TempDir Path temporaryFolder) throws Exception {
     folder = temporaryFolder;
-    cluster = new TestCluster(folder, "node1", "node2", "witness").withSlowFailureDetection();
+    cluster =
+        new TestCluster("examples", folder, "node1", "node2", "witness").withSlowFailureDetection();
     for (String name : List.of("heartbeat/IPaddr2", "heartbeat/pgsql", "pacemaker/controld")) {
       TestScripts.write(folder, "ocf/resource.d/" + name, AGENT);
     }

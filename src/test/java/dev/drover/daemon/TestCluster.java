@@ -64,6 +64,7 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
   /** Where each daemon answers monitoring programs; empty if none does. */
   private final Map<String, Address> metricsAddresses = new LinkedHashMap<>();
 
+  private final String clusterName;
   private final Credential authority;
   private final CertificateIssuer issuer =
       new CertificateIssuer(Clock.systemUTC(), new SecureRandom());
@@ -75,7 +76,13 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
    *     agent} to worker nodes, and all others to members
    */
   public TestCluster(Path folder, String... names) throws Exception {
+    this("ring", folder, names);
+  }
+
+  /** Creates a cluster of another name, whose checkpoints no other test shares. */
+  public TestCluster(String clusterName, Path folder, String... names) throws Exception {
     super(folder);
+    this.clusterName = clusterName;
     workerNames = Stream.of(names).filter(name -> name.startsWith("agent")).toList();
     int port = FreePorts.findConsecutive(2 * names.length, new Random());
     for (String name : names) {
@@ -89,7 +96,7 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
               new Address("127.0.0.1", port++),
               name.startsWith("w")));
     }
-    authority = issuer.createAuthority("ring", Duration.ofDays(100));
+    authority = issuer.createAuthority(clusterName, Duration.ofDays(100));
     new PemFiles(folder).writeAuthority(authority.certificate());
     for (SiteConfiguration.Member member : members) {
       writeCertificate(member.name(), member.role());
@@ -201,7 +208,10 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
   /** Issues a certificate of the cluster's certificate authority. */
   Credential issueCertificate(String name, PeerRole role) throws Exception {
     return issuer.issue(
-        authority, new PeerIdentity("ring", role, name), List.of("127.0.0.1"), Duration.ofDays(60));
+        authority,
+        new PeerIdentity(clusterName, role, name),
+        List.of("127.0.0.1"),
+        Duration.ofDays(60));
   }
 
   Credential authority() {
@@ -238,7 +248,7 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
 
   private SiteConfiguration site(String name, PeerRole role, List<SiteConfiguration.Member> all) {
     return new SiteConfiguration(
-        "ring",
+        clusterName,
         name,
         role,
         folder.resolve("data-" + name),
