@@ -176,8 +176,8 @@ final class Operator {
       // Without a leader, a member confirms changes of its own attributes: see docs/guarantees.md.
       boolean mayBeDeferred =
           node.equals(target)
-              && cluster.nodes.memberNames().contains(node)
-              && cluster.nodes.voterNames().size() > 1;
+              && cluster.machine(node).site.role() == PeerRole.MEMBER
+              && !cluster.nodes.voterNames().equals(List.of(node));
       process.networkThread.execute(
           () ->
               tools.handleRequest(
