@@ -162,13 +162,18 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
 
   /** Checks whether a unit runs, and waits while it changes state. */
   private static final class UnitMonitorOperation extends UnitOperation {
+    private final UnitDropIns dropIns;
+    private @Nullable SystemdConnection connection;
+
     UnitMonitorOperation(
         SharedState sharedState, AgentCall call, String unit, Consumer<AgentResult> whenEnded) {
       super(sharedState, call, unit, whenEnded);
+      dropIns = sharedState.dropIns();
     }
 
     @Override
     void handleConnection(SystemdConnection systemdConnection) {
+      connection = systemdConnection;
       requestStatus(systemdConnection);
     }
 
@@ -177,13 +182,27 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
       if (status.isChanging()) {
         checkLater();
       } else if (status.isRunning()) {
-        finishWithExitCode(OcfExitCode.OK, "");
+        handleRunningUnit();
       } else if (status.isMissing()) {
         finish(AgentResult.notInstalled("the unit `%s` does not exist".formatted(unit)));
       } else {
         finishWithExitCode(
             OcfExitCode.NOT_RUNNING,
             status.activeState.equals("inactive") ? "" : status.describe());
+      }
+    }
+
+    /** A unit that Drover has not started gets its drop-in now. A probe must change nothing. */
+    private void handleRunningUnit() {
+      Runnable succeed = () -> finishWithExitCode(OcfExitCode.OK, "");
+      if (!call.interval().isZero() && connection != null && dropIns.write(unit)) {
+        handleResponse(
+            connection,
+            connection.reloadUnitFiles(),
+            done -> succeed.run(),
+            cause -> succeed.run());
+      } else {
+        succeed.run();
       }
     }
 

@@ -71,6 +71,22 @@ class SystemdAgentTest {
   }
 
   @Test
+  void unitThatWasFoundRunningGetsDropInWithRecurringMonitor() {
+    systemd.addUnit("a.service", "active running");
+    Path dropIn = dropInFolder.resolve("a.service.d/50-drover.conf");
+    runTask("a", "monitor");
+    assertTrue(Files.notExists(dropIn));
+
+    CompletableFuture<AgentResult> result = new CompletableFuture<>();
+    agent.start(
+        createCall("a", "monitor", Duration.ofSeconds(10), TestPrograms.LONG_TIMEOUT),
+        result::complete);
+    assertEquals(OperationResult.exited(0), TestPrograms.await(result).operationResult());
+    assertTrue(Files.exists(dropIn));
+    assertEquals(1, systemd.requests.stream().filter("Reload"::equals).count());
+  }
+
+  @Test
   void writesOnlyOrderingForOtherUnitTypes() throws Exception {
     systemd.addUnit("a.mount", "inactive dead").stateAfterJob = "active mounted";
     runTask("a.mount", "start");
@@ -306,11 +322,16 @@ class SystemdAgentTest {
   }
 
   static AgentCall createCall(String type, String task, Duration timeout) {
+    return createCall(type, task, Duration.ZERO, timeout);
+  }
+
+  private static AgentCall createCall(
+      String type, String task, Duration interval, Duration timeout) {
     return new AgentCall(
         new AgentId("systemd", null, type),
         "web",
         TaskName.of(task),
-        Duration.ZERO,
+        interval,
         timeout,
         Map.of(),
         Map.of());
