@@ -95,7 +95,7 @@ final class BackCommand implements Callable<Integer> {
       write(idle.state(), idle.snapshot(), sender);
     }
     return sender.print(
-        "Drover no longer manages or fences. Created %s and %s.%nNext, stop and mask Drover on all nodes, and start Pacemaker."
+        "Drover no longer manages or fences. Created %s and %s.%nNext, stop and mask Drover on all nodes, worker nodes first, and start Pacemaker."
             .formatted(folder.resolve("cib.xml"), folder.resolve("status.sh")));
   }
 

@@ -5,6 +5,7 @@ import dev.drover.controller.state.ListedNodes;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.NodeListUpdater;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
+import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.status.NodeState;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.NodeList;
@@ -118,6 +119,11 @@ final class NodeChangeCheck {
   }
 
   private Optional<String> findRemovalProblem(String node, NodeList list, ActiveLeader leader) {
+    if (MigrationPhase.of(leader.state().configuration()) == MigrationPhase.STARTED) {
+      return Optional.of(
+          "`%1$s` cannot be removed during a migration, because Pacemaker could keep running there%nhint: run `drover migrate finish` first; if the node is off, run `drover fence confirm --it-is-off %1$s` before"
+              .formatted(node));
+    }
     if (ListedNodes.remoteNodes(leader.state().configuration()).contains(node)) {
       return Optional.of(
           "`%s` is a remote or guest node%nhint: delete the resource that defines it first"

@@ -98,6 +98,20 @@ class PacemakerMigrationTest {
   }
 
   @Test
+  void nodeOnWhichPacemakerRunsCannotBeTakenOutOfSight() {
+    try (ScriptedCluster cluster = imported(Setup.of(3, 0))) {
+      assertRefused(cluster.send("nodes-change", Map.of("leaving", "n3")), "during a migration");
+      String without =
+          cluster
+              .configuration()
+              .replace("n1, n2, n3", "n1, n2")
+              .replaceFirst("options: \\{", "$0pacemaker-migration: started, ");
+      assertThat(cluster.send("config-apply", Map.of("name", "c.yaml", "text", without)).text())
+          .contains("`n3` is missing under `nodes`, but Pacemaker runs there");
+    }
+  }
+
+  @Test
   void survivorOfAPairWaitsForAConfirmation() {
     try (ScriptedCluster cluster = imported(Setup.of(2, 0))) {
       setPacemaker(cluster, PacemakerState.STOPPED, "n2");

@@ -1,7 +1,9 @@
 package dev.drover.daemon.command.check;
 
 import dev.drover.controller.state.ListedNodes;
+import dev.drover.model.PacemakerState;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
@@ -28,6 +30,13 @@ public final class DroppedNodeCheck {
         throw new IllegalArgumentException(
             "the node `%s` is missing under `nodes`, but %s may be active there%nhint: keep the node, or remove it with `drover cluster node remove %1$s DIR`"
                 .formatted(node.name(), String.join(", ", node.activeResources())));
+      }
+      if (dropped.contains(node.name())
+          && PacemakerState.RUNNING.text().equals(node.flags().get(PacemakerState.FLAG))
+          && MigrationPhase.of(present.configuration()) != MigrationPhase.NONE) {
+        throw new IllegalArgumentException(
+            "the node `%s` is missing under `nodes`, but Pacemaker runs there%nhint: stop and mask it first"
+                .formatted(node.name()));
       }
       configuration.nodes().forEach(configured -> checkId(configured, node, present));
     }
