@@ -9,6 +9,7 @@ import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.protocol.OperationReport;
+import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.OperationHistoryWriter;
@@ -22,7 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -82,12 +83,35 @@ public final class LocalController implements ActionDispatcher {
     StatusDraft draft = new StatusDraft(state);
     draft.setQuorum(false);
     // A guest node is lost with its host. One that runs here ends only if the rules stop it.
-    Set<String> guests = RemoteNodes.of(state.configuration()).machines().keySet();
+    Map<String, String> machines = RemoteNodes.of(state.configuration()).machines();
     state.status().nodes().stream()
         .filter(other -> !other.name().equals(node) && other.belongsToCluster())
-        .filter(other -> !guests.contains(other.name()))
-        .forEach(other -> draft.node(other.name()).markLost());
+        .filter(other -> !machines.containsKey(other.name()))
+        .map(other -> draft.node(other.name()))
+        .forEach(
+            other -> {
+              other.markLost();
+              forgetDepartures(other, draft.node(node), machines);
+            });
     return draft.toState();
+  }
+
+  /**
+   * Has a probe find what a live migration may have brought here. Its stop could otherwise wait for
+   * stops on the lost source.
+   *
+   * @param machines the resource of each guest node
+   */
+  private static void forgetDepartures(
+      NodeDraft source, NodeDraft target, Map<String, String> machines) {
+    for (String resource : target.historyNames()) {
+      if (source.name().equals(target.migrationSource(resource))) {
+        source.removeHistory(resource);
+        machines.keySet().stream()
+            .filter(guest -> resource.equals(machines.get(guest)))
+            .forEach(source::removeHistory);
+      }
+    }
   }
 
   /**

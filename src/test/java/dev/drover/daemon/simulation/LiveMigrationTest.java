@@ -173,6 +173,19 @@ class LiveMigrationTest {
   }
 
   @Test
+  void targetWithoutQuorumStopsWhatHasArrived() {
+    beginToMigrateMachine();
+    cluster.machine(source).shutDown();
+    cluster.awaitLog(source + " requests its shutdown");
+    cluster.runFor(Duration.ofSeconds(1));
+    cluster.simulation.setup.memberNames().stream()
+        .filter(member -> !member.equals(source) && !member.equals(target))
+        .forEach(cluster::cutPower);
+    cluster.awaitRunning("vm", target);
+    cluster.await("vm is stopped", () -> !cluster.machine(target).services.state("vm").isActive());
+  }
+
+  @Test
   void runningMigrationIsNoFailure() {
     beginToMigrateMachine();
     assertThat(FailedOperation.of(cluster.simulation.activeLeader().orElseThrow().state().status()))
