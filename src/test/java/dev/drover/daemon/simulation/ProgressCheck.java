@@ -4,6 +4,7 @@ import dev.drover.controller.ClusterController;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.leader.ActiveLeader;
+import dev.drover.daemon.leader.NodeListUpdater;
 import dev.drover.format.report.FailedOperation;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterState;
@@ -370,9 +371,17 @@ final class ProgressCheck {
         return Optional.of(machine.name + " has no vote");
       }
     }
+    // A node that is being removed does not join again.
+    List<SimulatedMachine> joined =
+        group.stream()
+            .filter(
+                machine ->
+                    !list.isIn(NodeList.Phase.LEAVING, machine.name)
+                        || !NodeListUpdater.runsNothing(state, machine.name))
+            .toList();
     // Remote and guest nodes run services only while another node can host their connections.
     boolean hasHost =
-        group.stream()
+        joined.stream()
             .anyMatch(
                 machine ->
                     machine.site.role() != PeerRole.WITNESS
@@ -382,7 +391,7 @@ final class ProgressCheck {
       return Optional.of("the machine of the guest node does not run");
     }
     List<SimulatedServices> nodes =
-        group.stream()
+        joined.stream()
             .filter(machine -> hasHost)
             .filter(
                 machine ->
