@@ -17,11 +17,15 @@ public record FactUse(List<RuleDescription> concludedBy, List<RuleDescription> r
   /** Finds the rules that name a fact, by its name of today or its former one. */
   public static FactUse of(FactDescription fact, RuleCatalogue catalogue) {
     String names = fact.former().isEmpty() ? fact.name() : fact.name() + "|" + fact.former();
+    Pattern name = Pattern.compile(names);
     Pattern use =
         Pattern.compile("(\\bnew\\s+)?(?<![\\w.$])(?:" + names + ")\\s*(\\.\\s*\\w+\\s*)?\\(");
     List<RuleDescription> concluding = new ArrayList<>();
     List<RuleDescription> reading = new ArrayList<>();
     for (RuleDescription rule : catalogue.rules()) {
+      if (!name.matcher(rule.text()).find()) {
+        continue; // to separate the code of a rule takes much longer
+      }
       Matcher found = use.matcher(new RuleSourceText(rule.text()).code());
       boolean concludes = false;
       boolean reads = false;

@@ -60,6 +60,10 @@ public final class RuleSourceText {
   }
 
   private static String blank(String found) {
-    return found.replaceAll("[^\\n]", " ");
+    char[] blanks = new char[found.length()];
+    for (int at = 0; at < blanks.length; at++) {
+      blanks[at] = found.charAt(at) == '\n' ? '\n' : ' ';
+    }
+    return new String(blanks);
   }
 }
