@@ -43,6 +43,7 @@
     - without: MigrationAllowed
     - with: {ManagementSuspended: [vm, false]}
     - with: {Failed: [vm, a, true]}
+    - with: [{RunsInside: [guest, vm]}, {Failed: [guest, a, true]}]
     - with: {HistorySummary: {resource: vm, node: a, starting: true}}
 
 "A resource that can migrate is moved live to another node if both nodes are clean":

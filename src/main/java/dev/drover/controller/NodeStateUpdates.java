@@ -6,6 +6,7 @@ import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.model.PacemakerState;
+import dev.drover.model.SessionState;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
@@ -137,7 +138,10 @@ final class NodeStateUpdates {
    * result, and stop a service because it does not know yet that another one runs.
    */
   private static boolean hasOnlyRestartedDaemon(@Nullable NodeState recorded, NodeReport report) {
-    return recorded != null && recorded.belongsToCluster() && isSameMachineStart(recorded, report);
+    return recorded != null
+        // A guest node is not probed in every case.
+        && (recorded.belongsToCluster() || recorded.session() == SessionState.LOST)
+        && isSameMachineStart(recorded, report);
   }
 
   /**

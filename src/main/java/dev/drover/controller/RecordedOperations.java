@@ -106,7 +106,14 @@ final class RecordedOperations {
       }
       history.operations().stream()
           .filter(RecordedOperations::isRunning)
-          .filter(record -> !busy.contains(new Instance(record.resource(), nodeName)))
+          .filter(
+              record -> {
+                Instance instance = new Instance(record.resource(), nodeName);
+                // No other result replaces the record of a migration.
+                return record.operation().isMigration()
+                    ? !running.contains(new UnfinishedOperation(instance, record.operation()))
+                    : !busy.contains(instance);
+              })
           .forEach(
               record ->
                   OperationHistoryWriter.revertStart(

@@ -239,11 +239,15 @@ final class WorkerSessions {
     }
   }
 
+  /** An earlier leader may have begun the operation. */
   private boolean isMachineChanging(String guest) {
     String machine = remoteNodes.machines().get(guest);
     return machine != null
-        && operationTracker.unfinishedOperations().stream()
-            .anyMatch(operation -> operation.instance().resource().equals(machine));
+        && (operationTracker.unfinishedOperations().stream()
+                .anyMatch(operation -> operation.instance().resource().equals(machine))
+            || records(machine).hosts().stream()
+                .flatMap(host -> host.findHistory(machine).orElseThrow().operations().stream())
+                .anyMatch(record -> record.runningTask() != null));
   }
 
   /**

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -288,7 +289,8 @@ final class ProgressCheck {
         && members.stream()
             .anyMatch(member -> cluster.raft.isMajorityKnownTo(member.name, namesOf(group)))
         && !lacksVotesForAddedMembers(members, group)
-        && (group.size() > 1 || cluster.nodes.voterNames().size() == 1);
+        && (group.stream().filter(machine -> machine.site.role() != PeerRole.WORKER).count() > 1
+            || cluster.nodes.voterNames().size() == 1);
   }
 
   /**
@@ -345,7 +347,7 @@ final class ProgressCheck {
     ClusterController controller =
         leaderIn(group).map(ActiveLeader::clusterController).orElse(null);
     if (controller == null) {
-      return Optional.of("no member leads");
+      return Optional.of("no member of " + new TreeSet<>(namesOf(group)) + " leads");
     }
     ClusterState state = controller.state();
     cluster.operator.checkChangesKept(state);

@@ -194,6 +194,18 @@ class RemoteNodesTest {
   }
 
   @Test
+  void machineWhoseGuestDoesNotConnectIsRestartedAndNotMigrated() {
+    try (ScriptedCluster cluster = started(2, Feature.GUEST_NODE, Feature.LIVE_MIGRATION)) {
+      cluster.cutPower("w1");
+      cluster.awaitLog("w1: power on", 2);
+      cluster.cutPower("w1");
+      cluster.awaitLog("has not connected within");
+      cluster.awaitRunning("web", "w1");
+      assertThat(cluster.countCalls("migrate vm")).as(cluster::log).isZero();
+    }
+  }
+
+  @Test
   void guestWhoseMachineIsDisabledIsNoProblem() {
     try (ScriptedCluster cluster = started(1, Feature.GUEST_NODE)) {
       String disabled =
