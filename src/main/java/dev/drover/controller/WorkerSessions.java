@@ -122,15 +122,22 @@ final class WorkerSessions {
         });
   }
 
-  /** Handles that the machine of a guest node is no longer recorded as active anywhere. */
+  /**
+   * Handles that the machine of a guest node is no longer recorded as active on any node but lost
+   * ones, and sources of migrations.
+   */
   private void followMachine(String guest, String machine, Instant now) {
-    if (!records(machine).hosts().isEmpty()) {
+    List<NodeState> remaining = records(machine).hosts();
+    if (remaining.stream()
+        .anyMatch(
+            host ->
+                !host.wasLost() && !host.findHistory(machine).orElseThrow().hasMigratedAway())) {
       return;
     }
     ResourceRecords earlier = new ResourceRecords(previous, machine);
     List<NodeState> hosts = earlier.hosts();
     List<NodeState> unproven = hosts.stream().filter(host -> !hasEndedOn(host, machine)).toList();
-    if (!hosts.isEmpty() && unproven.isEmpty()) {
+    if (remaining.isEmpty() && !hosts.isEmpty() && unproven.isEmpty()) {
       guestFenced(guest, now);
     } else if (isInUse(guest)) {
       // Without this record, the rules would take the guest's resources for stopped.

@@ -113,11 +113,16 @@ public final class MigrationTargets {
         .toList();
   }
 
-  /** Returns the resources whose migration has neither ended nor failed. */
+  /** Returns the resources whose migration has neither failed nor ended with the source's stop. */
   static Set<String> migrating(ClusterState state) {
-    return marks(state)
-        .filter(mark -> mark.hasRecord(record -> !record.hasFailed()))
-        .map(mark -> mark.history.resource())
+    return Stream.concat(
+            marks(state)
+                .filter(mark -> mark.hasRecord(record -> !record.hasFailed()))
+                .map(Mark::history),
+            state.status().nodes().stream()
+                .flatMap(node -> node.history().stream())
+                .filter(ResourceHistory::hasMigratedAway))
+        .map(ResourceHistory::resource)
         .collect(Collectors.toSet());
   }
 

@@ -60,6 +60,16 @@ public record ResourceHistory(
         || latestOperation().filter(latest -> !showsStopped(latest)).isPresent();
   }
 
+  /** Whether a live migration has moved the resource away, and its stop here is still to come. */
+  public boolean hasMigratedAway() {
+    return operations.stream()
+        .filter(each -> each.operation() != Task.MONITOR && each.operation() != Task.NOTIFY)
+        .max(Comparator.comparingInt(OperationRecord::callId))
+        .filter(last -> last.operation() == Task.MIGRATE_TO)
+        .filter(last -> !last.awaitsResult() && !last.hasFailed())
+        .isPresent();
+  }
+
   private static boolean showsStopped(OperationRecord record) {
     if (record.runningTask() != null || record.status() != OperationResult.DONE) {
       return false;

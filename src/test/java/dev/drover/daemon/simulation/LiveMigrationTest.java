@@ -186,6 +186,17 @@ class LiveMigrationTest {
   }
 
   @Test
+  void stopOnTheSourceDoesNotEndTheGuestAfterACleanupOfTheTarget() {
+    beginToMigrateMachine();
+    cluster.machine(source).services.callTimes.put("stop vm", Duration.ofSeconds(5));
+    long stops = cluster.countLogLines("vm on " + source + ": stop requested");
+    cluster.awaitLog("vm on " + source + ": stop requested", stops + 1);
+    cluster.machine(target).services.callTimes.put("monitor vm", MIGRATION_TIME);
+    cluster.succeed("cleanup", Map.of("resource", "vm", "node", target));
+    assertGuestArrivesUndisturbed();
+  }
+
+  @Test
   void runningMigrationIsNoFailure() {
     beginToMigrateMachine();
     assertThat(FailedOperation.of(cluster.simulation.activeLeader().orElseThrow().state().status()))

@@ -247,7 +247,10 @@ final class ProgressCheck {
             .noneMatch(other -> own.member(other.name).equals(other.site.member(other.name)));
   }
 
-  /** Whether each member that has the latest voters needs the vote of one that does not know it. */
+  /**
+   * Whether each member that has the latest voters lacks entries, or the vote of one that does not
+   * know it.
+   */
   private boolean lacksVotesForAddedMembers(
       List<SimulatedMachine> members, List<SimulatedMachine> group) {
     if (cluster.nodes.list().version() == 0 || leaderIn(group).isPresent()) {
@@ -262,7 +265,7 @@ final class ProgressCheck {
                         namesOf(
                             group.stream()
                                 .filter(
-                                    voter -> cluster.raft.knowsVoter(voter.name, candidate.name))
+                                    voter -> cluster.raft.canVoteFor(voter.name, candidate.name))
                                 .toList())))
         && !informed.isEmpty();
   }

@@ -28,6 +28,9 @@ import java.util.function.Consumer;
  * this model behaves like Ratis.
  */
 public final class ModelRaft {
+  private static final Comparator<ModelLog> BY_LAST_ENTRY =
+      Comparator.comparingLong(ModelLog::lastTerm).thenComparingInt(ModelLog::lastIndex);
+
   /** Port: the machines on which the logs are. */
   public interface Machines {
     /** Returns whether a message gets from one member to another now. */
@@ -117,13 +120,19 @@ public final class ModelRaft {
     return hasLatestLog(member) && votersKnownTo(member).equals(latestLog().map(ModelLog::voters));
   }
 
-  /** Returns whether a member's copy of the latest log has another one as a voter. */
-  public boolean knowsVoter(String member, String voter) {
-    return votersKnownTo(member).filter(voters -> voters.contains(voter)).isPresent();
+  /** Returns whether a member knows a candidate as a voter, and has no newer entries than it. */
+  public boolean canVoteFor(String member, String candidate) {
+    return votersKnownTo(member).filter(voters -> voters.contains(candidate)).isPresent()
+        && BY_LAST_ENTRY.compare(copyOf(member).orElseThrow(), copyOf(candidate).orElseThrow())
+            <= 0;
+  }
+
+  private Optional<ModelLog> copyOf(String member) {
+    return latestLog().map(latest -> disk(member).get(latest.identity.id()));
   }
 
   private Optional<ModelLog.Voters> votersKnownTo(String member) {
-    return latestLog().map(latest -> disk(member).get(latest.identity.id())).map(ModelLog::voters);
+    return copyOf(member).map(ModelLog::voters);
   }
 
   private Optional<ModelLog> latestLog() {
@@ -131,8 +140,7 @@ public final class ModelRaft {
         .flatMap(disk -> disk.values().stream())
         .max(
             Comparator.<ModelLog>comparingLong(log -> log.identity.epoch())
-                .thenComparingLong(ModelLog::lastTerm)
-                .thenComparingInt(ModelLog::lastIndex));
+                .thenComparing(BY_LAST_ENTRY));
   }
 
   /** Delivers a message to the open log of a member, in order, unless it is lost. */
