@@ -16,6 +16,7 @@ import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,15 +116,24 @@ public final class MigrationTargets {
 
   /** Returns the resources whose migration has neither failed nor ended with the source's stop. */
   static Set<String> migrating(ClusterState state) {
-    return Stream.concat(
-            marks(state)
-                .filter(mark -> mark.hasRecord(record -> !record.hasFailed()))
-                .map(Mark::history),
-            state.status().nodes().stream()
-                .flatMap(node -> node.history().stream())
-                .filter(ResourceHistory::hasMigratedAway))
-        .map(ResourceHistory::resource)
-        .collect(Collectors.toSet());
+    Set<String> resources =
+        state.status().nodes().stream()
+            .flatMap(node -> node.history().stream())
+            .filter(ResourceHistory::hasMigratedAway)
+            .map(ResourceHistory::resource)
+            .filter(resource -> !hasFailedArrival(state, resource))
+            .collect(Collectors.toCollection(HashSet::new));
+    marks(state)
+        .filter(mark -> mark.hasRecord(record -> !record.hasFailed()))
+        .forEach(mark -> resources.add(mark.history.resource()));
+    return resources;
+  }
+
+  private static boolean hasFailedArrival(ClusterState state, String resource) {
+    return state.status().nodes().stream()
+        .flatMap(node -> node.findHistory(resource).stream())
+        .flatMap(history -> history.operations().stream())
+        .anyMatch(record -> record.operation() == Task.MIGRATE_FROM && record.hasFailed());
   }
 
   /** Marks the target if an operation is a {@code migrate_to}. */

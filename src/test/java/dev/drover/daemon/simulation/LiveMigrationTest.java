@@ -197,6 +197,22 @@ class LiveMigrationTest {
   }
 
   @Test
+  void cleanupEndsTheBlockOfAFailedArrival() {
+    beginToMigrateWeb(
+        text ->
+            text.replaceFirst(
+                "operations: \\{monitor: 10s}",
+                "operations: [{operation: migrate_from, on-fail: block}, {operation: monitor, interval: 10s}]"));
+    cluster.machine(target).services.failingTasks.add("migrate_from");
+    cluster.awaitLog("web on " + target + ": migrate_from failed");
+    cluster.succeed("cleanup", Map.of("resource", "web"));
+    cluster.awaitLog("web on " + target + ": monitor succeeded");
+    assertThat(FailedOperation.of(cluster.simulation.activeLeader().orElseThrow().state().status()))
+        .as(cluster::log)
+        .isEmpty();
+  }
+
+  @Test
   void runningMigrationIsNoFailure() {
     beginToMigrateMachine();
     assertThat(FailedOperation.of(cluster.simulation.activeLeader().orElseThrow().state().status()))
