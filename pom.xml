@@ -28,9 +28,10 @@
     <picocli.version>4.7.7</picocli.version>
     <!-- The tests use the quick compiler, as the daemon does. Its default code cache of 48 MB fills up
          within minutes, and all later tests would then be interpreted. Decisions are quicker with the parallel
-         collector and huge pages. Its spaces begin large, because a full collection would pause the daemons of tests. -->
+         collector and huge pages. A full collection would cost the daemons of tests their leader, so the spaces
+         begin large, and System.gc() does nothing. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=512m -XX:+UseParallelGC -XX:InitialRAMPercentage=25
-      -XX:MetaspaceSize=2g -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
+      -XX:MetaspaceSize=2g -XX:+DisableExplicitGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
     <slf4j.version>2.0.18</slf4j.version>
     <netty.version>4.2.20.Final</netty.version>
     <micrometer.version>1.18.1</micrometer.version>

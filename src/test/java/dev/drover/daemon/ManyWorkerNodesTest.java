@@ -13,6 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.management.JMException;
+import javax.management.ObjectName;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -127,11 +129,13 @@ class ManyWorkerNodesTest {
   }
 
   /** Prints what this process uses, including the worker nodes, measured over ten seconds. */
-  private static void printResourceUse(String when, int count) {
+  private static void printResourceUse(String when, int count) throws JMException {
     if (count <= 100) {
       return;
     }
-    System.gc();
+    // System.gc() is disabled in tests.
+    ManagementFactory.getPlatformMBeanServer()
+        .invoke(new ObjectName("com.sun.management:type=DiagnosticCommand"), "gcRun", null, null);
     long heap = Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     long cpu = MACHINE.getProcessCpuTime();
     CompletableFuture.runAsync(
