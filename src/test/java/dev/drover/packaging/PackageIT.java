@@ -149,6 +149,7 @@ class PackageIT {
             "usr/share/doc/drover/README.md",
             "usr/share/doc/drover/docs/install.md",
             "usr/share/doc/drover/copyright",
+            "usr/share/doc/drover/NOTICE",
             "etc/default/drover")) {
       assertTrue(data.containsKey(file), () -> file + " is not in " + data.keySet());
     }
