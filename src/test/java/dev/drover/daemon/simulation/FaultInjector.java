@@ -241,6 +241,17 @@ final class FaultInjector {
       case SET_TRANSIENT_ATTRIBUTE -> once(() -> operator.setTransientAttribute(node, argument));
       case CONFIRM_OFF -> confirmOff(machine);
       case CHANGE_NODES -> once(() -> cluster.nodes.change(argument, node));
+      case CONFIGURE ->
+          once(() -> operator.change(node, "config-apply", editedFile(argument), () -> {}));
+      case CONFIGURE_FOR_GOOD -> once(() -> operator.insist("config-apply", editedFile(argument)));
+      case CONFIRM_ACCEPTING_LOSS -> once(() -> confirmAcceptingLoss(machine));
+      case LOSE_LOG -> once(machine::wipeDisk);
+      case MOVE_BY_HAND -> once(() -> moveByHand(argument, machine));
+      case DECISION_THROWS -> once(() -> cluster.failsNextDecision = true);
+      case EXPECT_RUNNING -> once(() -> cluster.expectations.requireRunning(argument));
+      case EXPECT_STOPPED -> once(() -> cluster.expectations.requireStopped(argument));
+      case PROTECT -> once(() -> cluster.expectations.protect(machine, argument));
+      case SHOW_STATUS -> once(() -> operator.sendAndTrace(node, "status", Map.of()));
       case RESTART -> once(machine::restart);
       case SHUT_DOWN -> {
         cluster.progress.shutDown(node);
@@ -283,6 +294,26 @@ final class FaultInjector {
               powerOn(machine);
             }));
     return once(() -> operator.change("", "fence-confirm", Map.of("node", machine.name), () -> {}));
+  }
+
+  private void confirmAcceptingLoss(SimulatedMachine machine) {
+    if (!machine.isOn()) {
+      for (String member : cluster.nodes.memberNames()) {
+        operator.sendAndTrace(member, "fence-confirm", Map.of("node", machine.name, "lose", ""));
+      }
+    }
+  }
+
+  private void moveByHand(String service, SimulatedMachine target) {
+    cluster
+        .machines()
+        .forEach(each -> each.services.adopt(service, SimulatedServices.State.STOPPED));
+    target.services.adopt(service, SimulatedServices.State.STARTED);
+  }
+
+  private Map<String, String> editedFile(String edits) {
+    return Map.of(
+        "name", "cluster.yaml", "text", new ClusterFile(cluster.setup).edit(edits).text());
   }
 
   private String changedConfiguration() {

@@ -96,6 +96,18 @@ final class Operator {
     }
   }
 
+  /** Sends a command to a member, and writes the response to the trace. */
+  void sendAndTrace(String member, String command, Map<String, String> arguments) {
+    send(
+        member,
+        command,
+        arguments,
+        response ->
+            cluster.log(
+                member,
+                "%s exits with %d:\n%s".formatted(command, response.exitCode(), response.text())));
+  }
+
   /** Sends a change to a member: the given one, or else any that runs. */
   void change(
       String preferred, String command, Map<String, String> arguments, Runnable onAcknowledged) {

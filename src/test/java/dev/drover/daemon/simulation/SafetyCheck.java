@@ -17,7 +17,7 @@ final class SafetyCheck {
     switch (next) {
       case STARTING -> {
         if (!service.equals("db")) {
-          requireOnlyHere(machine, service, SimulatedServices.State::isActive, change);
+          requireOnlyHere(machine, service, other -> other.state(service).isActive(), change);
         }
         switch (service) {
           case "app" ->
@@ -38,7 +38,7 @@ final class SafetyCheck {
         }
       }
       case PROMOTING ->
-          requireOnlyHere(machine, service, SimulatedServices.State::mayBePromoted, change);
+          requireOnlyHere(machine, service, other -> other.mayBePromoted(service), change);
       case DEMOTING -> requireOrder(local, "address", state -> !state.isActive(), change);
       case STOPPING -> {
         if (service.equals("disk")) {
@@ -57,11 +57,11 @@ final class SafetyCheck {
   private void requireOnlyHere(
       SimulatedMachine machine,
       String service,
-      Predicate<SimulatedServices.State> counts,
+      Predicate<SimulatedServices> counts,
       String change) {
     for (SimulatedMachine other : cluster.machines()) {
       SimulatedServices.State state = other.services.state(service);
-      if (other != machine && counts.test(state)) {
+      if (other != machine && counts.test(other.services)) {
         throw new Violation(
             Violation.Guarantee.ACTIVE_ONCE,
             cluster.time,

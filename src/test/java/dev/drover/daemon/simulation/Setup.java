@@ -10,7 +10,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -216,94 +215,6 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
 
   /** Returns the cluster file. */
   String configuration() {
-    List<String> nodes = nodeNames();
-    List<String> options =
-        new ArrayList<>(
-            List.of("fencing-action: " + (has(Feature.FENCING_OFF) ? "\"off\"" : "reboot")));
-    List<String> resources =
-        new ArrayList<>(
-            List.of(
-                primitive(
-                    "web",
-                    ", options: {priority: 10}"
-                        + (has(Feature.RECORDINGS)
-                            ? ", parameters: {password: %s}".formatted(PASSWORD)
-                            : ""))));
-    List<String> constraints =
-        new ArrayList<>(
-            List.of("{locate: web, on: %s, score: 50}".formatted(nodes.get(nodes.size() - 1))));
-    if (has(Feature.PRIORITY_DELAY)) {
-      options.add("priority-fencing-delay: 15s");
-    }
-    if (has(Feature.POWER_CHECK)) {
-      options.add("priority-fencing-power-check: true");
-    }
-    if (has(Feature.WATCHDOGS)) {
-      options.add("fencing-watchdog-timeout: -1");
-    }
-    if (!has(Feature.WATCHDOGS) || voterNames().size() < 3) {
-      resources.add(
-          "{primitive: power, agent: \"stonith:fence_simulated\", parameters: {pcmk_host_list: \"%s\"%s}}"
-              .formatted(
-                  Stream.concat(nodes.stream(), spares().stream())
-                      .filter(node -> !isGuest(node))
-                      .collect(Collectors.joining(",")),
-                  has(Feature.DEVICE_DELAY) ? ", pcmk_delay_base: 25s" : ""));
-    }
-    connections().forEach(node -> resources.add(resourceBehind(node)));
-    if (has(Feature.GROUP)) {
-      resources.add(
-          "{group: stack, members: [%s, %s]}"
-              .formatted(primitive("disk", ""), primitive("app", "")));
-    }
-    if (has(Feature.ANTI_COLOCATION)) {
-      resources.add(primitive("spare", ""));
-      constraints.add("{colocate: spare, with: web, score: -INFINITY}");
-      constraints.add("{order: [stop spare, start web], symmetrical: false}");
-      constraints.add("{order: [stop web, start spare], symmetrical: false}");
-    }
-    if (has(Feature.PROMOTABLE)) {
-      resources.add(
-          "{clone: db-clone, options: {promotable: true, notify: true}, of: {primitive: db, agent: \"ocf:simulated:database\","
-              + " operations: [{operation: monitor, interval: 9s, role: Promoted}, {operation: monitor, interval: 10s, role: Unpromoted}]}}");
-      resources.add(primitive("address", ""));
-      constraints.add("{colocate: address, with: db-clone, with-role: Promoted, score: INFINITY}");
-      constraints.add("{order: [promote db-clone, start address]}");
-    }
-    return """
-        cluster: ring
-        options: {%s}
-        defaults: {operation: {timeout: 20s}}
-        nodes: [%s]
-        resources:
-          - %s
-        constraints:
-          - %s
-        """
-        .formatted(
-            String.join(", ", options),
-            nodes.stream()
-                .filter(node -> !connections().contains(node))
-                .collect(Collectors.joining(", ")),
-            String.join("\n  - ", resources),
-            String.join("\n  - ", constraints));
-  }
-
-  /** Returns the resource that makes a worker node a remote or guest node. */
-  private String resourceBehind(String node) {
-    return isGuest(node)
-        ? primitive(
-            VM,
-            ", options: {remote-node: %s, remote-connect-timeout: 20s, allow-migrate: %s}"
-                .formatted(node, has(Feature.LIVE_MIGRATION)))
-        : "{primitive: %s, agent: \"ocf:pacemaker:remote\", operations: {monitor: 30s}%s}"
-            .formatted(
-                node,
-                has(Feature.RECONNECT_INTERVAL) ? ", parameters: {reconnect_interval: 30s}" : "");
-  }
-
-  private static String primitive(String name, String more) {
-    return "{primitive: %s, agent: \"ocf:simulated:service\", operations: {monitor: 10s}%s}"
-        .formatted(name, more);
+    return new ClusterFile(this).text();
   }
 }

@@ -37,6 +37,7 @@ final class SimulatedCluster implements AutoCloseable {
   private static final Pattern INTERNAL_ERROR =
       Pattern.compile(
           "internal error|transition: deadlocked|planning: stopped|did not stop within");
+  private static final String INJECTED_ERROR = "injected by the story";
   private static final Pattern FENCING =
       Pattern.compile("fence (\\w+): |(\\w+): fencing requested");
 
@@ -52,16 +53,28 @@ final class SimulatedCluster implements AutoCloseable {
   final FencingCheck fencingCheck;
   final ProgressCheck progress;
   final RemoteNodeCauseCheck remoteCheck = new RemoteNodeCauseCheck(this);
+  final Expectations expectations = new Expectations(this);
   final Hypervisor hypervisor = new Hypervisor(this);
   private final MemoryCheck memoryCheck = new MemoryCheck(this);
 
   /** Decides for daemons that start from now on, unless the cluster has rules of its own. */
   Scheduler scheduler = SCHEDULER;
 
+  /** Whether the next decision of any member throws an exception. */
+  boolean failsNextDecision;
+
   /** Loads the rules of daemons that start from now on. */
   PlannerLoader.RuleLoader ruleLoader =
-      folder ->
-          (folder.equals(RULES) ? scheduler : SchedulerLoader.create(folder))::decideWithAgentCalls;
+      folder -> {
+        Scheduler loaded = folder.equals(RULES) ? scheduler : SchedulerLoader.create(folder);
+        return (state, now) -> {
+          if (this.failsNextDecision) {
+            this.failsNextDecision = false;
+            throw new IllegalStateException(INJECTED_ERROR);
+          }
+          return loaded.decideWithAgentCalls(state, now);
+        };
+      };
 
   /** The resources that have died, or whose agent or device has failed, at any time. */
   final Set<String> failedServices = new HashSet<>();
@@ -177,7 +190,7 @@ final class SimulatedCluster implements AutoCloseable {
 
   private void daemonLogged(String machine, String line) {
     log(machine, line);
-    if (INTERNAL_ERROR.matcher(line).find()) {
+    if (INTERNAL_ERROR.matcher(line).find() && !line.contains(INJECTED_ERROR)) {
       var unused =
           new Violation(Violation.Guarantee.NO_INTERNAL_ERROR, time, machine + " logs: " + line);
     }

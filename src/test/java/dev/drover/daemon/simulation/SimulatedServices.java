@@ -11,8 +11,10 @@ import dev.drover.virtual.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -61,6 +63,7 @@ final class SimulatedServices {
   private final SimulatedMachine machine;
   private final VirtualTime time;
   private final Map<String, State> states = new TreeMap<>();
+  private final Set<String> promotedServices = new HashSet<>();
   private final Map<String, Long> lastMonitors = new HashMap<>();
   private final List<Agent> agents = new ArrayList<>();
 
@@ -74,7 +77,17 @@ final class SimulatedServices {
     return states.getOrDefault(service, State.STOPPED);
   }
 
+  /** Whether a service is promoted, or was so when its agent failed, and has not stopped since. */
+  boolean mayBePromoted(String service) {
+    return promotedServices.contains(service);
+  }
+
   private void setState(String service, State state) {
+    if (state.mayBePromoted()) {
+      promotedServices.add(service);
+    } else if (state != State.BROKEN && state != State.STOPPING) {
+      promotedServices.remove(service);
+    }
     states.put(service, state);
     if (service.equals(Setup.VM)) {
       cluster.hypervisor.update(machine);
@@ -105,6 +118,7 @@ final class SimulatedServices {
   void powerLost() {
     agents.clear();
     states.clear();
+    promotedServices.clear();
     cluster.hypervisor.update(machine);
     hasFailedToStop = false;
   }
@@ -141,7 +155,7 @@ final class SimulatedServices {
     private Agent(DaemonProcess daemon, AgentCall call, Consumer<AgentResult> whenEnded) {
       this.daemon = daemon;
       this.call = call;
-      this.service = ResourceHistory.withoutInstanceNumber(call.resource());
+      this.service = ClusterFile.serviceOf(ResourceHistory.withoutInstanceNumber(call.resource()));
       this.whenEnded = whenEnded;
       this.before = state(service);
     }

@@ -108,7 +108,27 @@ record Step(
     RESTART,
     SHUT_DOWN,
     /** Does to the node what the argument says: see {@link ChangingNodes#change}. */
-    CHANGE_NODES
+    CHANGE_NODES,
+    /** Applies the cluster file with the edits in the argument: see {@link ClusterFile#edit}. */
+    CONFIGURE,
+    /** The same, repeated until it is acknowledged. */
+    CONFIGURE_FOR_GOOD,
+    /** Confirms on the other members, with {@code --accept-data-loss}, that a machine is off. */
+    CONFIRM_ACCEPTING_LOSS,
+    /** Deletes the log, even if no other member has the latest one. */
+    LOSE_LOG,
+    /** An operator moves the service in the argument to the node, without the cluster. */
+    MOVE_BY_HAND,
+    /** The next decision of any member throws an exception. */
+    DECISION_THROWS,
+    /** The service in the argument must run on some node. */
+    EXPECT_RUNNING,
+    /** The service in the argument must not be active on any node. */
+    EXPECT_STOPPED,
+    /** From now on, the service in the argument must run on the node. */
+    PROTECT,
+    /** Writes the node's {@code status} to the trace. */
+    SHOW_STATUS
   }
 
   private static final Pattern FORMAT =

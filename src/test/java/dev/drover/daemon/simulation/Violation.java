@@ -13,6 +13,7 @@ final class Violation extends AssertionError {
     FENCING_JUSTIFIED,
     CHANGE_KEPT,
     FENCING_REMEMBERED,
+    LEFT_ALONE,
     PROGRESS,
     STATUS_TRUTHFUL,
     NO_INTERNAL_ERROR,
