@@ -11,6 +11,10 @@ public final class DamagedLogException extends IOException {
   private static final long serialVersionUID = 1;
 
   DamagedLogException(Path file, long position, String problem) {
-    super(file + ": at byte `" + position + "`: " + problem + "; the disk may be failing");
+    this(file, "at byte `" + position + "`: " + problem);
+  }
+
+  public DamagedLogException(Path file, String problem) {
+    super(file + ": " + problem + "; the disk may be failing");
   }
 }

@@ -155,7 +155,7 @@ final class FaultInjector {
       case KILL_AND_START_SLOWLY -> once(() -> machine.killDaemonAndStartWithin(duration));
       case PAUSE_DAEMON -> once(() -> machine.pause(null, duration));
       case PAUSE_EVENT_LOOP -> once(() -> machine.pause(DaemonProcess.EVENT_LOOP, duration));
-      case WIPE_DISK -> once(() -> wipeDisk(machine));
+      case WIPE_DISK -> once(() -> loseLogCopy(machine, machine::wipeDisk));
       case FILL_DISK -> {
         machine.setDiskFull(true);
         yield both(add(hindrances, step), () -> machine.setDiskFull(false));
@@ -252,6 +252,13 @@ final class FaultInjector {
       case EXPECT_STOPPED -> once(() -> cluster.expectations.requireStopped(argument));
       case PROTECT -> once(() -> cluster.expectations.protect(machine, argument));
       case SHOW_STATUS -> once(() -> operator.sendAndTrace(node, "status", Map.of()));
+      case HANG_DISK ->
+          both(add(hindrances, step), add(machine.diskFaults, SimulatedMachine.DiskFault.HUNG));
+      case READ_ONLY_DISK ->
+          both(
+              add(hindrances, step), add(machine.diskFaults, SimulatedMachine.DiskFault.READ_ONLY));
+      case DAMAGE_SNAPSHOT -> once(() -> loseLogCopy(machine, machine::damageSnapshot));
+      case CRASH_LOOP -> both(add(hindrances, step), crashRepeatedly(machine, argument));
       case RESTART -> once(machine::restart);
       case SHUT_DOWN -> {
         cluster.progress.shutDown(node);
@@ -268,14 +275,24 @@ final class FaultInjector {
   }
 
   /** Acknowledged changes survive only while no other copy of the log is missing. */
-  private void wipeDisk(SimulatedMachine machine) {
+  private void loseLogCopy(SimulatedMachine machine, Runnable loss) {
     List<String> voters = cluster.nodes.voterNames();
     if (voters.size() > 1
         && voters.contains(machine.name)
         && voters.stream()
             .allMatch(voter -> voter.equals(machine.name) || cluster.raft.hasLatestLog(voter))) {
-      machine.wipeDisk();
+      loss.run();
     }
+  }
+
+  private Runnable crashRepeatedly(SimulatedMachine machine, String seconds) {
+    machine.killDaemon();
+    return add(
+        machine.daemonLifetimes,
+        () ->
+            seconds.isEmpty()
+                ? time.between(100, 3_000)
+                : Duration.ofSeconds(Long.parseLong(seconds)));
   }
 
   /** An operator who has found a machine off keeps it off until the command has ended. */

@@ -217,8 +217,14 @@ final class SimulatedCluster implements AutoCloseable {
     }
 
     @Override
-    public boolean isDiskFull(String member) {
-      return machine(member).isDiskFull;
+    public boolean rejectsWrites(String member) {
+      return machine(member).isDiskFull
+          || machine(member).diskFaults.contains(SimulatedMachine.DiskFault.READ_ONLY);
+    }
+
+    @Override
+    public boolean isDiskHung(String member) {
+      return machine(member).diskFaults.contains(SimulatedMachine.DiskFault.HUNG);
     }
 
     @Override

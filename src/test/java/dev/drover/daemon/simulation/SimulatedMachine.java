@@ -23,10 +23,12 @@ import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A machine with its power, disk and services, and the systemd that runs its daemon. */
@@ -42,6 +44,17 @@ final class SimulatedMachine implements Closeable {
           .setBlockSize(1024)
           .setMaxSize(128 << 10)
           .build();
+
+  /** What is wrong with a disk, apart from a lack of space. */
+  enum DiskFault {
+    HUNG,
+    READ_ONLY
+  }
+
+  final List<DiskFault> diskFaults = new ArrayList<>();
+
+  /** The times after which each new daemon crashes; empty if it does not. */
+  final List<Supplier<Duration>> daemonLifetimes = new ArrayList<>();
 
   final String name;
   SiteConfiguration site;
@@ -234,6 +247,8 @@ final class SimulatedMachine implements Closeable {
       return;
     }
     whenDone(started, started.daemon.stopRequested(), this::shutDown);
+    daemonLifetimes.forEach(
+        lifetime -> started.networkThread.after(lifetime.get(), this::killDaemon));
   }
 
   private static void whenDone(DaemonProcess process, CompletableFuture<?> future, Runnable task) {
@@ -332,6 +347,12 @@ final class SimulatedMachine implements Closeable {
     killDaemon();
     cluster.raft.wipe(name);
     changeDisk(() -> DurableFiles.delete(site.dataFolder().resolve("log")));
+  }
+
+  /** Kills the daemon, and damages the latest snapshot of its log. */
+  void damageSnapshot() {
+    killDaemon();
+    cluster.raft.damageSnapshot(name);
   }
 
   void setDiskFull(boolean isFull) {

@@ -128,7 +128,15 @@ record Step(
     /** From now on, the service in the argument must run on the node. */
     PROTECT,
     /** Writes the node's {@code status} to the trace. */
-    SHOW_STATUS
+    SHOW_STATUS,
+    /** Writes to the node's disk block until the step ends. */
+    HANG_DISK,
+    /** Writes to the node's disk fail until the step ends. */
+    READ_ONLY_DISK,
+    /** Kills the daemon, and damages the latest snapshot of its log. */
+    DAMAGE_SNAPSHOT,
+    /** Each daemon exits after the seconds in the argument, or after up to 3 s without one. */
+    CRASH_LOOP
   }
 
   private static final Pattern FORMAT =

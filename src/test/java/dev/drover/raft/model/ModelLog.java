@@ -54,6 +54,7 @@ final class ModelLog {
   /** The entries up to this index survive the end of the process. */
   int syncedIndex;
 
+  boolean isDamaged;
   int snapshotIndex;
   byte[] snapshot = {};
 

@@ -63,6 +63,7 @@ final class ModelNode implements RaftNode, GroupView {
   private final ReplicatedStateMachine stateMachine;
   private final LogCopier copier;
   private final Listener listener;
+  private final List<Runnable> syncsOfHungDisk = new ArrayList<>();
   private @Nullable ModelLeader leadership;
   private @Nullable String leader;
   private @Nullable VoteRequest election;
@@ -135,7 +136,7 @@ final class ModelNode implements RaftNode, GroupView {
   private void startElection(Ballot ballot) {
     setLeader(null);
     if (ballot != Ballot.PRE_VOTE) {
-      if (!mayWrite()) {
+      if (!mayStoreVote()) {
         return;
       }
       log.term++;
@@ -204,7 +205,7 @@ final class ModelNode implements RaftNode, GroupView {
       return isSuitable;
     }
     seeTerm(request.term());
-    if (!isSuitable || log.votedFor != null || !mayWrite()) {
+    if (!isSuitable || log.votedFor != null || !mayStoreVote()) {
       return false;
     }
     log.votedFor = request.candidate().name();
@@ -281,6 +282,11 @@ final class ModelNode implements RaftNode, GroupView {
     }
     hasBeenVoter |= log.voters().isCurrent(name);
     int matchIndex = index;
+    if (!syncsOfHungDisk.isEmpty() && request.entries().isEmpty()) {
+      // As in Ratis, the response to a heartbeat does not wait for the disk.
+      respond(request, true, Math.min(matchIndex, log.syncedIndex));
+      return;
+    }
     afterSync(
         () -> {
           if (log.term == request.term()) {
@@ -313,15 +319,34 @@ final class ModelNode implements RaftNode, GroupView {
     thread.after(
         time.between(1, raft.machines.hasSlowDisks() || time.chance(0.02) ? 200 : 8),
         () -> {
-          if (isAlive() && log == written) {
+          if (isAlive() && log == written && raft.machines.isDiskHung(name)) {
+            syncsOfHungDisk.add(task);
+            if (syncsOfHungDisk.size() == 1) {
+              awaitDisk();
+            }
+          } else if (isAlive() && log == written) {
             log.syncedIndex = log.lastIndex();
             task.run();
           }
         });
   }
 
+  private void awaitDisk() {
+    if (raft.machines.isDiskHung(name)) {
+      thread.after(Duration.ofMillis(100), this::awaitDisk);
+    } else {
+      List.copyOf(syncsOfHungDisk).forEach(this::afterSync);
+      syncsOfHungDisk.clear();
+    }
+  }
+
+  /** A vote counts only once it is on disk. */
+  private boolean mayStoreVote() {
+    return !raft.machines.isDiskHung(name) && mayWrite();
+  }
+
   boolean mayWrite() {
-    if (raft.machines.isDiskFull(name)) {
+    if (raft.machines.rejectsWrites(name)) {
       hasFailed = true;
       stepDown();
       listener.failed(new IOException("No space left on device"));

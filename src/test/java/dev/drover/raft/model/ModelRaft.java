@@ -3,6 +3,7 @@ package dev.drover.raft.model;
 import dev.drover.raft.ReplicaDependencies;
 import dev.drover.raft.engine.RaftEngine;
 import dev.drover.raft.engine.RaftNode;
+import dev.drover.raft.log.DamagedLogException;
 import dev.drover.raft.log.LogFolder;
 import dev.drover.raft.log.LogFolder.LogOrigin;
 import dev.drover.raft.log.LogIdentity;
@@ -36,7 +37,13 @@ public final class ModelRaft {
     /** Returns whether a message gets from one member to another now. */
     boolean canReplicate(String from, String to);
 
-    default boolean isDiskFull(String member) {
+    /** Returns whether writes to a member's disk fail. */
+    default boolean rejectsWrites(String member) {
+      return false;
+    }
+
+    /** Returns whether writes to a member's disk block. */
+    default boolean isDiskHung(String member) {
       return false;
     }
 
@@ -90,6 +97,11 @@ public final class ModelRaft {
     disk(member).clear();
   }
 
+  /** Damages the snapshots of a member, so that its log cannot be opened. */
+  public void damageSnapshot(String member) {
+    disk(member).values().forEach(log -> log.isDamaged = true);
+  }
+
   /** Returns whether members are a majority of the latest voters, counting those with the log. */
   public boolean isMajority(Set<String> members) {
     return latestLog()
@@ -111,7 +123,7 @@ public final class ModelRaft {
     return latestLog()
         .filter(latest -> latest.voters().contains(member))
         .map(latest -> disk(member).get(latest.identity.id()))
-        .filter(own -> own.lastIndex() > 0)
+        .filter(own -> own.lastIndex() > 0 && !own.isDamaged)
         .isPresent();
   }
 
@@ -199,6 +211,9 @@ public final class ModelRaft {
           origin.copiedFrom() == null
               ? disk(member).get(origin.logIdentity().id())
               : copy(folder, origin);
+      if (log.isDamaged) {
+        throw new DamagedLogException(folder.groupFolder(log.identity.id()), "wrong checksum");
+      }
       // Some of the entries that were not synced are lost.
       log.truncateAfter(time.random().nextInt(log.syncedIndex, log.lastIndex() + 1));
       log.syncedIndex = log.lastIndex();
