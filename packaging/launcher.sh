@@ -137,10 +137,11 @@ choose_options() {
 }
 
 # Java encodes arguments, variables and file names as the locale says, and replaces other characters by `?`. Daemons always
-# use UTF-8, so that agents get the same parameters on every node. Commands keep the user's encoding, unless it is ASCII
+# use UTF-8, so that agents get the same parameters on every node. Commands keep the user's encoding, unless it is ASCII.
+# LANGUAGE overrides the locale, and would translate the errors of the C library, which Java tells apart only by their text
 choose_locale() {
   case ${1:-} in
-    daemon | witness | agent | demo) ;;
+    daemon | witness | agent | demo) unset LANGUAGE ;;
     *) [ "$(locale charmap 2>/dev/null)" = ANSI_X3.4-1968 ] || return 0 ;;
   esac
   export LC_ALL=C.UTF-8

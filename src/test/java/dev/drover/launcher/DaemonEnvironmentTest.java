@@ -2,13 +2,17 @@ package dev.drover.launcher;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.drover.daemon.membership.TcpHostProbe;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.process.ProgramRunner.Program;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import dev.drover.executor.process.TimeLimitedProgram;
+import dev.drover.transport.peer.Address;
 import java.io.File;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a real Java, as the launcher starts it, can run agents. */
@@ -45,6 +50,10 @@ class DaemonEnvironmentTest {
      * @param arguments the command, and optionally a new helper that replaces Java's own first
      */
     public static void main(String[] arguments) throws IOException {
+      if (System.getenv("PROBE") != null) {
+        probeClosedPort();
+        return;
+      }
       if (arguments.length > 1) {
         Path helper = Path.of(System.getProperty("java.home"), "lib/jspawnhelper");
         Path copy = Path.of(arguments[1]).resolveSibling("java").toRealPath();
@@ -66,6 +75,16 @@ class DaemonEnvironmentTest {
         String line = "exit " + result.exitCode() + ": " + result.output();
         System.out.write(line.getBytes(StandardCharsets.UTF_8));
         System.out.flush();
+      }
+    }
+
+    private static void probeClosedPort() throws IOException {
+      try (Socket closed = new Socket();
+          TcpHostProbe probe = new TcpHostProbe()) {
+        closed.bind(new InetSocketAddress("127.0.0.1", 0));
+        Address address = new Address("127.0.0.1", closed.getLocalPort());
+        System.out.println(
+            probe.probe(address, Duration.ofSeconds(2)).join() + " " + System.getenv("LANGUAGE"));
       }
     }
   }
@@ -122,6 +141,13 @@ class DaemonEnvironmentTest {
   void agentsGetParametersUnchangedInAnAsciiLocale(String command) throws Exception {
     assertEquals(SUCCESS, launch("LC_ALL=C \"$1/drover\" " + command));
     assertEquals(SUCCESS, launch("LANG=xx_XX.UTF-8 \"$1/drover\" " + command));
+  }
+
+  /** The C library translates its messages if its catalogues are installed (libc-l10n). */
+  @ParameterizedTest
+  @CsvSource({"daemon, REFUSED null", "status, REFUSED de"})
+  void recognizesARefusedConnectionInAnyLanguage(String command, String expected) throws Exception {
+    assertEquals(expected, launch("PROBE=1 LANGUAGE=de LANG=C.UTF-8 \"$1/drover\" " + command));
   }
 
   @Test

@@ -5,7 +5,9 @@ import dev.drover.format.DaemonThreads;
 import dev.drover.transport.peer.Address;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
@@ -32,6 +34,12 @@ public final class TcpHostProbe implements HostProbe, AutoCloseable {
    * 6298), which is too late for an unstable link.
    */
   private static final int ATTEMPTS = 5;
+
+  private static final int LOOPBACK_TIMEOUT_MILLIS = 200;
+  private static final String ENGLISH_REFUSAL = "refused";
+
+  /** The C library's message for a refused connection, in the language of this process. */
+  private static final String LOCAL_REFUSAL = provokeRefusal();
 
   private final ExecutorService threads = createProbeThreads();
 
@@ -129,9 +137,23 @@ public final class TcpHostProbe implements HostProbe, AutoCloseable {
     }
   }
 
-  /** Distinguishes a refused connection from a missing route, which has the same exception. */
-  private static Result resultOf(ConnectException refused) {
-    boolean isRefused = String.valueOf(refused.getMessage()).contains("refused");
-    return isRefused ? Result.REFUSED : Result.NO_ANSWER;
+  /** Distinguishes a refused connection from a timeout, which has the same exception. */
+  private static Result resultOf(ConnectException failure) {
+    String message = String.valueOf(failure.getMessage());
+    return message.contains(ENGLISH_REFUSAL) || message.contains(LOCAL_REFUSAL)
+        ? Result.REFUSED
+        : Result.NO_ANSWER;
+  }
+
+  /** Connects to a port that this process has bound, but at which it does not listen. */
+  private static String provokeRefusal() {
+    try (Socket closedPort = new Socket();
+        Socket client = new Socket()) {
+      closedPort.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+      client.connect(closedPort.getLocalSocketAddress(), LOOPBACK_TIMEOUT_MILLIS);
+      return ENGLISH_REFUSAL;
+    } catch (IOException e) {
+      return e instanceof ConnectException ? String.valueOf(e.getMessage()) : ENGLISH_REFUSAL;
+    }
   }
 }
