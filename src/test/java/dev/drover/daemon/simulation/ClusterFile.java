@@ -13,6 +13,9 @@ final class ClusterFile {
   /** A resource with this suffix is another name for the same service. */
   private static final String RENAMED = "-b";
 
+  /** Begins the name of the fencing device of one node. */
+  private static final String DEVICE_OF = "power-";
+
   private final Setup setup;
   private final Map<String, String> options = new LinkedHashMap<>();
   private final Map<String, String> resourceDefaults = new LinkedHashMap<>();
@@ -46,6 +49,9 @@ final class ClusterFile {
     if (setup.has(Feature.WATCHDOGS)) {
       options.put("fencing-watchdog-timeout", "-1");
     }
+    if (setup.has(Feature.VALIDATOR)) {
+      edit("validator");
+    }
     if (setup.has(Feature.RECORDINGS)) {
       webParameters.put("password", Setup.PASSWORD);
     }
@@ -53,6 +59,9 @@ final class ClusterFile {
 
   /** Returns the service that a resource controls, under any of its names. */
   static String serviceOf(String resource) {
+    if (resource.startsWith(DEVICE_OF)) {
+      return "power";
+    }
     return resource.endsWith(RENAMED)
         ? resource.substring(0, resource.length() - RENAMED.length())
         : resource;
@@ -74,7 +83,12 @@ final class ClusterFile {
         resourceDefaults.put("resource-stickiness", "100");
         resourceDefaults.put("migration-threshold", "3");
       }
-      case "failure-timeout", "multiple-active" -> resourceDefaults.put(name, value);
+      case "failure-timeout", "multiple-active", "migration-threshold", "resource-stickiness" ->
+          resourceDefaults.put(name, value);
+      case "manage" -> {
+        options.remove("maintenance-mode");
+        webOptions.keySet().removeAll(List.of("is-managed", "maintenance"));
+      }
       case "target-role", "is-managed", "maintenance", "requires" -> webOptions.put(name, value);
       case "on-fail" -> onFail.put("monitor", value);
       case "start-on-fail" -> onFail.put("start", value);
@@ -91,6 +105,70 @@ final class ClusterFile {
       case "remove-group" -> hasGroup = false;
       default -> options.put(name, value);
     }
+  }
+
+  /** Returns a cluster option, or its default. */
+  String option(String name, String defaultValue) {
+    return options.getOrDefault(name, defaultValue);
+  }
+
+  /** Whether a service is configured, and not disabled. */
+  boolean wants(String service) {
+    if (isWithWeb(service)) {
+      return hasWeb && !"Stopped".equals(webOptions.get("target-role"));
+    }
+    return hasGroup || !isInStack(service);
+  }
+
+  boolean contains(String service) {
+    return isWithWeb(service) ? hasWeb : hasGroup || !isInStack(service);
+  }
+
+  boolean manages(String service) {
+    return !isInMaintenance(service)
+        && !(isWithWeb(service) && "false".equals(webOptions.get("is-managed")));
+  }
+
+  boolean isInMaintenance(String service) {
+    return "true".equals(options.get("maintenance-mode"))
+        || (isWithWeb(service) && "true".equals(webOptions.get("maintenance")));
+  }
+
+  /** Whether no constraint bans a service from a node. */
+  boolean allows(String service, String node) {
+    boolean isUndiscovered = hasGroup && !isUngrouped ? isInStack(service) : isWithWeb(service);
+    return !(isWithWeb(service) && bannedNodes.contains(node))
+        && !(isUndiscovered && undiscoveredNodes.contains(node));
+  }
+
+  /** Returns what follows a failure of a task of {@code web}; empty for the default. */
+  String onFail(String task) {
+    return onFail.getOrDefault(task, "");
+  }
+
+  /** Returns the number of failures on a node after which a service waits for a cleanup. */
+  int failureLimit(String service) {
+    return service.equals("web") && !onFail.isEmpty()
+        ? 1
+        : Integer.parseInt(resourceDefaults.getOrDefault("migration-threshold", "1000000"));
+  }
+
+  /** Returns the name of the resource that controls a service. */
+  String resourceOf(String service) {
+    return service.equals("web") ? web : service.equals("stack") ? group : service;
+  }
+
+  private static boolean isWithWeb(String service) {
+    return service.equals("web") || service.equals("vip1");
+  }
+
+  private static boolean isInStack(String service) {
+    return service.equals("disk") || service.equals("app");
+  }
+
+  /** Returns the resource to which the options and constraints of {@code web} belong. */
+  private String outerWeb() {
+    return setup.has(Feature.VALIDATOR) ? "peer" : web;
   }
 
   String text() {
@@ -115,32 +193,25 @@ final class ClusterFile {
   private List<String> resources() {
     List<String> resources = new ArrayList<>();
     if (hasWeb) {
-      resources.add(
-          "{primitive: %s, agent: \"ocf:simulated:%s\", operations: %s, options: %s%s}"
-              .formatted(
-                  web,
-                  webAgent,
-                  webOperations(),
-                  mapping(webOptions),
-                  webParameters.isEmpty() ? "" : ", parameters: " + mapping(webParameters)));
+      resources.add(webResource());
     }
-    if (!setup.has(Feature.WATCHDOGS) || setup.voterNames().size() < 3) {
-      resources.add(
-          "{primitive: power, agent: \"stonith:fence_simulated\", parameters: {pcmk_host_list: \"%s\"%s}}"
-              .formatted(
-                  Stream.concat(setup.nodeNames().stream(), setup.spares().stream())
-                      .filter(node -> !setup.isGuest(node))
-                      .collect(Collectors.joining(",")),
-                  setup.has(Feature.DEVICE_DELAY) ? ", pcmk_delay_base: 25s" : ""));
-    }
+    devices().forEach((name, targets) -> resources.add(device(name, targets)));
     setup.connections().forEach(node -> resources.add(resourceBehind(node)));
     if (hasGroup) {
       List<String> members = List.of(primitive("disk", ""), primitive("app", ""));
       resources.addAll(
           isUngrouped ? members : List.of("{group: %s, members: %s}".formatted(group, members)));
     }
-    if (setup.has(Feature.ANTI_COLOCATION)) {
+    if (setup.has(Feature.VALIDATOR)) {
+      resources.add(
+          "{group: citizen, members: [%s, %s]}"
+              .formatted(primitive("vip2", ""), primitive("spare", "").replace("10s", "1min")));
+    } else if (setup.has(Feature.ANTI_COLOCATION)) {
       resources.add(primitive("spare", ""));
+    }
+    if (setup.has(Feature.ORDERED_CLONES)) {
+      resources.add("{clone: queues, of: %s}".formatted(primitive("queue", "")));
+      resources.add("{clone: workers, of: %s}".formatted(primitive("worker", "")));
     }
     if (setup.has(Feature.PROMOTABLE)) {
       resources.add(
@@ -151,9 +222,44 @@ final class ClusterFile {
     return resources;
   }
 
+  private String webResource() {
+    String primitive =
+        "primitive: %s, agent: \"ocf:simulated:%s\", operations: %s"
+            .formatted(web, webAgent, webOperations());
+    String parameters = webParameters.isEmpty() ? "" : ", parameters: " + mapping(webParameters);
+    return setup.has(Feature.VALIDATOR)
+        ? "{group: peer, options: %s, members: [%s, {%s%s}]}"
+            .formatted(mapping(webOptions), primitive("vip1", ""), primitive, parameters)
+        : "{%s, options: %s%s}".formatted(primitive, mapping(webOptions), parameters);
+  }
+
+  /** Returns the nodes that each fencing device can fence. */
+  private Map<String, String> devices() {
+    Map<String, String> devices = new LinkedHashMap<>();
+    if (!setup.has(Feature.WATCHDOGS) || setup.voterNames().size() < 3) {
+      Stream.concat(setup.nodeNames().stream(), setup.spares().stream())
+          .filter(node -> !setup.isGuest(node))
+          .forEach(
+              node ->
+                  devices.merge(
+                      setup.has(Feature.VALIDATOR) && setup.memberNames().contains(node)
+                          ? DEVICE_OF + node
+                          : "power",
+                      node,
+                      (others, next) -> others + "," + next));
+    }
+    return devices;
+  }
+
+  private String device(String name, String targets) {
+    return "{primitive: %s, agent: \"stonith:fence_simulated\", parameters: {pcmk_host_list: \"%s\"%s}}"
+        .formatted(name, targets, setup.has(Feature.DEVICE_DELAY) ? ", pcmk_delay_base: 25s" : "");
+  }
+
   private String webOperations() {
+    String interval = setup.has(Feature.VALIDATOR) ? "1min" : "10s";
     if (onFail.isEmpty()) {
-      return "{monitor: 10s}";
+      return "{monitor: %s}".formatted(interval);
     }
     return Stream.of("monitor", "start", "stop")
         .filter(task -> task.equals("monitor") || onFail.containsKey(task))
@@ -162,7 +268,7 @@ final class ClusterFile {
                 "{operation: %s%s%s}"
                     .formatted(
                         task,
-                        task.equals("monitor") ? ", interval: 10s" : "",
+                        task.equals("monitor") ? ", interval: " + interval : "",
                         onFail.containsKey(task) ? ", on-fail: " + onFail.get(task) : ""))
         .toList()
         .toString();
@@ -171,23 +277,37 @@ final class ClusterFile {
   private List<String> constraints() {
     List<String> constraints = new ArrayList<>();
     if (hasWeb) {
-      constraints.add("{locate: %s, on: %s, score: 50}".formatted(web, preferredNode));
+      constraints.add("{locate: %s, on: %s, score: 50}".formatted(outerWeb(), preferredNode));
       bannedNodes.forEach(
-          node -> constraints.add("{locate: %s, on: %s, score: -INFINITY}".formatted(web, node)));
+          node ->
+              constraints.add(
+                  "{locate: %s, on: %s, score: -INFINITY}".formatted(outerWeb(), node)));
     }
     for (String node : undiscoveredNodes) {
       constraints.add(
           "{locate: %s, on: %s, score: -INFINITY, discovery: never}"
-              .formatted(hasGroup && !isUngrouped ? group : web, node));
+              .formatted(hasGroup && !isUngrouped ? group : outerWeb(), node));
     }
     if (hasGroup && isUngrouped) {
       constraints.add("{colocate: app, with: disk, score: INFINITY}");
       constraints.add("{order: [start disk, start app]}");
     }
-    if (hasWeb && setup.has(Feature.ANTI_COLOCATION)) {
-      constraints.add("{colocate: spare, with: %s, score: -INFINITY}".formatted(web));
-      constraints.add("{order: [stop spare, start %s], symmetrical: false}".formatted(web));
-      constraints.add("{order: [stop %s, start spare], symmetrical: false}".formatted(web));
+    if (hasWeb && setup.services().contains("spare")) {
+      String spare = setup.has(Feature.VALIDATOR) ? "citizen" : "spare";
+      String order = "{order: [stop %s, start %s], symmetrical: false}";
+      constraints.add("{colocate: %s, with: %s, score: -INFINITY}".formatted(spare, outerWeb()));
+      constraints.add(order.formatted(spare, outerWeb()));
+      constraints.add(order.formatted(outerWeb(), spare));
+    }
+    devices()
+        .forEach(
+            (name, target) -> {
+              if (name.startsWith(DEVICE_OF)) {
+                constraints.add("{locate: %s, on: %s, score: -INFINITY}".formatted(name, target));
+              }
+            });
+    if (setup.has(Feature.ORDERED_CLONES)) {
+      constraints.add("{order: [queues, workers]}");
     }
     if (setup.has(Feature.PROMOTABLE)) {
       constraints.add("{colocate: address, with: db-clone, with-role: Promoted, score: INFINITY}");

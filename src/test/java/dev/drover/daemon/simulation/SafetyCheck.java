@@ -16,7 +16,7 @@ final class SafetyCheck {
     String change = "%s is %s on %s".formatted(service, Step.word(next), machine.name);
     switch (next) {
       case STARTING -> {
-        if (!service.equals("db")) {
+        if (!cluster.setup.clonedServices().contains(service)) {
           requireOnlyHere(machine, service, other -> other.state(service).isActive(), change);
         }
         switch (service) {

@@ -59,7 +59,19 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
     /** The resource {@code vm} moves by live migration. */
     LIVE_MIGRATION,
     /** The machines {@link #SPARES} can be added as nodes. */
-    SPARE_MACHINES
+    SPARE_MACHINES,
+    /**
+     * The settings of {@code scenarios/validator-pair}: the groups {@code peer} of {@code vip1} and
+     * {@code web}, and {@code citizen} of {@code vip2} and {@code spare}, which never share a node;
+     * stickiness, a migration threshold, slow monitors, and a fencing device for each node.
+     */
+    VALIDATOR,
+    /** The clone of {@code worker} is ordered after that of {@code queue}, without interleaving. */
+    ORDERED_CLONES,
+    /** A policy disables the safety rules that have nodes fenced: see {@link UnsafePolicy}. */
+    NO_FENCING_RULES,
+    /** A policy disables the safety rules that order actions. */
+    NO_ORDERING_RULES
   }
 
   /** Members whose names come before and after those of the others, a witness and a worker node. */
@@ -137,7 +149,9 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
     if (has(Feature.GROUP)) {
       services.addAll(List.of("disk", "app"));
     }
-    if (has(Feature.ANTI_COLOCATION)) {
+    if (has(Feature.VALIDATOR)) {
+      services.addAll(List.of("vip1", "vip2", "spare"));
+    } else if (has(Feature.ANTI_COLOCATION)) {
       services.add("spare");
     }
     if (has(Feature.PROMOTABLE)) {
@@ -146,10 +160,20 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
     return services;
   }
 
+  /** Returns the primitives that run on every node. */
+  List<String> clonedServices() {
+    List<String> services = new ArrayList<>();
+    if (has(Feature.PROMOTABLE)) {
+      services.add("db");
+    }
+    if (has(Feature.ORDERED_CLONES)) {
+      services.addAll(List.of("queue", "worker"));
+    }
+    return services;
+  }
+
   List<String> services() {
-    return Stream.concat(
-            singleServices().stream(), has(Feature.PROMOTABLE) ? Stream.of("db") : Stream.of())
-        .toList();
+    return Stream.concat(singleServices().stream(), clonedServices().stream()).toList();
   }
 
   List<String> spares() {

@@ -39,7 +39,7 @@ final class StoryGenerator {
     random = new SplittableRandom(seed).split();
     int members = pick(MEMBER_COUNTS);
     Set<Setup.Feature> features = EnumSet.noneOf(Setup.Feature.class);
-    for (Setup.Feature feature : EnumSet.complementOf(EnumSet.of(Setup.Feature.RECORDINGS))) {
+    for (Setup.Feature feature : EnumSet.range(Setup.Feature.WITNESS, Setup.Feature.SLOW_DISKS)) {
       double probability =
           switch (feature) {
             case TWO_LINKS -> 0.7;
