@@ -348,18 +348,17 @@ public final class ClusterMember
   }
 
   private void decideAboutLostMember() {
-    context.site().members().stream()
-        .filter(member -> !member.isWitness() && !member.name().equals(context.node()))
-        .findFirst()
-        .ifPresent(
-            other ->
-                parts
-                    .rules
-                    .planner()
-                    .plan(
-                        LostNodeMarker.withMemberLost(
-                            parts.replicatedState.current().state(), other.name()),
-                        context.clock().instant()));
+    ClusterState state = parts.replicatedState.current().state();
+    try {
+      context.site().members().stream()
+          .filter(member -> !member.isWitness() && !member.name().equals(context.node()))
+          .findFirst()
+          .map(other -> LostNodeMarker.withMemberLost(state, other.name()))
+          .ifPresent(lost -> parts.rules.planner().plan(lost, context.clock().instant()));
+    } catch (RuntimeException error) {
+      // Nothing depends on this decision, so the daemon can continue.
+      context.logger().logInternalError(error);
+    }
   }
 
   @Override

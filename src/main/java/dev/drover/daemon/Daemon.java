@@ -24,6 +24,12 @@ public interface Daemon extends AutoCloseable {
   CompletableFuture<Void> stopRequested();
 
   /**
+   * Completes when a task of the event loop has failed. The process must end then, and a new one
+   * continues from the disk and from probes.
+   */
+  CompletableFuture<Throwable> internalError();
+
+  /**
    * Prepares the end of this process, after which a new one takes over the running resources.
    *
    * @return completes when this node does not lead, and no agent changes a resource or fences a

@@ -179,6 +179,11 @@ public final class MemberDaemon implements Daemon {
   }
 
   @Override
+  public CompletableFuture<Throwable> internalError() {
+    return runtime.context.loop().internalError();
+  }
+
+  @Override
   public CompletableFuture<Void> stopRequested() {
     return member.stopRequested();
   }

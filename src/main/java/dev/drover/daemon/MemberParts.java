@@ -159,6 +159,7 @@ final class MemberParts {
             sender,
             () -> leadershipManager.leader() != null,
             nodeWorker::isShutdownRequested,
+            failover::isSwitchingOff,
             member::replicationFailed);
     memberAdmission = new MemberAdmission(context, log, sender, leadershipManager, failover);
 

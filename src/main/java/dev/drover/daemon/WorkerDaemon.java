@@ -316,6 +316,11 @@ public final class WorkerDaemon implements Daemon {
   }
 
   @Override
+  public CompletableFuture<Throwable> internalError() {
+    return runtime.context.loop().internalError();
+  }
+
+  @Override
   public CompletableFuture<Void> stopRequested() {
     return runtime.stopRequests.stopRequested();
   }

@@ -30,6 +30,11 @@ public final class ShutdownTimeoutOption {
    */
   public int runUntilShutdown(Daemon daemon, boolean runsResources, DaemonLogger daemonLogger)
       throws InterruptedException {
+    // Resources keep running, as after a crash.
+    var unusedExit =
+        daemon
+            .internalError()
+            .thenRun(() -> Runtime.getRuntime().halt(ExitCode.INTERNAL_ERROR.number()));
     SystemdNotifier.notifyReady(daemonLogger, daemon::healthCheck);
     CountDownLatch ended = new CountDownLatch(1);
     Runtime.getRuntime()

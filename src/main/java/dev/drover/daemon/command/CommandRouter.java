@@ -219,6 +219,15 @@ public final class CommandRouter {
       route(command, respond, finishedLeaderPolls);
     } catch (IllegalArgumentException invalid) {
       respond.accept(CommandResponse.invalid(String.valueOf(invalid.getMessage())));
+    } catch (RuntimeException error) {
+      respond.accept(CommandResponse.unavailable("the command failed: " + error));
+      if (command.command().equals(ConfirmPoweredOff.VERB)) {
+        throw error; // it may have interrupted the failover of a pair
+      }
+      // A command that is repeated must not end one daemon after the other. It can have changed
+      // only the leader's state, which the next periodic check takes from the log again.
+      context.logger().logInternalError(error);
+      leadershipManager.stopDeciding();
     }
   }
 

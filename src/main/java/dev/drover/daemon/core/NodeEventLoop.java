@@ -11,6 +11,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** Runs all of a node's events one after the other on a single thread. */
 public final class NodeEventLoop implements Executor, AutoCloseable {
@@ -22,6 +23,7 @@ public final class NodeEventLoop implements Executor, AutoCloseable {
 
   private final ScheduledExecutorService executor;
   private final DaemonLogger daemonLogger;
+  private final CompletableFuture<Throwable> internalError = new CompletableFuture<>();
 
   /** Creates a loop that owns a single thread. */
   public NodeEventLoop(ScheduledExecutorService thread, DaemonLogger daemonLogger) {
@@ -46,6 +48,19 @@ public final class NodeEventLoop implements Executor, AutoCloseable {
     } catch (RejectedExecutionException e) {
       // The node has stopped.
     }
+  }
+
+  /** Passes the result of a future to a task on this loop. A failure is an internal error. */
+  public <T> void whenComplete(CompletableFuture<T> future, Consumer<T> task) {
+    var unused = future.whenComplete((result, error) -> execute(() -> task.accept(future.join())));
+  }
+
+  /**
+   * Completes when a task has thrown an exception. That task may have left any state machine
+   * between two states, with no timer that would continue it.
+   */
+  public CompletableFuture<Throwable> internalError() {
+    return internalError;
   }
 
   /** Runs a task repeatedly, with a pause after each run. */
@@ -84,7 +99,13 @@ public final class NodeEventLoop implements Executor, AutoCloseable {
         task.run();
       } catch (RuntimeException | Error error) {
         // Otherwise the executor would keep the error in a future that is never read.
-        daemonLogger.logInternalError(error);
+        try {
+          daemonLogger.logInternalError(error);
+        } finally {
+          if (!executor.isShutdown()) {
+            internalError.complete(error);
+          }
+        }
       }
     };
   }

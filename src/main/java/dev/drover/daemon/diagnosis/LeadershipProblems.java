@@ -32,6 +32,9 @@ final class LeadershipProblems {
       replication.silentMembers().forEach(this::addSilentMember);
     } else if (unopenedLog != null) {
       addUnopenedLog(unopenedLog);
+    } else if (replication.memberWithoutLog() != null
+        && replication.continueAloneProblem() != null) {
+      addOnlyOutdatedLog(replication.memberWithoutLog());
     } else if (replication.memberWithoutLog() != null) {
       addError(
           "%1$s has lost its copy of the cluster state, and cannot vote: %2$s until it is fenced. If fencing fails, power it off and confirm that it is off."
@@ -43,6 +46,13 @@ final class LeadershipProblems {
       addLostQuorum();
     }
     return problems;
+  }
+
+  private void addOnlyOutdatedLog(String other) {
+    addError(
+        "%1$s has lost its copy of the cluster state, and that of %2$s may be outdated: %3$s. To continue without the changes that only %1$s had, power %1$s off, and confirm that on %2$s."
+            .formatted(other, replication.node(), NOTHING_HAPPENS),
+        confirmLossCommand(other));
   }
 
   private String countedVotes() {
@@ -183,7 +193,7 @@ final class LeadershipProblems {
   }
 
   private static String confirmLossCommand(String node) {
-    return "drover fence confirm --it-is-off --lose-what-only-it-knows " + ShellCommand.quote(node);
+    return "drover fence confirm --it-is-off --accept-data-loss " + ShellCommand.quote(node);
   }
 
   private static String connectCommand(Address address) {

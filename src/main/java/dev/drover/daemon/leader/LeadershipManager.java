@@ -148,7 +148,7 @@ public final class LeadershipManager implements PausableLeadership {
     next.recordFencing(
         new FencingRecord(
             lostMember.name(),
-            "off",
+            lostMember.action(),
             true,
             context.node(),
             lostMember.reason(),

@@ -9,6 +9,7 @@ import java.net.BindException;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Sends the status of this member's log to the other members, and handles theirs. On the event loop
@@ -23,6 +24,7 @@ public final class LogStatusExchange {
   private final MessageSender messageSender;
   private final BooleanSupplier hasLeader;
   private final BooleanSupplier isShuttingDown;
+  private final Predicate<String> isSwitchingOff;
   private final Consumer<String> onReplicationFailure;
   private int blockedElections;
 
@@ -31,6 +33,7 @@ public final class LogStatusExchange {
    *
    * @param hasLeader whether this member's log knows a leader
    * @param isShuttingDown whether this node was asked to shut down
+   * @param isSwitchingOff whether a member must wait for the status, because it is being fenced
    * @param onReplicationFailure ends this process for the given reason; the next one reads the disk
    */
   public LogStatusExchange(
@@ -39,12 +42,14 @@ public final class LogStatusExchange {
       MessageSender messageSender,
       BooleanSupplier hasLeader,
       BooleanSupplier isShuttingDown,
+      Predicate<String> isSwitchingOff,
       Consumer<String> onReplicationFailure) {
     this.context = context;
     this.logSelection = logSelection;
     this.messageSender = messageSender;
     this.hasLeader = hasLeader;
     this.isShuttingDown = isShuttingDown;
+    this.isSwitchingOff = isSwitchingOff;
     this.onReplicationFailure = onReplicationFailure;
   }
 
@@ -80,7 +85,9 @@ public final class LogStatusExchange {
   /** Sends the status of this member's log to another member. */
   public void send(String member) {
     try {
-      messageSender.send(member, logSelection.logStatus());
+      if (!isSwitchingOff.test(member)) {
+        messageSender.send(member, logSelection.logStatus());
+      }
     } catch (IOException e) {
       context.logger().warn("the log cannot be read: " + e.getMessage());
     }

@@ -78,14 +78,17 @@ public final class LocalController implements ActionDispatcher {
     this.controller = new ClusterController(planner, this, token, state);
   }
 
-  /** Returns a state in which this node has no quorum, and all others are lost. */
+  /**
+   * Returns a state in which this node has no quorum, and all others are lost. That includes nodes
+   * that were down, because they may have started since.
+   */
   static ClusterState withoutQuorum(ClusterState state, String node) {
     StatusDraft draft = new StatusDraft(state);
     draft.setQuorum(false);
     // A guest node is lost with its host. One that runs here ends only if the rules stop it.
     Map<String, String> machines = RemoteNodes.of(state.configuration()).machines();
     state.status().nodes().stream()
-        .filter(other -> !other.name().equals(node) && other.belongsToCluster())
+        .filter(other -> !other.name().equals(node))
         .filter(other -> !machines.containsKey(other.name()))
         .map(other -> draft.node(other.name()))
         .forEach(

@@ -34,7 +34,7 @@ sealed interface PairState {
   /**
    * The other member is fenced until that succeeds.
    *
-   * @param stops null if the rules do not have it fenced
+   * @param stops null if the rules do not have it fenced, or if it is back
    */
   record Fencing(Loss loss, TwoMemberFencing fencing, @Nullable LocalController stops)
       implements PairState {}

@@ -96,7 +96,7 @@ public final class PowerOffConfirmation {
     leadership.stopDeciding();
     String loss = problem.isPresent() ? ", and accepts the loss of changes that only it has" : "";
     failover.continueAlone(
-        node, by + " confirms that " + node + " is down" + loss, true, problem.isPresent());
+        node, "off", by + " confirms that " + node + " is down" + loss, true, problem.isPresent());
     return CommandResponse.ok("");
   }
 
@@ -123,7 +123,7 @@ public final class PowerOffConfirmation {
   }
 
   private String rejectionMessage(String node, String problem) {
-    return "`%1$s` does not continue alone, even if `%2$s` is down: %3$s%nhint: start `%2$s`; if it will never return, run `drover fence confirm --it-is-off --lose-what-only-it-knows %2$s`"
+    return "`%1$s` does not continue alone, even if `%2$s` is down: %3$s%nhint: start `%2$s`; if it will never return, run `drover fence confirm --it-is-off --accept-data-loss %2$s`"
         .formatted(context.node(), node, problem);
   }
 }

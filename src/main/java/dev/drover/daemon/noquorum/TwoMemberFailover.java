@@ -71,6 +71,7 @@ public final class TwoMemberFailover {
   /**
    * The other member, which is known to be off.
    *
+   * @param action what the fencing device has done, or {@code off} after a confirmation
    * @param reason how that is known
    * @param isConfirmed whether an operator has confirmed it, in place of fencing
    * @param epoch the last epoch in which both took part
@@ -78,6 +79,7 @@ public final class TwoMemberFailover {
    */
   public record LostMember(
       String name,
+      String action,
       String reason,
       boolean isConfirmed,
       long epoch,
@@ -191,9 +193,19 @@ public final class TwoMemberFailover {
     reachableNodes.add(node);
     if (new PairState.Loss(node, PairState.Cause.UNREACHABLE).equals(state.currentLoss())
         && !(state instanceof PairState.SwitchingLog)) {
-      endFailover();
-      leadership.resumeDeciding();
+      endFailover(node);
     }
+  }
+
+  /**
+   * Returns whether a member may be off by now, and must not get the status of this log. Without
+   * it, a member that a slow device has rebooted cannot open its own log and start resources.
+   */
+  public boolean isSwitchingOff(String node) {
+    return isContinuingWithout(node)
+        || (state instanceof PairState.Fencing fencing
+            && fencing.loss().member().equals(node)
+            && fencing.fencing().isAttemptRunning());
   }
 
   /** Handles that the log has elected a leader, for which it needed the votes of both members. */
@@ -203,18 +215,29 @@ public final class TwoMemberFailover {
     if (loss != null
         && loss.cause() == PairState.Cause.NO_LOG
         && !(state instanceof PairState.SwitchingLog)) {
-      endFailover();
+      endFailover(loss.member());
     }
   }
 
-  /** Cancels the fencing, unless a device was asked already. */
-  private void endFailover() {
+  /** Ends the failover, but only after a device that was called already has finished. */
+  private void endFailover(String peer) {
+    Runnable end =
+        () -> {
+          state = new PairState.Together();
+          if (!reachableNodes.contains(peer)) {
+            memberLost(peer); // it was lost again while the device worked
+          } else {
+            leadership.resumeDeciding();
+          }
+        };
     if (state instanceof PairState.Fencing ended) {
-      ended.fencing().end();
-      fencingService.cancelFencing(ended.loss().member(), "it is reachable again");
       endStops(ended.stops(), false);
+      state = new PairState.Fencing(ended.loss(), ended.fencing(), null);
+      fencingService.cancelFencing(peer, "it is reachable again");
+      ended.fencing().cancel(end);
+    } else {
+      end.run();
     }
-    state = new PairState.Together();
   }
 
   private static void endStops(@Nullable LocalController stops, boolean continuesAlone) {
@@ -305,12 +328,11 @@ public final class TwoMemberFailover {
       return;
     }
     // After a request to shut down, the other member may have removed this one and continued.
-    // What only a member without a log knew is lost anyway.
     boolean hasNoLog = loss.cause() == PairState.Cause.NO_LOG;
     Optional<String> problem =
         nodeWorker.isShutdownRequested() && !(hasNoLog && isShutdownBlocked)
             ? Optional.of("it is shutting down")
-            : hasNoLog ? Optional.empty() : replica.continueAloneProblem();
+            : replica.continueAloneProblem();
     if (problem.isPresent()) {
       keepWaiting(
           waiting,
@@ -359,11 +381,10 @@ public final class TwoMemberFailover {
 
   /** Checks the network, and passes the result to the event loop. */
   private void checkNetwork(Consumer<Boolean> whenChecked) {
-    var unused =
-        hostProbe
-            .isAnyReachable(context.site().networkCheckAddresses())
-            .thenAccept(
-                isReachable -> context.loop().execute(() -> whenChecked.accept(isReachable)));
+    context
+        .loop()
+        .whenComplete(
+            hostProbe.isAnyReachable(context.site().networkCheckAddresses()), whenChecked);
   }
 
   /**
@@ -398,7 +419,7 @@ public final class TwoMemberFailover {
             (assignment, lost, ended) ->
                 fencingService.startFencing(assignment, lost, context.node(), ended),
             this::runWhenNetworkIsReachable,
-            (reason, isConfirmed) -> continueAlone(peer, reason, isConfirmed, false));
+            (action, reason) -> continueAlone(peer, action, reason, false, false));
     // A fencing that a leader has assigned would be joined, and then cancelled with its term.
     fencingService.cancelFencing(peer, "this member fences it without a leader");
     fencing.start();
@@ -419,7 +440,8 @@ public final class TwoMemberFailover {
    * @param reason how it is known that the other member is off
    * @param isLossAccepted whether changes may be lost that only the other member knows
    */
-  void continueAlone(String peer, String reason, boolean isConfirmed, boolean isLossAccepted) {
+  void continueAlone(
+      String peer, String action, String reason, boolean isConfirmed, boolean isLossAccepted) {
     RaftReplica replica = logSelection.replica();
     if (replica == null) {
       return;
@@ -427,16 +449,16 @@ public final class TwoMemberFailover {
     PairState.Loss loss =
         Objects.requireNonNullElse(
             state.currentLoss(), new PairState.Loss(peer, PairState.Cause.UNREACHABLE));
-    boolean mayLose =
-        isLossAccepted
-            || (loss.cause() == PairState.Cause.NO_LOG
-                && replica.continueAloneProblem().isPresent());
     LocalController stops = state instanceof PairState.Fencing fencing ? fencing.stops() : null;
+    if (state instanceof PairState.Fencing fencing) {
+      fencing.fencing().end();
+    }
     state =
         new PairState.SwitchingLog(
             loss,
             new LostMember(
                 peer,
+                action,
                 reason,
                 isConfirmed,
                 replica.epoch(),
@@ -445,8 +467,8 @@ public final class TwoMemberFailover {
     blockingTasks.execute(
         () -> {
           try {
-            replica.continueAlone(peer, mayLose);
-          } catch (IOException | IllegalStateException e) {
+            replica.continueAlone(peer, isLossAccepted);
+          } catch (IOException | RuntimeException | Error e) {
             context
                 .loop()
                 .execute(
@@ -488,9 +510,11 @@ public final class TwoMemberFailover {
    * @return false if this member does not fence that member
    */
   boolean confirmMemberOff(String node, String by) {
-    if (state instanceof PairState.Fencing fencing && fencing.loss().member().equals(node)) {
+    if (state instanceof PairState.Fencing fencing
+        && fencing.loss().member().equals(node)
+        && !fencing.fencing().isCancelled()) {
       fencingService.confirmNodeOff(node, by);
-      fencing.fencing().confirmedByOperator(by);
+      continueAlone(node, "off", "%s confirms that %s is down".formatted(by, node), true, false);
       return true;
     }
     return false;

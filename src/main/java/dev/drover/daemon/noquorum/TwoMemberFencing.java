@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fences the lost member of a two-member cluster, and retries until that member is known to be off.
@@ -40,12 +41,14 @@ final class TwoMemberFencing {
   private final ClusterState state;
   private final FencingStarter fencingStarter;
   private final Consumer<Runnable> retryWhenReachable;
-  private final BiConsumer<String, Boolean> onPoweredOff;
+  private final BiConsumer<String, String> onPoweredOff;
   private Duration retryInterval = FIRST_RETRY_INTERVAL;
 
   /** Why the rules have the member fenced; empty if they do not. */
   private String fencingReason = "";
 
+  private boolean isAttemptRunning;
+  private @Nullable Runnable onCancelled;
   private boolean isEnded;
 
   /**
@@ -53,8 +56,8 @@ final class TwoMemberFencing {
    *
    * @param state the last known state, in which the member is not lost yet
    * @param retryWhenReachable runs the next attempt once this node reaches its network
-   * @param onPoweredOff receives how it is known that the member is off, and whether an operator
-   *     has confirmed it
+   * @param onPoweredOff receives what the device has done, and how it is known that the member is
+   *     off
    */
   TwoMemberFencing(
       NodeContext context,
@@ -63,7 +66,7 @@ final class TwoMemberFencing {
       ClusterState state,
       FencingStarter fencingStarter,
       Consumer<Runnable> retryWhenReachable,
-      BiConsumer<String, Boolean> onPoweredOff) {
+      BiConsumer<String, String> onPoweredOff) {
     this.context = context;
     this.peer = peer;
     this.planner = planner;
@@ -104,6 +107,7 @@ final class TwoMemberFencing {
         decision.executionPolicy().watchdogTimeout().isZero()
             ? ""
             : "; " + WatchdogFencingTimeout.quorumProblem(2);
+    isAttemptRunning = true;
     fencingStarter.fence(
         new FencingAssignment(
                 LeaderToken.NONE,
@@ -123,6 +127,7 @@ final class TwoMemberFencing {
                 .execute(
                     () ->
                         fencingEnded(
+                            details.action(),
                             certainty,
                             certainty == Certainty.FAILED ? reason + watchdogProblem : reason)));
   }
@@ -133,7 +138,8 @@ final class TwoMemberFencing {
         .findFirst();
   }
 
-  private void fencingEnded(Certainty certainty, String reason) {
+  private void fencingEnded(String action, Certainty certainty, String reason) {
+    isAttemptRunning = false;
     boolean hasFailed = certainty == Certainty.FAILED;
     context
         .logger()
@@ -141,7 +147,9 @@ final class TwoMemberFencing {
     if (isEnded) {
       return;
     }
-    if (certainty == Certainty.ISOLATED) {
+    if (onCancelled != null && certainty != Certainty.SUCCEEDED) {
+      cancel(onCancelled);
+    } else if (certainty == Certainty.ISOLATED) {
       // A member that still has power may continue alone as well, and then the logs diverge.
       context
           .logger()
@@ -151,7 +159,7 @@ final class TwoMemberFencing {
     } else if (!hasFailed) {
       isEnded = true;
       onPoweredOff.accept(
-          "fencing %s done: %s; because %s".formatted(peer, reason, fencingReason), false);
+          action, "fencing %s done: %s; because %s".formatted(peer, reason, fencingReason));
     } else {
       context.loop().schedule(retryInterval, () -> retryWhenReachable.accept(this::start));
       Duration doubled = retryInterval.multipliedBy(2);
@@ -159,15 +167,29 @@ final class TwoMemberFencing {
     }
   }
 
-  /** Ends the fencing, because an operator confirms that the member is off. */
-  void confirmedByOperator(String by) {
-    if (!isEnded) {
+  /**
+   * Starts no further attempt, because the member is back. A device that was called may still cut
+   * its power, so the present attempt continues.
+   *
+   * @param whenCancelled runs after that attempt, unless it proves that the member is off
+   */
+  void cancel(Runnable whenCancelled) {
+    onCancelled = whenCancelled;
+    if (!isAttemptRunning) {
       isEnded = true;
-      onPoweredOff.accept("%s confirms that %s is down".formatted(by, peer), true);
+      whenCancelled.run();
     }
   }
 
-  /** Starts no further attempt: the member is reachable again, or a leader decides. */
+  boolean isCancelled() {
+    return onCancelled != null;
+  }
+
+  boolean isAttemptRunning() {
+    return isAttemptRunning;
+  }
+
+  /** Starts no further attempt, and ignores the result of the present one. */
   void end() {
     isEnded = true;
   }

@@ -322,7 +322,7 @@ class ClusterProblemFinderTest {
     replication =
         replication(new UnopenedLog(UnopenedLog.Reason.MAYBE_OUTDATED, List.of("b"), ""), null);
     assertEquals(
-        "ERROR cluster: a waits for b, which may have continued while a was off: until then, no service is started, moved or recovered. If b is off and will never return, you can continue without the changes that only it has. $ drover fence confirm --it-is-off --lose-what-only-it-knows b",
+        "ERROR cluster: a waits for b, which may have continued while a was off: until then, no service is started, moved or recovered. If b is off and will never return, you can continue without the changes that only it has. $ drover fence confirm --it-is-off --accept-data-loss b",
         problems().get(0));
   }
 
@@ -353,7 +353,7 @@ class ClusterProblemFinderTest {
     others.put("b", node("b", false));
     replication = replication(null, "no contact with `b` since this machine was booted");
     assertEquals(
-        "ERROR cluster: There is no quorum (1 of 2 votes): no service is started, moved or recovered until b is back. a does not continue alone: no contact with b since this machine was booted. If b is off and will never return, you can continue without the changes that only it has. $ drover fence confirm --it-is-off --lose-what-only-it-knows b",
+        "ERROR cluster: There is no quorum (1 of 2 votes): no service is started, moved or recovered until b is back. a does not continue alone: no contact with b since this machine was booted. If b is off and will never return, you can continue without the changes that only it has. $ drover fence confirm --it-is-off --accept-data-loss b",
         problems().get(0));
     replication =
         new ReplicationState(

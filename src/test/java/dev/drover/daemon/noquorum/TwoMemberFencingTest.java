@@ -44,7 +44,7 @@ class TwoMemberFencingTest {
             ClusterFileReader.read(CLUSTER, "cluster.yaml"),
             (assignment, state, ended) -> requests.add(assignment),
             Runnable::run,
-            (reason, isConfirmed) -> {})
+            (action, reason) -> {})
         .start();
     assertEquals(1, requests.size());
     assertEquals(List.of(List.of("left", "right"), List.of("ipmi")), requests.get(0).levels());

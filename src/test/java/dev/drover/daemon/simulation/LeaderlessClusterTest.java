@@ -44,7 +44,7 @@ class LeaderlessClusterTest {
       awaitProblem(
           cluster,
           "n1 waits for n2, which may have continued while n1 was off",
-          "drover fence confirm --it-is-off --lose-what-only-it-knows n2");
+          "drover fence confirm --it-is-off --accept-data-loss n2");
 
       assertEquals("", cluster.succeed("fence-confirm", Map.of("node", "n2", "lose", "")));
 

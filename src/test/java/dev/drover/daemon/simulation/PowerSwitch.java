@@ -41,6 +41,12 @@ final class PowerSwitch {
   /** Whether the device only cuts machines off their storage, and so cannot reboot them. */
   boolean isStorageOnly;
 
+  /** The extra time from a call to its effect. */
+  Duration actionDelay = Duration.ZERO;
+
+  /** The extra time from the effect of a call to its result. */
+  Duration resultDelay = Duration.ZERO;
+
   private final SimulatedCluster cluster;
   private final VirtualTime time;
 
@@ -85,7 +91,7 @@ final class PowerSwitch {
                 new FenceAgentResult(
                     EndKind.TIMED_OUT, -1, "the switch does not answer", "", call.timeout())));
     time.after(
-        time.between(100, 1_500),
+        time.between(100, 1_500).plus(actionDelay),
         () -> {
           if (behaviour == Behaviour.FAILS) {
             result.complete(
@@ -98,7 +104,7 @@ final class PowerSwitch {
             }
             if (behaviour == Behaviour.WORKS) {
               time.after(
-                  time.between(0, 1_000),
+                  time.between(0, 1_000).plus(resultDelay),
                   () ->
                       result.complete(
                           new FenceAgentResult(EndKind.EXITED, exitCode, "", "", Duration.ZERO)));

@@ -246,6 +246,7 @@ final class SimulatedMachine implements Closeable {
       killDaemon();
       return;
     }
+    whenDone(started, started.daemon.internalError(), this::killDaemon);
     whenDone(started, started.daemon.stopRequested(), this::shutDown);
     daemonLifetimes.forEach(
         lifetime -> started.networkThread.after(lifetime.get(), this::killDaemon));

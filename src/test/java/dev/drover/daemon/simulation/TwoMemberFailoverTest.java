@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.LeaderToken;
+import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -293,7 +294,7 @@ class TwoMemberFailoverTest {
       bootSecondAlone(cluster);
       CommandResponse refused = cluster.send("fence-confirm", FIRST);
       assertEquals(UNAVAILABLE, refused.exitCode());
-      assertTrue(refused.text().contains("--lose-what-only-it-knows n1"), refused::text);
+      assertTrue(refused.text().contains("--accept-data-loss n1"), refused::text);
 
       cluster.succeed("fence-confirm", acceptingLoss);
 
@@ -303,6 +304,87 @@ class TwoMemberFailoverTest {
       cluster.awaitLog("n1 is a member");
       String rejection = cluster.send("fence-confirm", acceptingLoss).text();
       assertTrue(rejection.contains("`n1` is reachable, so it is not down"), rejection);
+    }
+  }
+
+  @Test
+  void outdatedMemberNamesTheCommandIfTheOtherOneHasLostItsLog() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      bootSecondAlone(cluster);
+      cluster.machine("n1").wipeDisk();
+      cluster.boot("n1");
+      cluster.assertFenced();
+      String status = cluster.sendTo("n2", "status", Map.of()).text();
+      assertTrue(status.contains("drover fence confirm --it-is-off --accept-data-loss n1"), status);
+
+      cluster.cutPower("n1");
+      cluster.runFor(Duration.ofSeconds(5));
+      assertEquals(BAD_DATA, cluster.send("fence-confirm", FIRST).exitCode());
+      cluster.succeed("fence-confirm", Map.of("node", "n1", "lose", "true"));
+
+      cluster.awaitRunning("web", "n2");
+    }
+  }
+
+  @Test
+  void memberThatAnswersWhileTheDeviceWorksIsFencedOnce() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      cluster.simulation.powerSwitch.actionDelay = Duration.ofSeconds(6);
+      Runnable reconnect = cluster.begin(Step.Kind.ISOLATE, "n1");
+      cluster.awaitLog("n2: fence n1");
+
+      reconnect.run();
+
+      cluster.awaitRunning("web", "n2");
+      cluster.assertLogged("n2: fence n1", "n2: n1 is reachable", "n1: is fenced");
+      assertEquals(1, cluster.countLogLines("n2: fence n1"), cluster::log);
+      cluster.assertFenced("n1");
+      assertEquals(
+          List.of("reboot"),
+          cluster
+              .machine("n2")
+              .member()
+              .orElseThrow()
+              .replicatedState()
+              .applied()
+              .fencingRecords()
+              .stream()
+              .map(FencingRecord::action)
+              .toList());
+    }
+  }
+
+  @Test
+  void rebootedMemberWaitsForTheResultOfItsFencing() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      cluster.simulation.powerSwitch.resultDelay = Duration.ofSeconds(40);
+      Runnable reconnect = cluster.begin(Step.Kind.ISOLATE, "n1");
+      cluster.awaitLog("n1: is fenced");
+
+      reconnect.run();
+
+      cluster.awaitLog("n1 is a member");
+      cluster.assertLogged(
+          "n1: is fenced",
+          "n1: waiting for one of [n2]",
+          "n2: fencing n1 done",
+          "n2 continues alone");
+      cluster.assertFenced("n1");
+    }
+  }
+
+  @Test
+  void failedCommandDoesNotEndTheDaemon() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      String leader = cluster.awaitLeader();
+      cluster.simulation.failsNextDecision = true;
+
+      CommandResponse response = cluster.sendTo(leader, "cleanup", Map.of("resource", "web"));
+
+      assertEquals(UNAVAILABLE, response.exitCode(), cluster::log);
+      cluster.machine("n1").services.kill("web");
+      cluster.awaitRunning("web", "n1");
+      assertFalse(cluster.isLogged("the daemon ends"), cluster::log);
     }
   }
 
