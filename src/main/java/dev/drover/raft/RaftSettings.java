@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param minElectionTimeout minimum time without a leader before an election; 50 ms or more
  * @param maxElectionTimeout maximum of that time; longer than the minimum
  * @param electionPauseAfterStepDown time in which a leader that has lost its majority starts no
- *     election
+ *     election; a leader also steps down after its process was paused for that long
  * @param entriesPerSnapshot number of entries between two snapshots, 1 or more; older entries are
  *     deleted after a snapshot
  * @param maxEntryBytes maximum size of an entry, 1 byte to 4 MiB

@@ -8,6 +8,7 @@ import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.membership.StartupLogSelection;
 import dev.drover.raft.EpochAndTerm;
 import dev.drover.raft.LeadershipListener;
+import dev.drover.raft.RaftSettings;
 import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.ratis.RatisEngine;
 import dev.drover.raft.replica.LogStore;
@@ -16,6 +17,7 @@ import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.tls.TlsCredentials;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +52,35 @@ class ClusterCreationTest {
         new RatisEngine(TlsCredentials.read(site.tls())),
         StartupLogSelection.replicaDependencies(
             () -> site, new ReplicatedState(reader, (entry, before) -> {}), NO_LISTENER, ""));
+  }
+
+  /** Ratis makes a leader step down after its process was paused for this time. */
+  @Test
+  void leaderSurvivesPausesUpToTheElectionTimeout() throws Exception {
+    try (TestCluster cluster = new TestCluster(folder, "a")) {
+      SiteConfiguration site = cluster.site("a", PeerRole.MEMBER);
+      Duration max = Duration.ofSeconds(8);
+      SiteConfiguration patient =
+          new SiteConfiguration(
+              site.cluster(),
+              site.node(),
+              site.role(),
+              site.dataFolder(),
+              site.members(),
+              site.tls(),
+              site.heartbeat(),
+              new SiteConfiguration.ElectionTimeout(Duration.ofSeconds(5), max),
+              site.timeouts(),
+              site.resourceAgents(),
+              site.networkCheckAddresses(),
+              site.watchdogDevice(),
+              site.workerNodes());
+      RaftSettings settings =
+          StartupLogSelection.replicaDependencies(
+                  () -> patient, store(cluster, "a").dependencies().stateMachine(), NO_LISTENER, "")
+              .settings();
+      assertEquals(max, settings.electionPauseAfterStepDown());
+    }
   }
 
   /**

@@ -70,7 +70,24 @@ class MemberCatchUpTest {
           "it has the last", () -> stopped.stateMachine.entries().contains("last"));
       assertEquals(leader.stateMachine.entries(), stopped.stateMachine.entries());
       assertTrue(stopped.stateMachine.restoreCount() > 0, "a snapshot was installed");
+      requireVerifiedSnapshot(stopped);
     }
+  }
+
+  /** One changed bit leaves a snapshot that the state machine could read. */
+  private static void requireVerifiedSnapshot(TestNode member) throws Exception {
+    Path snapshot = ratisLogFiles(member).lastSnapshot().orElseThrow();
+    member.stop();
+    assertTrue(RatisLogFiles.verifySnapshot(snapshot));
+    byte[] bytes = Files.readAllBytes(snapshot);
+    bytes[10] ^= 1;
+    Files.write(snapshot, bytes);
+    DamagedLogException damaged = assertThrows(DamagedLogException.class, member::open);
+    assertTrue(damaged.getMessage().contains("does not match its checksum"), damaged.getMessage());
+
+    Files.delete(snapshot.resolveSibling(snapshot.getFileName() + ".md5"));
+    member.open();
+    assertTrue(member.stateMachine.restoreCount() > 0, "a snapshot without a checksum opens");
   }
 
   @Test

@@ -321,7 +321,7 @@ public final class StartupLogSelection implements OpenLog {
             defaults.folder(),
             site.electionTimeout().min(),
             site.electionTimeout().max(),
-            defaults.electionPauseAfterStepDown(),
+            site.electionTimeout().max(),
             defaults.entriesPerSnapshot(),
             defaults.maxEntryBytes(),
             defaults.maxPendingAppends());

@@ -34,6 +34,11 @@ public final class InitialSnapshot {
 
   private InitialSnapshot() {}
 
+  /** Checks whether a snapshot file is this one. */
+  public static boolean is(Path snapshot) {
+    return snapshot.endsWith(SimpleStateMachineStorage.getSnapshotFileName(TERM, INDEX));
+  }
+
   /** Writes the snapshot into an empty directory. */
   public static void write(RatisLogFiles log) throws IOException {
     Files.createDirectories(log.snapshotFolder());

@@ -2,6 +2,7 @@ package dev.drover.raft.log;
 
 import dev.drover.format.DurableFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -12,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.util.MD5FileUtil;
 
 /** The files of one Raft group. Unless a method says otherwise, Ratis must have closed them. */
 public record RatisLogFiles(Path groupFolder) {
@@ -130,13 +132,38 @@ public record RatisLogFiles(Path groupFolder) {
   }
 
   private long lastSnapshotIndex() throws IOException {
+    return lastSnapshot().map(RatisLogFiles::snapshotIndex).orElse(-1L);
+  }
+
+  /** Returns the snapshot that Ratis loads when it opens the group. */
+  public Optional<Path> lastSnapshot() throws IOException {
     return listFiles(snapshotFolder()).stream()
-        .map(file -> String.valueOf(file.getFileName()))
-        .map(SimpleStateMachineStorage.SNAPSHOT_REGEX::matcher)
-        .filter(Matcher::matches)
-        .mapToLong(name -> Long.parseLong(name.group(2)))
-        .max()
-        .orElse(-1);
+        .filter(file -> snapshotIndex(file) >= 0)
+        .max(Comparator.comparingLong(RatisLogFiles::snapshotIndex));
+  }
+
+  private static long snapshotIndex(Path file) {
+    Matcher name =
+        SimpleStateMachineStorage.SNAPSHOT_REGEX.matcher(String.valueOf(file.getFileName()));
+    return name.matches() ? Long.parseLong(name.group(2)) : -1;
+  }
+
+  /**
+   * Compares a snapshot with its checksum.
+   *
+   * @return false if it has no checksum, because the process ended before it wrote one
+   * @throws DamagedLogException if the two differ
+   */
+  public static boolean verifySnapshot(Path file) throws IOException {
+    Path checksumFile = MD5FileUtil.getDigestFileForFile(file.toFile()).toPath();
+    if (!Files.exists(checksumFile)) {
+      return false;
+    }
+    String actual = MD5FileUtil.computeMd5ForFile(file.toFile()).toString();
+    if (!Files.readString(checksumFile, StandardCharsets.ISO_8859_1).startsWith(actual + " ")) {
+      throw new DamagedLogException(file, "the snapshot does not match its checksum");
+    }
+    return true;
   }
 
   private static List<Path> listFiles(Path folder) throws IOException {

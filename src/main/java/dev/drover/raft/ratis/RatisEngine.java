@@ -4,6 +4,7 @@ import dev.drover.format.DaemonThreads;
 import dev.drover.raft.ReplicaDependencies;
 import dev.drover.raft.engine.RaftEngine;
 import dev.drover.raft.engine.RaftNode;
+import dev.drover.raft.log.DamagedLogException;
 import dev.drover.raft.log.InitialSnapshot;
 import dev.drover.raft.log.LogFolder;
 import dev.drover.raft.log.LogFolder.LogOrigin;
@@ -11,7 +12,11 @@ import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.log.RatisLogFiles;
 import dev.drover.transport.tls.TlsCredentials;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 
@@ -38,7 +43,28 @@ public record RatisEngine(TlsCredentials credentials) implements RaftEngine {
     LogOrigin complete = SurvivorLog.copyLog(folder, origin);
     folder.deleteOtherGroups(complete.logIdentity().id());
     files(folder, complete.logIdentity()).truncateTornEntry();
-    return new RatisNode(dependencies, credentials, folder, complete, listener);
+    Optional<Path> snapshot = files(folder, complete.logIdentity()).lastSnapshot();
+    if (snapshot.isPresent() && !RatisLogFiles.verifySnapshot(snapshot.get())) {
+      requireReadable(snapshot.get(), dependencies);
+    }
+    try {
+      return new RatisNode(dependencies, credentials, folder, complete, listener);
+    } catch (CompletionException e) {
+      // Ratis reads its files on another thread.
+      throw new IOException(folder.folder() + ": " + e.getCause(), e);
+    }
+  }
+
+  /** A snapshot with the right checksum is never called damaged: a later release may read it. */
+  private static void requireReadable(Path snapshot, ReplicaDependencies dependencies)
+      throws IOException {
+    try {
+      if (!InitialSnapshot.is(snapshot)) {
+        dependencies.stateMachine().restore(Files.readAllBytes(snapshot));
+      }
+    } catch (UncheckedIOException e) {
+      throw new DamagedLogException(snapshot, "the snapshot has no checksum, and cannot be read");
+    }
   }
 
   @Override

@@ -48,7 +48,7 @@ final class RatisProperties {
   /** The total size of pending appends. */
   private static final SizeInBytes MAX_PENDING_SIZE = SizeInBytes.valueOf("64MB");
 
-  /** If the newest snapshot is damaged, the one before is used. */
+  /** The one before the newest may still be on its way to another member. */
   private static final int KEPT_SNAPSHOTS = 2;
 
   /**

@@ -4,6 +4,7 @@ import dev.drover.format.DurableFiles;
 import dev.drover.raft.ReplicatedStateMachine;
 import dev.drover.raft.engine.RaftNode;
 import dev.drover.raft.log.InitialSnapshot;
+import dev.drover.raft.log.RatisLogFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -219,7 +220,7 @@ public final class RatisStateMachine extends BaseStateMachine {
    */
   private static byte[] readSnapshot(SingleFileSnapshotInfo snapshot) throws IOException {
     Path file = snapshot.getFile().getPath();
-    MD5FileUtil.verifySavedMD5(file.toFile(), snapshot.getFile().getFileDigest());
+    RatisLogFiles.verifySnapshot(file);
     return Files.readAllBytes(file);
   }
 
