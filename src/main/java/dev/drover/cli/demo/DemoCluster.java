@@ -11,6 +11,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
@@ -163,7 +164,8 @@ public final class DemoCluster implements AutoCloseable {
   }
 
   private String endOfLog(String node) throws IOException {
-    String log = Files.readString(folder.nodeFolder(node).resolve("daemon.log"));
+    byte[] bytes = Files.readAllBytes(folder.nodeFolder(node).resolve("daemon.log"));
+    String log = new String(bytes, StandardCharsets.UTF_8);
     return log.substring(Math.max(0, log.length() - MAX_OUTPUT));
   }
 

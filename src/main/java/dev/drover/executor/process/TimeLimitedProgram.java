@@ -1,7 +1,9 @@
 package dev.drover.executor.process;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 /** Runs a program with a large input, waits until it ends, and kills it after a timeout. */
 public final class TimeLimitedProgram {
   private static final int MAX_OUTPUT_CHARACTERS = 64 * 1024;
+  private static final int MAX_CHARACTER_BYTES = 3;
 
   private TimeLimitedProgram() {}
 
@@ -49,7 +52,7 @@ public final class TimeLimitedProgram {
         // On another thread, because writing blocks if the program does not read.
         var unused = CompletableFuture.runAsync(() -> writeInput(process, input));
         boolean hasExited = process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);
-        String output = Files.readString(outputFile).strip();
+        String output = readBeginning(outputFile, maxCharacters).strip();
         return new Result(
             hasExited,
             hasExited ? process.exitValue() : -1,
@@ -60,6 +63,14 @@ public final class TimeLimitedProgram {
       }
     } finally {
       Files.deleteIfExists(outputFile);
+    }
+  }
+
+  /** Reads at least a number of characters, and replaces bytes that are not UTF-8. */
+  private static String readBeginning(Path file, int characters) throws IOException {
+    try (InputStream output = Files.newInputStream(file)) {
+      return new String(
+          output.readNBytes(MAX_CHARACTER_BYTES * characters), StandardCharsets.UTF_8);
     }
   }
 
