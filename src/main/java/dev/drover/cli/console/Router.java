@@ -63,8 +63,7 @@ final class Router {
     } catch (IOException | InputException | IllegalArgumentException failed) {
       response = Response.ofText(502, String.join("\n", Diagnostics.messages(failed)));
     }
-    return new Response(
-        response.status(), response.contentType(), response.text(), SECURITY_HEADERS);
+    return response.withHeaders(SECURITY_HEADERS);
   }
 
   private static void checkSender(Request request) throws RejectedRequestException {
@@ -101,9 +100,14 @@ final class Router {
     if (found == null) {
       throw new RejectedRequestException(404, "the console has no such page");
     }
-    Route route = found.route();
+    return found;
+  }
+
+  private Response handle(LimitedRoute limited, Request request)
+      throws IOException, InputException {
+    Route route = limited.route();
     if (!route.method().equals(request.method())) {
-      throw new RejectedRequestException(405, "expected the method " + route.method());
+      return Response.ofWrongMethod(request, route.method());
     }
     if (!role.includes(route.role())) {
       throw new RejectedRequestException(
@@ -111,16 +115,11 @@ final class Router {
           "this requires the role `%s`, but the certificate has the role `%s`\nhint: start the console with the site file of another operator"
               .formatted(route.role(), role));
     }
-    return found;
-  }
-
-  private static Response handle(LimitedRoute limited, Request request)
-      throws IOException, InputException {
     if (!limited.capacity().tryAcquire()) {
       throw new RejectedRequestException(429, "the console is still working on an earlier request");
     }
     try {
-      return limited.route().handler().handle(new Route.Parameters(request.parameters()));
+      return route.handler().handle(new Route.Parameters(request.parameters()));
     } finally {
       limited.capacity().release();
     }

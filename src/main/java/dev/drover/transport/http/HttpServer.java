@@ -17,6 +17,7 @@ import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -67,6 +68,7 @@ public final class HttpServer implements AutoCloseable {
    * A request.
    *
    * @param port the port at which it has arrived
+   * @param method {@code GET} for {@code HEAD}, too; the server leaves out the text of that answer
    * @param path as it was sent, without the query
    * @param parameters the first value of each parameter in the query
    * @param headers by name in lower case; commas join the values of a repeated header
@@ -94,6 +96,19 @@ public final class HttpServer implements AutoCloseable {
     public static Response ofText(int status, String text) {
       return new Response(status, "text/plain; charset=utf-8", text + "\n");
     }
+
+    /** Creates the answer to a request for a page that has another method. */
+    public static Response ofWrongMethod(Request request, String expected) {
+      return ofText(405, "found the method %s, expected %s".formatted(request.method(), expected))
+          .withHeaders(Map.of("allow", expected.equals("GET") ? "GET, HEAD" : expected));
+    }
+
+    /** Returns this answer with further headers. */
+    public Response withHeaders(Map<String, String> added) {
+      Map<String, String> all = new HashMap<>(headers);
+      all.putAll(added);
+      return new Response(status, contentType, text, all);
+    }
   }
 
   private final Limits limits;
@@ -109,7 +124,7 @@ public final class HttpServer implements AutoCloseable {
   private int connectionCount;
 
   /**
-   * Starts to answer GET requests for fixed paths, one after the other.
+   * Starts to answer GET and HEAD requests for fixed paths, one after the other.
    *
    * @param address port 0 chooses a free port
    * @param pages creates the answer for each path
@@ -244,7 +259,9 @@ public final class HttpServer implements AutoCloseable {
           header.getValue(),
           (one, other) -> one + "," + other);
     }
-    return new Request(port, request.method().name(), target.rawPath(), parameters, headers);
+    HttpMethod method =
+        request.method().equals(HttpMethod.HEAD) ? HttpMethod.GET : request.method();
+    return new Request(port, method.name(), target.rawPath(), parameters, headers);
   }
 
   private Response handle(Request request) {
@@ -258,7 +275,7 @@ public final class HttpServer implements AutoCloseable {
 
   private static Response findPage(Map<String, Supplier<Response>> pages, Request request) {
     if (!request.method().equals("GET")) {
-      return Response.ofText(405, "found the method %s, expected GET".formatted(request.method()));
+      return Response.ofWrongMethod(request, "GET");
     }
     Supplier<Response> page = pages.get(request.path());
     return page != null

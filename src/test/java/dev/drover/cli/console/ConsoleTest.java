@@ -163,7 +163,11 @@ class ConsoleTest {
           .doesNotContain(token);
     }
     assertThat(send(role, request(role, words[1].equals("GET") ? "POST" : "GET", words[2])))
-        .startsWith("HTTP/1.1 405");
+        .startsWith("HTTP/1.1 405")
+        .contains("allow: " + words[1], "content-security-policy");
+    if (words[1].equals("POST")) {
+      assertThat(send(role, request(role, "HEAD", words[2]))).startsWith("HTTP/1.1 405");
+    }
     if (words[1].equals("POST")) {
       assertThat(send(role, valid.replaceAll("Origin: .*\r\n", ""))).startsWith("HTTP/1.1 403");
     }

@@ -73,6 +73,14 @@ class HttpServerTest {
   }
 
   @Test
+  void answersHeadLikeGetWithoutTheText() throws IOException {
+    assertEquals(
+        send("GET /metrics HTTP/1.1\r\n\r\n").replace("up 1 ✓\n", ""),
+        send("HEAD /metrics HTTP/1.1\r\n\r\n"));
+    assertTrue(send("PUT /metrics HTTP/1.1\r\n\r\n").contains("allow: GET, HEAD\r\n"));
+  }
+
+  @Test
   void rejectsWhatIsNotExpected() throws IOException {
     assertTrue(send("GET / HTTP/1.1\r\n\r\n").endsWith("expected one of /broken, /metrics\n"));
     assertStatus("404 Not Found", "GET /../metrics HTTP/1.1\r\n\r\n");
