@@ -2,25 +2,28 @@ package dev.drover.executor.local;
 
 import dev.drover.model.PacemakerState;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Finds out whether Pacemaker or Corosync runs on this machine, or could be started.
  *
- * @param procFolder the directory in which Linux describes processes
- * @param unitFolders the directories of systemd's units, in their order of precedence
+ * <p>Each scan lists all processes, but reads the names of old ones only now and then. An old
+ * process can become a daemon by {@code exec}, but Pacemaker manages nothing before it has started
+ * its executor and its fencer, which are new processes.
  */
-public record PacemakerDetector(Path procFolder, List<Path> unitFolders) {
+public final class PacemakerDetector {
   /**
    * The kernel keeps 15 characters of a name. The executor and the fencer outlive a killed
    * pacemakerd.
@@ -36,11 +39,36 @@ public record PacemakerDetector(Path procFolder, List<Path> unitFolders) {
           "lrmd",
           "stonithd");
 
+  private static final int MAX_NAME_BYTES = 16;
+
   private static final List<String> UNITS =
       List.of("corosync.service", "pacemaker.service", "pacemaker_remote.service");
 
   /** Pacemaker needs several seconds from its start to its first decision. */
   private static final long INTERVAL_SECONDS = 1;
+
+  /** The number of scans that read a new process, which gets its name only with its program. */
+  private static final int SCANS_OF_NEW_PROCESS = 10;
+
+  /** An old process is read once in this number of scans. */
+  private static final int SCANS_PER_READ = 30;
+
+  private final Path procFolder;
+  private final List<Path> unitFolders;
+
+  /** For each process id, the number of scans since it was new or a daemon. */
+  private Map<String, Integer> ages = Map.of();
+
+  /**
+   * Creates a detector, which one thread at a time may use.
+   *
+   * @param procFolder the directory in which Linux describes processes
+   * @param unitFolders the directories of systemd's units, in their order of precedence
+   */
+  public PacemakerDetector(Path procFolder, List<Path> unitFolders) {
+    this.procFolder = procFolder;
+    this.unitFolders = unitFolders;
+  }
 
   /** Passes the state to a listener at once, and after each change until the result is closed. */
   public AutoCloseable watch(ScheduledExecutorService thread, Consumer<PacemakerState> listener) {
@@ -61,7 +89,14 @@ public record PacemakerDetector(Path procFolder, List<Path> unitFolders) {
   /** Returns the present state. */
   PacemakerState detect() {
     String[] pids = procFolder.toFile().list((folder, name) -> Character.isDigit(name.charAt(0)));
-    if (pids != null && Stream.of(pids).map(procFolder::resolve).anyMatch(this::isDaemon)) {
+    Map<String, Integer> formerAges = ages;
+    ages = new HashMap<>();
+    for (String pid : pids == null ? new String[0] : pids) {
+      int age = formerAges.getOrDefault(pid, 0);
+      boolean isDue = age < SCANS_OF_NEW_PROCESS || age % SCANS_PER_READ == 0;
+      ages.put(pid, isDue && isDaemon(procFolder.resolve(pid)) ? 0 : age + 1);
+    }
+    if (ages.containsValue(0)) {
       return PacemakerState.RUNNING;
     }
     return UNITS.stream().anyMatch(this::canBeStarted)
@@ -74,9 +109,9 @@ public record PacemakerDetector(Path procFolder, List<Path> unitFolders) {
    * those of other users than root: any user can name a process, and so could suspend failover.
    */
   private boolean isDaemon(Path process) {
-    try {
+    try (InputStream name = Files.newInputStream(process.resolve("comm"))) {
       return DAEMONS.contains(
-              Files.readString(process.resolve("comm"), StandardCharsets.ISO_8859_1).strip())
+              new String(name.readNBytes(MAX_NAME_BYTES), StandardCharsets.ISO_8859_1).strip())
           && Files.readAllLines(process.resolve("status"), StandardCharsets.ISO_8859_1).stream()
               .noneMatch(
                   line -> line.matches("State:\\s+Z.*|NSpid:(\\s+\\d+){2,}|Uid:\\s+[1-9].*"));

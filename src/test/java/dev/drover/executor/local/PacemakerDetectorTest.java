@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,10 +18,49 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PacemakerDetectorTest {
   @TempDir private Path folder;
 
+  private PacemakerDetector detector;
+
+  @BeforeEach
+  void createDetector() {
+    detector =
+        new PacemakerDetector(
+            folder.resolve("proc"), List.of(folder.resolve("etc"), folder.resolve("lib")));
+  }
+
   private PacemakerState detect() {
-    return new PacemakerDetector(
-            folder.resolve("proc"), List.of(folder.resolve("etc"), folder.resolve("lib")))
-        .detect();
+    return detector.detect();
+  }
+
+  private List<PacemakerState> detect(int scans) {
+    return Stream.generate(this::detect).limit(scans).toList();
+  }
+
+  private void nameProcess(int pid, String name) throws IOException {
+    Files.writeString(file("proc/" + pid + "/comm"), name + "\n");
+    Files.writeString(file("proc/" + pid + "/status"), "State:\tS\nUid:\t0\t0\n");
+  }
+
+  @Test
+  void followsNewProcessesAndDaemonsInEveryScan() throws IOException {
+    nameProcess(7, "sh");
+    detect(12);
+    nameProcess(8, "(corosync)");
+    assertThat(detect(3)).containsOnly(PacemakerState.STOPPED);
+    nameProcess(8, "corosync");
+    nameProcess(9, "pacemakerd");
+    assertThat(detect(45)).containsOnly(PacemakerState.RUNNING);
+    Files.delete(file("proc/8/comm"));
+    assertThat(detect()).isEqualTo(PacemakerState.RUNNING);
+    Files.delete(file("proc/9/comm"));
+    assertThat(detect()).isEqualTo(PacemakerState.STOPPED);
+  }
+
+  @Test
+  void readsOldProcessesOnlyNowAndThen() throws IOException {
+    nameProcess(7, "sh");
+    detect(12);
+    nameProcess(7, "corosync");
+    assertThat(detect(30)).startsWith(PacemakerState.STOPPED).endsWith(PacemakerState.RUNNING);
   }
 
   private Path file(String name) throws IOException {
