@@ -25,19 +25,19 @@ major() {
   "$1" -version 2>&1 | sed -n '/^[^ ]* version "/ { s/^[^"]*"\(1\.\)\{0,1\}\([0-9]*\).*/\2/p; q; }'
 }
 
-# searches JAVA_HOME, PATH and the directory of Debian and RHEL. The result is stored next to the archive, with the file that
-# it leads to: `alternatives` may later point the same path to an older Java
+# sets `java` and its major `version`. Searches JAVA_HOME, PATH and the directory of Debian and RHEL. The result is stored next
+# to the archive, with the identity of the file: an update or `alternatives` may later put another Java at the same path
 find_java() {
   if [ -z "${JAVA_HOME:-}" ] && [ -r "$remembered" ]; then
-    # shellcheck disable=SC3013 # dash, bash and BusyBox have -ef
-    { read -r java && read -r resolved; } <"$remembered" && [ -x "$java" ] && [ "$java" -ef "$resolved" ] && return
+    { read -r java && read -r last && read -r version; } <"$remembered" && [ -x "$java" ] &&
+      [ "$last" = "$(identity "$java")" ] && return
   fi
   for java in "${JAVA_HOME:-/nonexistent}/bin/java" "$(command -v java || true)" /usr/lib/jvm/*/bin/java; do
     if [ -x "$java" ]; then
       version=$(major "$java")
       if [ "${version:-0}" -ge 17 ]; then
         if [ -z "${JAVA_HOME:-}" ] && [ -w "$cache" ]; then
-          printf '%s\n' "$java" "$(readlink -f "$java")" >"$remembered"
+          printf '%s\n' "$java" "$(identity "$java")" "$version" >"$remembered"
         fi
         return
       fi
@@ -59,20 +59,20 @@ unlock() {
   exec 9>&-
 }
 
-# the time of the last change, because packages keep the time of their build
+# identifies files by the time of their last change, because packages keep the time of their build
 identity() {
-  stat -L -c '%z %s' "$jar" "$java" | paste -sd' ' -
+  stat -L -c '%z %s %i' "$@" | paste -sd' ' -
 }
 
 is_archived() {
-  [ -r "$archived" ] && read -r last <"$archived" && [ "$last" = "$(identity)" ]
+  [ -r "$archived" ] && read -r last <"$archived" && [ "$last" = "$(identity "$jar" "$java")" ]
 }
 
 # runs the daily commands to find the classes that they need, and archives them; without an archive a start is only slower
 dump() {
   # shellcheck disable=SC2086 # options are words
-  set -- $quick -Ddrover.home="$home" -cp "$jar" dev.drover.cli.ClassArchiveTraining "$cache"
-  if [ "$(major "$java")" -ge 25 ]; then
+  set -- $quick $permissions -Ddrover.home="$home" -cp "$jar" dev.drover.cli.ClassArchiveTraining "$cache"
+  if [ "$version" -ge 25 ]; then
     # also contains linked classes
     "$java" -XX:AOTCacheOutput="$archive.part" "$@"
   else
@@ -86,16 +86,22 @@ create_archive() {
   rm -f "$archive"
   dump || :
   rm -f "$archive.list" "$archive.part"
-  identity >"$archived"
+  identity "$jar" "$java" >"$archived"
 }
 
 # one compiler thread, which leaves the other of two cores to the program
 quick='-XX:TieredStopAtLevel=1 -XX:CICompilerCount=1 -XX:+UseSerialGC'
 # Java fails if control groups of version 1 are mounted at an unusual place
 no_cgroups=-XX:-UseContainerSupport
+
 # By default Java starts programs through its `jspawnhelper`. After an update of Java, the new helper rejects the running process.
-# FORK needs no helper either, but copies the page tables of the daemon for each agent call
-no_spawn_helper=-Djdk.lang.Process.launchMechanism=VFORK
+# FORK needs no helper either, but copies the page tables of the daemon for each agent call. Java 25 deprecates VFORK.
+# Since 24, Java warns of libraries that load native code or use Unsafe. An archive fits only the permissions of its creation
+choose_version_options() {
+  no_spawn_helper=-Djdk.lang.Process.launchMechanism=VFORK permissions=
+  [ "$version" -lt 24 ] || permissions='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow'
+  [ "$version" -lt 25 ] || no_spawn_helper=-Djdk.lang.Process.launchMechanism=FORK
+}
 
 # options for --profile: a young generation so large that no object is copied during a decision. The heap takes half of
 # the memory that this process may use, at most 3.5 GB
@@ -161,9 +167,10 @@ update_archive() {
 
 start() {
   choose_locale "$@"
+  choose_version_options
   update_archive "$@"
   choose_options "$@"
-  set -- -Xshare:auto "-Ddrover.home=$home" ${DROVER_JAVA_OPTIONS:-} -jar "$jar" "$@"
+  set -- $permissions -Xshare:auto "-Ddrover.home=$home" "-Ddrover.java=$java" ${DROVER_JAVA_OPTIONS:-} -jar "$jar" "$@"
   # Java ignores an archive that does not fit, and need not say so
   [ -r "$archive" ] && set -- "-XX:SharedArchiveFile=$archive" '-Xlog:cds*=off' "$@"
   # shellcheck disable=SC2086 # options are words

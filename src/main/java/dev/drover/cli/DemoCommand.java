@@ -3,6 +3,7 @@ package dev.drover.cli;
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.FailedCommandException;
+import dev.drover.cli.common.JavaProgram;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.console.Console;
 import dev.drover.cli.demo.DemoCluster;
@@ -108,7 +109,7 @@ final class DemoCommand implements Callable<Integer> {
    */
   private static List<String> daemonCommand() {
     List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(JavaProgram.find());
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(option -> !option.startsWith("-agentlib") && !option.startsWith("-javaagent"))
         .forEach(command::add);

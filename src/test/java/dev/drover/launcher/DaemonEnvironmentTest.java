@@ -1,7 +1,9 @@
 package dev.drover.launcher;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.drover.cli.common.JavaProgram;
 import dev.drover.daemon.membership.TcpHostProbe;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
@@ -54,6 +56,10 @@ class DaemonEnvironmentTest {
         probeClosedPort();
         return;
       }
+      if (System.getenv("UPDATE") != null) {
+        findJavaAfterUpdate(Path.of(System.getenv("UPDATE")));
+        return;
+      }
       if (arguments.length > 1) {
         Path helper = Path.of(System.getProperty("java.home"), "lib/jspawnhelper");
         Path copy = Path.of(arguments[1]).resolveSibling("java").toRealPath();
@@ -76,6 +82,21 @@ class DaemonEnvironmentTest {
         System.out.write(line.getBytes(StandardCharsets.UTF_8));
         System.out.flush();
       }
+    }
+
+    /** Renames the copy of Java, first with its link pointed at the new name, and then without. */
+    private static void findJavaAfterUpdate(Path folder) throws IOException {
+      Path updated = Files.move(folder.resolve("java"), folder.resolve("updated"));
+      Files.delete(folder.resolve("link"));
+      Files.createSymbolicLink(folder.resolve("link"), updated);
+      System.out.println(JavaProgram.find());
+      Files.delete(folder.resolve("link"));
+      try {
+        JavaProgram.find();
+      } catch (IllegalArgumentException removed) {
+        System.out.println(removed.getMessage());
+      }
+      Files.move(updated, folder.resolve("java"));
     }
 
     private static void probeClosedPort() throws IOException {
@@ -148,6 +169,14 @@ class DaemonEnvironmentTest {
   @CsvSource({"daemon, REFUSED null", "status, REFUSED de"})
   void recognizesARefusedConnectionInAnyLanguage(String command, String expected) throws Exception {
     assertEquals(expected, launch("PROBE=1 LANGUAGE=de LANG=C.UTF-8 \"$1/drover\" " + command));
+  }
+
+  @Test
+  void daemonFindsJavaAfterAnUpdateHasRenamedItsDirectory() throws Exception {
+    Files.createSymbolicLink(folder.resolve("link"), folder.resolve("java"));
+    assertThat(launch("UPDATE=\"$1\" JAVA_HOME=\"$1/link\" \"$1/drover\" daemon"))
+        .startsWith(folder + "/link/bin/java\n")
+        .contains("/java/bin/java` was removed", "systemctl restart drover");
   }
 
   @Test

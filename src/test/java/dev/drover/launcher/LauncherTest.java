@@ -1,8 +1,8 @@
 package dev.drover.launcher;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.executor.process.TimeLimitedProgram;
@@ -141,6 +141,21 @@ class LauncherTest {
   }
 
   @Test
+  void optionsFollowTheVersionOfJava() throws Exception {
+    String permissions = "--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow";
+    start("daemon");
+    assertThat(lastCall()).contains("launchMechanism=VFORK").doesNotContain(permissions);
+    createFakeJava("25");
+    start("demo");
+    assertThat(lastCall()).contains("launchMechanism=FORK", permissions);
+    assertThat(javaCalls())
+        .filteredOn(call -> call.contains("AOTCacheOutput"))
+        .singleElement()
+        .asString()
+        .contains(permissions);
+  }
+
+  @Test
   void installationNeedsNoSources() throws Exception {
     Path installed = Files.createDirectories(temp.resolve("installed"));
     install(Path.of("packaging/drover"), installed.resolve("drover"));
@@ -171,20 +186,22 @@ class LauncherTest {
   void searchesAgainOnlyIfTheRememberedJavaLeadsElsewhere() throws Exception {
     Path alternative = Files.createDirectory(temp.resolve("path")).resolve("java");
     Files.createSymbolicLink(alternative, javaHome.resolve("bin/java"));
-    assertEquals(alternative.toString(), findJava(alternative.getParent()));
-    assertEquals(alternative.toString(), findJava(temp.resolve("nowhere")));
+    assertEquals(alternative + " 17", findJava(alternative.getParent()));
+    assertEquals(alternative + " 17", findJava(temp.resolve("nowhere")));
+    createFakeJava("25");
+    assertEquals(alternative + " 25", findJava(alternative.getParent()));
 
     javaHome = temp.resolve("old-java");
     createFakeJava("1.8.0_402");
     Files.delete(alternative);
     Files.createSymbolicLink(alternative, javaHome.resolve("bin/java"));
-    assertNotEquals(alternative.toString(), findJava(alternative.getParent()));
+    assertThat(findJava(alternative.getParent())).doesNotStartWith(alternative.toString());
   }
 
-  /** Returns the Java that the launcher chooses with a directory at the front of the path. */
+  /** Returns the launcher's Java and its version, with a directory at the front of the path. */
   private String findJava(Path folder) throws Exception {
     String script =
-        "unset JAVA_HOME; PATH=$1:$PATH cache=$2; . packaging/launcher.sh; find_java; echo \"$java\"";
+        "unset JAVA_HOME; PATH=$1:$PATH cache=$2; . packaging/launcher.sh; find_java; echo \"$java $version\"";
     return TimeLimitedProgram.run(
             List.of("sh", "-c", script, "sh", folder.toString(), temp.toString()),
             new byte[0],

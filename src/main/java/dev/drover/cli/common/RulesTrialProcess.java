@@ -9,7 +9,6 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 
 /** The process in which a daemon tests new rules before the cluster uses them. */
@@ -39,7 +38,7 @@ public final class RulesTrialProcess {
   /** Returns the command that starts this process. */
   static List<String> command() {
     return List.of(
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        JavaProgram.find(),
         HEAP_LIMIT,
         "-XX:TieredStopAtLevel=1",
         "-XX:+UseSerialGC",
