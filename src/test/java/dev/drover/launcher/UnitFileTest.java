@@ -65,6 +65,12 @@ class UnitFileTest {
   }
 
   @Test
+  void servicesOfAgentsNeitherStopDroverNorInheritFilters() throws IOException {
+    assertEquals(List.of("continue"), values(UNIT_FILE, "OOMPolicy"));
+    assertEquals(List.of(), values(UNIT_FILE, "LockPersonality"));
+  }
+
+  @Test
   void otherUsersCanPassThroughDirectoriesThatAgentsCreate() throws Exception {
     String umask = values(UNIT_FILE, "UMask").get(0);
     Process agent =

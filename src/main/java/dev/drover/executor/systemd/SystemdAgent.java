@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -28,8 +29,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A start, stop or reload is a systemd job. When systemd signals its end, the unit's state
  * decides the result. A monitor gives exit code 0 if the unit is active or reloading, and 7 if it
- * is inactive or failed. It waits while the unit is activating or deactivating. A missing unit
- * gives exit code 5 with status 7 (not installed), but can be stopped.
+ * is inactive or failed, but 1 if its {@link ServiceState} leaves a doubt. It waits while the unit
+ * is activating or deactivating. A missing unit gives exit code 5 with status 7 (not installed),
+ * but can be stopped.
  *
  * <p>If D-Bus or systemd is unreachable for too long, the result is exit code 1 with status 4
  * (error). A timeout or a cancellation cancels the job, but does not revert its effects.
@@ -153,7 +155,7 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
       AgentCall call, String unit, Consumer<AgentResult> whenEnded) {
     return switch (call.task().known()) {
       case START -> new UnitJobOperation(sharedState, call, UnitJobType.START, unit, whenEnded);
-      case STOP -> new UnitJobOperation(sharedState, call, UnitJobType.STOP, unit, whenEnded);
+      case STOP -> new UnitStopOperation(sharedState, call, unit, whenEnded);
       case RELOAD -> new UnitJobOperation(sharedState, call, UnitJobType.RELOAD, unit, whenEnded);
       case MONITOR, STATUS -> new UnitMonitorOperation(sharedState, call, unit, whenEnded);
       default -> null;
@@ -163,7 +165,6 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
   /** Checks whether a unit runs, and waits while it changes state. */
   private static final class UnitMonitorOperation extends UnitOperation {
     private final UnitDropIns dropIns;
-    private @Nullable SystemdConnection connection;
 
     UnitMonitorOperation(
         SharedState sharedState, AgentCall call, String unit, Consumer<AgentResult> whenEnded) {
@@ -173,16 +174,25 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
 
     @Override
     void handleConnection(SystemdConnection systemdConnection) {
-      connection = systemdConnection;
       requestStatus(systemdConnection);
     }
 
     @Override
-    void handleStatus(UnitStatus status) {
+    void handleStatus(SystemdConnection connection, UnitStatus status) {
       if (status.isChanging()) {
         checkLater();
       } else if (status.isRunning()) {
-        handleRunningUnit();
+        handleRunningUnit(connection);
+      } else {
+        handleResponse(connection, connection.requestServiceState(status), this::handleStoppedUnit);
+      }
+    }
+
+    private void handleStoppedUnit(ServiceState service) {
+      UnitStatus status = service.status();
+      Optional<String> doubt = service.findDoubt();
+      if (doubt.isPresent()) {
+        finishWithExitCode(OcfExitCode.GENERIC_ERROR, doubt.get());
       } else if (status.isMissing()) {
         finish(AgentResult.notInstalled("the unit `%s` does not exist".formatted(unit)));
       } else {
@@ -193,9 +203,9 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
     }
 
     /** A unit that Drover has not started gets its drop-in now. A probe must change nothing. */
-    private void handleRunningUnit() {
+    private void handleRunningUnit(SystemdConnection connection) {
       Runnable succeed = () -> finishWithExitCode(OcfExitCode.OK, "");
-      if (!call.interval().isZero() && connection != null && dropIns.write(unit)) {
+      if (!call.interval().isZero() && dropIns.write(unit)) {
         handleResponse(
             connection,
             connection.reloadUnitFiles(),

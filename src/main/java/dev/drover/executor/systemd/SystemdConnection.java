@@ -1,7 +1,9 @@
 package dev.drover.executor.systemd;
 
+import dev.drover.executor.systemd.SystemdService.UnitProcess;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -12,9 +14,13 @@ import org.freedesktop.dbus.connections.impl.DBusConnection;
 import org.freedesktop.dbus.errors.NoReply;
 import org.freedesktop.dbus.errors.ServiceUnknown;
 import org.freedesktop.dbus.errors.Timeout;
+import org.freedesktop.dbus.exceptions.DBusException;
 import org.freedesktop.dbus.exceptions.DBusExecutionException;
 import org.freedesktop.dbus.interfaces.CallbackHandler;
+import org.freedesktop.dbus.interfaces.DBusInterface;
+import org.freedesktop.dbus.interfaces.Properties;
 import org.freedesktop.dbus.types.UInt32;
+import org.freedesktop.dbus.types.Variant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,26 +28,24 @@ import org.jspecify.annotations.Nullable;
  * agent's thread.
  */
 final class SystemdConnection {
-  /** A job that systemd can run for a unit: start, stop or reload. */
+  /** A job that systemd can run for a unit. */
   enum UnitJobType {
-    START("startUnit"),
-    STOP("stopUnit"),
-    RELOAD("reloadUnit");
+    START("startUnit", "replace"),
+    STOP("stopUnit", "replace"),
+    RELOAD("reloadUnit", "replace"),
+    /** Makes a unit active without running its start commands, or starting other units. */
+    EMPTY_START("startUnit", "ignore-dependencies"),
+    /** Stops a unit without waiting for other units. */
+    UNORDERED_STOP("stopUnit", "ignore-dependencies");
 
+    /** The method of {@link SystemdManager} that queues the job. */
     private final String method;
 
-    UnitJobType(String method) {
+    private final String mode;
+
+    UnitJobType(String method, String mode) {
       this.method = method;
-    }
-
-    /** Returns the method of {@link SystemdManager} that queues the job. */
-    String method() {
-      return method;
-    }
-
-    /** Checks whether the unit is in the state that the job should reach. */
-    boolean isAchievedBy(UnitStatus status) {
-      return (this == STOP) != status.isRunning();
+      this.mode = mode;
     }
 
     @Override
@@ -80,7 +84,7 @@ final class SystemdConnection {
   }
 
   CompletableFuture<UnitStatus> requestStatus(String unit) {
-    CompletableFuture<List<UnitStatus>> unitList = call("listUnitsByNames", List.of(unit));
+    CompletableFuture<List<UnitStatus>> unitList = call(manager, "listUnitsByNames", List.of(unit));
     return unitList.thenApply(
         units -> {
           if (units.size() != 1) {
@@ -92,27 +96,53 @@ final class SystemdConnection {
         });
   }
 
+  CompletableFuture<List<UnitStatus>> requestStoppingUnits() {
+    return call(manager, "listUnitsFiltered", List.of("deactivating"));
+  }
+
+  CompletableFuture<ServiceState> requestServiceState(UnitStatus status) {
+    if (!status.name.endsWith(".service")) {
+      return CompletableFuture.completedFuture(new ServiceState(status, Map.of(), List.of()));
+    }
+    try {
+      String path = status.path.getPath();
+      CompletableFuture<Map<String, Variant<?>>> properties =
+          call(
+              connection.getRemoteObject(SystemdManager.BUS_NAME, path, Properties.class),
+              "GetAll",
+              SystemdService.NAME);
+      CompletableFuture<List<UnitProcess>> processes =
+          call(
+              connection.getRemoteObject(SystemdManager.BUS_NAME, path, SystemdService.class),
+              "getProcesses");
+      return properties.thenCombine(
+          processes, (values, list) -> new ServiceState(status, values, list));
+    } catch (DBusException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
   /** Queues a job and returns its path. */
   CompletableFuture<DBusPath> queueJob(UnitJobType jobType, String unit) {
-    return call(jobType.method(), unit, "replace");
+    return call(manager, jobType.method, unit, jobType.mode);
   }
 
   /** Makes systemd read the files of all units again. */
   CompletableFuture<Void> reloadUnitFiles() {
-    return call("reload");
+    return call(manager, "reload");
   }
 
   /** Cancels a job. Has no effect if the job has completed. */
   void cancelJob(DBusPath job) {
     String id = job.getPath().substring(job.getPath().lastIndexOf('/') + 1);
-    call("cancelJob", new UInt32(id)).exceptionally(ignored -> null);
+    call(manager, "cancelJob", new UInt32(id)).exceptionally(ignored -> null);
   }
 
   void close() {
     connection.disconnect();
   }
 
-  private <T> CompletableFuture<T> call(String method, Object... arguments) {
+  private <T> CompletableFuture<T> call(DBusInterface object, String method, Object... arguments) {
     CompletableFuture<T> response = new CompletableFuture<>();
     pendingCalls.add(response);
     CallbackHandler<T> handler =
@@ -128,7 +158,7 @@ final class SystemdConnection {
           }
         };
     try {
-      connection.callWithCallback(manager, method, handler, arguments);
+      connection.callWithCallback(object, method, handler, arguments);
     } catch (DBusExecutionException e) {
       complete(
           response,

@@ -55,6 +55,10 @@ public interface SystemdManager extends DBusInterface {
   @DBusMemberName("ListUnitsByNames")
   List<UnitStatus> listUnitsByNames(List<String> units);
 
+  /** Returns the units that are in one of some states. */
+  @DBusMemberName("ListUnitsFiltered")
+  List<UnitStatus> listUnitsFiltered(List<String> states);
+
   /** Signals that a job has completed. */
   @DBusMemberName("JobRemoved")
   class JobRemoved extends DBusSignal {

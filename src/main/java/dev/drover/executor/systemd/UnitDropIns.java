@@ -13,7 +13,31 @@ import org.jspecify.annotations.Nullable;
  * unit after Drover, which has stopped or moved the unit by then. A reboot removes the drop-ins.
  */
 final class UnitDropIns {
+  static final String DROVER_UNIT = "drover.service";
+
+  /** The only start command of a service after {@link #writeEmptyStart}. */
+  static final String EMPTY_COMMAND = "/bin/true";
+
   private static final String FILE_NAME = "50-drover.conf";
+
+  /** Drop-ins apply in the order of their names, and this one must follow {@code override.conf}. */
+  private static final String EMPTY_START_FILE_NAME = "zzz-drover-stop.conf";
+
+  private static final String EMPTY_START =
+      """
+      # Made by Drover for a moment, so that systemd runs the stop commands of this unit.
+      [Unit]
+      StartLimitIntervalSec=0
+      [Service]
+      Type=oneshot
+      RemainAfterExit=yes
+      Restart=no
+      ExecCondition=
+      ExecStartPre=
+      ExecStart=
+      ExecStart=-/bin/true
+      ExecStartPost=
+      """;
 
   private static final String ORDERING_SECTION =
       """
@@ -45,13 +69,38 @@ final class UnitDropIns {
    * @return whether systemd must read its units again
    */
   boolean write(String unit) {
-    Path file = fileOf(unit);
-    if (file == null) {
-      return false;
-    }
     String text = unit.endsWith(".service") ? ORDERING_SECTION + SERVICE_SECTION : ORDERING_SECTION;
+    boolean hadEmptyStart = removeEmptyStart(unit);
+    return writeFile(fileOf(unit, FILE_NAME), text) || hadEmptyStart;
+  }
+
+  /**
+   * Writes a drop-in with which a service becomes active without running its start commands.
+   *
+   * @return whether systemd must read its units again
+   */
+  boolean writeEmptyStart(String unit) {
+    return writeFile(fileOf(unit, EMPTY_START_FILE_NAME), EMPTY_START);
+  }
+
+  /**
+   * Deletes the drop-ins of a unit.
+   *
+   * @return whether systemd must read its units again
+   */
+  boolean remove(String unit) {
+    boolean hadEmptyStart = removeEmptyStart(unit);
+    return deleteFile(fileOf(unit, FILE_NAME)) || hadEmptyStart;
+  }
+
+  /** Deletes the drop-in of {@link #writeEmptyStart}, and returns whether it existed. */
+  boolean removeEmptyStart(String unit) {
+    return deleteFile(fileOf(unit, EMPTY_START_FILE_NAME));
+  }
+
+  private static boolean writeFile(@Nullable Path file, String text) {
     try {
-      if (Files.exists(file) && Files.readString(file).equals(text)) {
+      if (file == null || (Files.exists(file) && Files.readString(file).equals(text))) {
         return false;
       }
       Files.createDirectories(file.getParent());
@@ -62,13 +111,7 @@ final class UnitDropIns {
     }
   }
 
-  /**
-   * Deletes the drop-in of a unit.
-   *
-   * @return whether systemd must read its units again
-   */
-  boolean remove(String unit) {
-    Path file = fileOf(unit);
+  private static boolean deleteFile(@Nullable Path file) {
     try {
       return file != null && Files.deleteIfExists(file);
     } catch (IOException unwritable) {
@@ -76,9 +119,9 @@ final class UnitDropIns {
     }
   }
 
-  private @Nullable Path fileOf(String unit) {
+  private @Nullable Path fileOf(String unit, String name) {
     return folder == null || !Files.isDirectory(folder)
         ? null
-        : folder.resolve(unit + ".d").resolve(FILE_NAME);
+        : folder.resolve(unit + ".d").resolve(name);
   }
 }

@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import org.freedesktop.dbus.DBusPath;
 import org.jspecify.annotations.Nullable;
 
-/** Starts, stops or reloads a unit, and waits until the job has completed. */
-final class UnitJobOperation extends UnitOperation {
+/** Runs a job for a unit, such as a start or a reload, and waits until the job has completed. */
+class UnitJobOperation extends UnitOperation {
   /** How long to wait for the signal of a job after the unit's state shows that it has ended. */
   private static final long SIGNAL_DELAY_MILLIS = 100;
 
@@ -19,7 +19,7 @@ final class UnitJobOperation extends UnitOperation {
 
   private final PendingJobs jobs;
   private final UnitDropIns dropIns;
-  private final UnitJobType jobType;
+  private UnitJobType jobType;
   private @Nullable SystemdConnection currentConnection;
   private @Nullable DBusPath job;
   private @Nullable Throwable rejection;
@@ -35,6 +35,18 @@ final class UnitJobOperation extends UnitOperation {
     this.jobs = sharedState.jobs();
     this.dropIns = sharedState.dropIns();
     this.jobType = jobType;
+  }
+
+  final UnitJobType jobType() {
+    return jobType;
+  }
+
+  /** Runs another job after the previous one has ended. */
+  final void continueWith(UnitJobType nextJobType) {
+    jobType = nextJobType;
+    job = null;
+    hasJobEnded = false;
+    beginNextStep();
   }
 
   @Override
@@ -57,18 +69,18 @@ final class UnitJobOperation extends UnitOperation {
 
   /**
    * Writes the drop-in before a start and deletes it before a stop. Returns whether it has changed.
-   * If it still existed during the shutdown, the stop would wait for Drover, which waits for the
-   * stop.
    */
   private boolean updateDropIn() {
     return switch (jobType) {
       case START -> dropIns.write(unit);
-      case STOP -> dropIns.remove(unit);
+      case STOP, UNORDERED_STOP -> dropIns.remove(unit);
+      case EMPTY_START -> dropIns.writeEmptyStart(unit);
       case RELOAD -> false;
     };
   }
 
-  private void queueJob(SystemdConnection connection) {
+  /** Queues the job, after systemd has read the drop-ins. */
+  void queueJob(SystemdConnection connection) {
     jobs.requestSent();
     CompletableFuture<DBusPath> queuedJob = connection.queueJob(jobType, unit);
     queuedJob.whenComplete(
@@ -102,20 +114,33 @@ final class UnitJobOperation extends UnitOperation {
   }
 
   @Override
-  void handleStatus(UnitStatus status) {
+  void handleStatus(SystemdConnection connection, UnitStatus status) {
     if (rejection != null) {
-      handleRejection(rejection, status);
-    } else if (hasJobEnded) {
-      checkFinalState(status);
-    } else if (status.jobPath.equals(job)) {
-      checkLater();
-    } else {
+      handleRejection(connection, rejection, status);
+    } else if (!hasJobEnded && !status.jobPath.equals(job)) {
       schedule(SIGNAL_DELAY_MILLIS, () -> handleJobEnd(UNKNOWN_RESULT));
+    } else if (status.isChanging() || (hasJobEnded && status.jobPath.equals(job))) {
+      checkLater();
+    } else if (hasJobEnded) {
+      handleFinalState(connection, status);
+    } else {
+      handleWaitingJob(connection);
     }
+  }
+
+  /** Handles a job that has not begun yet. */
+  void handleWaitingJob(SystemdConnection connection) {
+    checkLater();
+  }
+
+  /** Handles a job that systemd has rejected, or that has not ended with {@code done}. */
+  void handleFailedJob(AgentResult result) {
+    finish(result);
   }
 
   @Override
   void cancelJob() {
+    dropIns.removeEmptyStart(unit);
     if (job != null && !hasJobEnded) {
       jobs.stopWaiting(job);
       if (currentConnection != null) {
@@ -128,17 +153,17 @@ final class UnitJobOperation extends UnitOperation {
    * The unit's state shows why systemd rejected the job. The library reports the message of an
    * error, but not its name.
    */
-  private void handleRejection(Throwable cause, UnitStatus status) {
+  private void handleRejection(SystemdConnection connection, Throwable cause, UnitStatus status) {
     String message = SystemdConnection.errorMessage(cause);
-    if (!status.loadState.equals("loaded") && jobType == UnitJobType.STOP && !status.isRunning()) {
-      // A missing unit is not running.
-      finishWithExitCode(OcfExitCode.OK, "");
-    } else if (!status.loadState.equals("loaded")) {
-      finish(AgentResult.notInstalled(message));
+    if (!status.isLoaded() && jobType == UnitJobType.STOP && !status.isRunning()) {
+      // A missing unit needs no job.
+      handleFinalState(connection, status);
+    } else if (!status.isLoaded()) {
+      handleFailedJob(AgentResult.notInstalled(message));
     } else if (jobType == UnitJobType.RELOAD && status.isRunning()) {
       finish(AgentResult.notSupported(message));
     } else {
-      finish(AgentResult.error(message, elapsed()));
+      handleFailedJob(AgentResult.error(message, elapsed()));
     }
   }
 
@@ -150,11 +175,11 @@ final class UnitJobOperation extends UnitOperation {
     switch (result) {
       case UNKNOWN_RESULT, "done" -> schedule(0, this::checkNow);
       case "timeout" ->
-          finish(
+          handleFailedJob(
               AgentResult.timedOut(
                   "systemd's %s of `%s` timed out".formatted(jobType, unit), elapsed()));
       default ->
-          finish(
+          handleFailedJob(
               AgentResult.error(
                   "systemd's %s of `%s` completed with the result `%s`; hint: see `journalctl -u %s`"
                       .formatted(jobType, unit, result, unit),
@@ -162,11 +187,9 @@ final class UnitJobOperation extends UnitOperation {
     }
   }
 
-  /** Checks the unit's state after the job, and waits while it is changing. */
-  private void checkFinalState(UnitStatus status) {
-    if (status.isChanging()) {
-      checkLater();
-    } else if (jobType.isAchievedBy(status)) {
+  /** Checks the state that the unit has reached after the job. */
+  void handleFinalState(SystemdConnection connection, UnitStatus status) {
+    if (status.isRunning()) {
       finishWithExitCode(OcfExitCode.OK, "");
     } else {
       finish(

@@ -38,6 +38,7 @@ abstract class UnitOperation {
   private @Nullable Future<?> nextTask;
   private long unreachableSince = -1;
   private String lastStatus = "";
+  private int step;
   private boolean hasEnded;
 
   UnitOperation(
@@ -82,7 +83,7 @@ abstract class UnitOperation {
   abstract void handleConnection(SystemdConnection systemdConnection);
 
   /** Handles the current state of the unit. */
-  abstract void handleStatus(UnitStatus status);
+  abstract void handleStatus(SystemdConnection systemdConnection, UnitStatus status);
 
   /** Cancels the operation's job, because its result is not needed any more. */
   abstract void cancelJob();
@@ -92,9 +93,21 @@ abstract class UnitOperation {
         systemdConnection,
         systemdConnection.requestStatus(unit),
         status -> {
-          lastStatus = ": " + status.describe();
-          handleStatus(status);
+          noteProgress(status.describe());
+          handleStatus(systemdConnection, status);
         });
+  }
+
+  /** Sets what a timeout reports as the last known state. */
+  final void noteProgress(String state) {
+    lastStatus = ": " + state;
+  }
+
+  /** Begins again at {@link #handleConnection}, and ignores responses to earlier requests. */
+  final void beginNextStep() {
+    step++;
+    pause = MIN_PAUSE_MILLIS;
+    schedule(0, this::connect);
   }
 
   /** Handles a response, or continues over a new connection if the current one is lost. */
@@ -197,9 +210,10 @@ abstract class UnitOperation {
 
   private <T> void handleOnAgentThread(
       CompletableFuture<T> future, BiConsumer<T, @Nullable Throwable> whenSucceeded) {
+    int requestStep = step;
     future.whenCompleteAsync(
         (value, failure) -> {
-          if (!hasEnded) {
+          if (!hasEnded && step == requestStep) {
             whenSucceeded.accept(value, failure == null ? null : SystemdConnection.unwrap(failure));
           }
         },
@@ -220,7 +234,7 @@ abstract class UnitOperation {
       finish(AgentResult.error(SystemdConnection.errorMessage(cause), elapsed()));
       return;
     }
-    lastStatus = ": " + SystemdConnection.errorMessage(cause);
+    noteProgress(SystemdConnection.errorMessage(cause));
     schedule(MIN_PAUSE_MILLIS * 5, this::connect);
   }
 

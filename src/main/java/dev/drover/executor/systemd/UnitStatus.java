@@ -76,6 +76,15 @@ public final class UnitStatus extends Struct {
     return loadState.equals("not-found");
   }
 
+  /** Checks whether systemd has read a valid file of the unit. */
+  boolean isLoaded() {
+    return loadState.equals("loaded");
+  }
+
+  boolean isFailed() {
+    return activeState.equals("failed");
+  }
+
   /** Checks whether the unit runs, even if it is reloading its configuration. */
   boolean isRunning() {
     return activeState.equals("active")

@@ -1,5 +1,6 @@
 package dev.drover.executor.systemd;
 
+import dev.drover.executor.systemd.SystemdService.UnitProcess;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -7,17 +8,23 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.freedesktop.dbus.DBusPath;
 import org.freedesktop.dbus.connections.impl.DBusConnection;
 import org.freedesktop.dbus.connections.impl.DBusConnectionBuilder;
 import org.freedesktop.dbus.exceptions.DBusException;
 import org.freedesktop.dbus.exceptions.DBusExecutionException;
+import org.freedesktop.dbus.interfaces.Properties;
 import org.freedesktop.dbus.types.UInt32;
+import org.freedesktop.dbus.types.UInt64;
+import org.freedesktop.dbus.types.Variant;
 
 /** A systemd manager on a private bus. It records requests, and a test sets the states of units. */
 final class FakeSystemd implements SystemdManager, AutoCloseable {
   static final String NEVER = "never";
   static final String REJECTED = "refused";
+
+  private static final String UNIT_PATH = "/org/freedesktop/systemd1/unit/a";
 
   /** The result of the next job, {@link #NEVER}, or {@link #REJECTED} if no job must be created. */
   volatile String jobResult = "done";
@@ -32,6 +39,19 @@ final class FakeSystemd implements SystemdManager, AutoCloseable {
   volatile String loadState = "loaded";
 
   volatile boolean sendsSignals = true;
+
+  /** The properties of each service. */
+  private final Map<String, Variant<?>> properties = new ConcurrentHashMap<>();
+
+  /** The processes in the control group of each service. */
+  final List<UnitProcess> processes = new CopyOnWriteArrayList<>();
+
+  /** The units that are stopping. */
+  final List<String> stoppingUnits = new CopyOnWriteArrayList<>();
+
+  /** Is called with each request, before it has an effect. */
+  volatile Consumer<String> whenRequested = request -> {};
+
   final List<String> requests = new CopyOnWriteArrayList<>();
 
   private final Map<String, String> states = new ConcurrentHashMap<>();
@@ -52,6 +72,7 @@ final class FakeSystemd implements SystemdManager, AutoCloseable {
     states.putAll(units);
     connection = DBusConnectionBuilder.forAddress(address).withShared(false).build();
     connection.exportObject(PATH, this);
+    connection.exportObject(UNIT_PATH, new Service());
     connection.requestBusName(BUS_NAME);
   }
 
@@ -65,6 +86,7 @@ final class FakeSystemd implements SystemdManager, AutoCloseable {
   }
 
   private void recordRequest(String request) {
+    whenRequested.accept(request);
     synchronized (requests) {
       requests.add(request);
       requests.notifyAll();
@@ -75,6 +97,30 @@ final class FakeSystemd implements SystemdManager, AutoCloseable {
   FakeSystemd addUnit(String unit, String state) {
     states.put(unit, state);
     return this;
+  }
+
+  /** Sets the definition of each service. */
+  FakeSystemd defineService(String type, boolean remainsAfterExit, String start, String stop) {
+    properties.put("Type", new Variant<>(type));
+    properties.put("RemainAfterExit", new Variant<>(remainsAfterExit));
+    properties.put("ExecStart", command(start));
+    properties.put("ExecStop", command(stop));
+    return this;
+  }
+
+  /** Sets the result of each service, and the exit code of its main process. */
+  void endService(String result, int exitCode) {
+    properties.put("Result", new Variant<>(result));
+    properties.put("ExecMainCode", new Variant<>(1));
+    properties.put("ExecMainStatus", new Variant<>(exitCode));
+  }
+
+  /** Returns a command without times or status, as after systemd has read its units again. */
+  private static Variant<?> command(String line) {
+    List<String> words = List.of(line.split(" "));
+    UInt64 never = new UInt64(0);
+    Object[] fields = {words.get(0), words, false, never, never, never, never, new UInt32(0), 0, 0};
+    return new Variant<>(List.<Object[]>of(fields), "a(sasbttttuii)");
   }
 
   @Override
@@ -110,6 +156,11 @@ final class FakeSystemd implements SystemdManager, AutoCloseable {
   @Override
   public List<UnitStatus> listUnitsByNames(List<String> units) {
     return units.stream().map(this::status).toList();
+  }
+
+  @Override
+  public List<UnitStatus> listUnitsFiltered(List<String> wantedStates) {
+    return stoppingUnits.stream().map(this::status).toList();
   }
 
   @Override
@@ -177,9 +228,38 @@ final class FakeSystemd implements SystemdManager, AutoCloseable {
         state[0],
         state[1],
         "",
-        new DBusPath("/org/freedesktop/systemd1/unit/a"),
+        new DBusPath(UNIT_PATH),
         new UInt32(0),
         "",
         new DBusPath(job));
+  }
+
+  /** The object of a service unit. */
+  public final class Service implements SystemdService, Properties {
+    @Override
+    public List<UnitProcess> getProcesses() {
+      return List.copyOf(processes);
+    }
+
+    @Override
+    public Map<String, Variant<?>> GetAll(String interfaceName) {
+      return Map.copyOf(properties);
+    }
+
+    @Override
+    @SuppressWarnings("TypeParameterUnusedInFormals")
+    public <A> A Get(String interfaceName, String name) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public <A> void Set(String interfaceName, String name, A value) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public String getObjectPath() {
+      return UNIT_PATH;
+    }
   }
 }

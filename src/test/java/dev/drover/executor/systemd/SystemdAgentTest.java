@@ -7,6 +7,7 @@ import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.executor.ResourceAgent.RunningCall;
 import dev.drover.executor.process.TestPrograms;
+import dev.drover.executor.systemd.SystemdService.UnitProcess;
 import dev.drover.model.AgentId;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.TaskName;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.freedesktop.dbus.types.UInt32;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -104,7 +106,6 @@ class SystemdAgentTest {
     assertTrue(Files.notExists(dropInFolder.resolve("a.service.d/50-drover.conf")));
     List<String> stop =
         systemd.requests.subList(systemd.requests.size() - 2, systemd.requests.size());
-    // With the drop-in, the stop would wait for Drover, which waits for the stop.
     assertEquals(List.of("Reload", "stop a.service replace"), stop);
   }
 
@@ -121,6 +122,112 @@ class SystemdAgentTest {
     systemd.addUnit("a.service", "active running").stateAfterJob = "inactive dead";
     assertEquals(OperationResult.exited(0), runTask("a.service", "stop"));
     assertEquals(List.of("Subscribe", "stop a.service replace"), systemd.requests);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"oneshot,exit-code", "oneshot,timeout", "forking,exit-code", "simple,signal"})
+  void failsStopAndProbeIfStopCommandOfLauncherFails(String type, String result) {
+    systemd.addUnit("a.service", "active exited").stateAfterJob = "failed failed";
+    systemd.defineService(type, true, "launch", "halt").endService(result, 0);
+    String reason =
+        "`a.service` is `failed` (failed) with the result `%s`, and no stop command has confirmed that its service is gone; hint: see `journalctl -u a.service`"
+            .formatted(result);
+    assertEquals(new OperationResult(4, 1, reason), runTask("a", "stop"));
+    assertEquals(new OperationResult(0, 1, reason), runTask("a", "monitor"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false,exit-code,143", "true,exit-code,143", "false,exit-code,1", "false,timeout,0"})
+  void stopsForegroundServiceThatEndsAsFailed(boolean remains, String result, int exitCode) {
+    systemd.addUnit("a.service", "active running").stateAfterJob = "failed failed";
+    systemd.defineService("simple", remains, "serve", "halt").endService(result, exitCode);
+    assertEquals(OperationResult.exited(0), runTask("a", "stop"));
+    assertEquals(7, runTask("a", "monitor").exitCode());
+  }
+
+  @Test
+  void failsStopIfClientOfContainerEngineWasKilled() {
+    systemd.addUnit("a.service", "active running").stateAfterJob = "failed failed";
+    systemd
+        .defineService("simple", false, "/usr/bin/docker run a", "halt")
+        .endService("timeout", 0);
+    assertEquals(1, runTask("a", "stop").exitCode());
+  }
+
+  @Test
+  void failsStopAndProbeWhileProcessIsLeft() {
+    systemd.addUnit("a.service", "active running").stateAfterJob = "inactive dead";
+    systemd.processes.add(new UnitProcess("/system.slice/a.service", new UInt32(57), "serve"));
+    assertEquals(
+        2, TestPrograms.await(startTask("a", "stop", SHORT_TIMEOUT)).operationResult().status());
+    assertEquals(
+        new OperationResult(
+            0, 1, "`a.service` is `inactive` (dead), but its process 57 still runs"),
+        runTask("a", "monitor"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "failed failed,inactive dead,0",
+    "failed failed,failed failed,1",
+    "activating start,inactive dead,0"
+  })
+  void runsStopCommandsThatSystemdHasSkipped(String state, String finalState, int exitCode) {
+    Path dropIn = dropInFolder.resolve("a.service.d/zzz-drover-stop.conf");
+    systemd.addUnit("a.service", state).defineService("oneshot", true, "launch", "halt");
+    systemd.stateAfterJob = "failed failed";
+    systemd.whenRequested =
+        request -> {
+          if (request.equals("Reload")) {
+            boolean isEmpty = Files.exists(dropIn);
+            systemd.defineService("oneshot", true, isEmpty ? "/bin/true" : "launch", "halt");
+            systemd.stateAfterJob = isEmpty ? "active exited" : finalState;
+          }
+        };
+    assertEquals(exitCode, runTask("a", "stop").exitCode());
+    assertEquals(
+        List.of(
+            "Subscribe",
+            "stop a.service replace",
+            "Reload",
+            "start a.service ignore-dependencies",
+            "Reload",
+            "stop a.service replace"),
+        systemd.requests);
+    assertTrue(Files.notExists(dropIn));
+  }
+
+  @Test
+  void stopNeverRunsStartCommands() {
+    systemd.addUnit("a.service", "failed failed").stateAfterJob = "failed failed";
+    systemd.defineService("oneshot", true, "launch", "halt");
+    assertEquals(1, runTask("a", "stop").exitCode());
+    assertTrue(systemd.requests.stream().noneMatch(request -> request.startsWith("start")));
+  }
+
+  @Test
+  void failsStopOfLauncherWhoseFileIsGone() {
+    systemd.addUnit("a.service", "active exited").stateAfterJob = "inactive dead";
+    systemd.loadState = "not-found";
+    assertEquals(1, runTask("a", "stop").exitCode());
+    assertEquals(List.of("Subscribe"), systemd.requests);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"drover.service,true", "other.service,false"})
+  void ignoresOrderOfUnitsOnlyIfDroverIsStopping(String stoppingUnit, boolean ignoresOrder) {
+    systemd.addUnit("a.service", "active running").jobResult = FakeSystemd.NEVER;
+    systemd.stoppingUnits.add(stoppingUnit);
+    systemd.whenRequested =
+        request -> {
+          if (request.endsWith("ignore-dependencies")) {
+            systemd.stateAfterJob = "inactive dead";
+            systemd.jobResult = "done";
+          }
+        };
+    Duration timeout = ignoresOrder ? TestPrograms.LONG_TIMEOUT : SHORT_TIMEOUT;
+    OperationResult result = TestPrograms.await(startTask("a", "stop", timeout)).operationResult();
+    assertEquals(ignoresOrder, result.equals(OperationResult.exited(0)), result.reason());
   }
 
   @Test
