@@ -231,6 +231,7 @@ public final class Scheduler {
     private Runnable afterLastStage = () -> {};
     private List<OrderPair> orders = List.of();
     private List<Colocation> colocations = List.of();
+    private final Set<String> orderedClones = new HashSet<>();
     private Supplier<ActionOrder> actionOrder = () -> ActionOrder.NONE;
 
     /**
@@ -303,7 +304,8 @@ public final class Scheduler {
           actionOrder.get(),
           calls.buildNotifyCalls(state.status().notificationRounds(), decision.assessment()),
           orders,
-          colocations);
+          colocations,
+          orderedClones);
     }
 
     /** Evaluates the operation histories, one record of each after the other. */
@@ -314,6 +316,9 @@ public final class Scheduler {
               state.status().memory(), decisionInput.nodes(), now, session::isReadByRules));
       session.fireStage(ASSESS);
       List<CloneOptions> cloneOptions = new ArrayList<>(session.facts(CloneOptions.class));
+      cloneOptions.stream()
+          .filter(CloneOptions::ordered)
+          .forEach(clone -> orderedClones.add(clone.resource()));
       session.insertAll(decisionInput.readHistories(cloneOptions));
       session.fireStage(ASSESS);
       session.insertAll(decisionInput.resourceFacts(session.facts(RoleAfterOutcome.class)));

@@ -4,6 +4,7 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.Notification;
+import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.TransitionGraph.ActionDependency;
 import dev.drover.model.status.NotificationRound;
 import dev.drover.model.status.NotificationRound.Instance;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the actions of a new transition that must wait for what earlier transitions have begun.
@@ -59,6 +61,7 @@ public final class HeldActionFinder {
     }
     HeldActionFinder finder = new HeldActionFinder(decision, names);
     finder.addOperations(unfinished);
+    decision.orderedClones().forEach(clone -> finder.addOrderedClone(clone, unfinished));
     finder.addRounds(notifications, begunRounds);
     finder.followContinuedActions();
     finder.followBlockers();
@@ -113,6 +116,33 @@ public final class HeldActionFinder {
               || running.contains(Task.MIGRATE_FROM);
       default -> running.contains(action.task());
     };
+  }
+
+  /** Holds a task of an ordered clone while another of its instances performs that task. */
+  private void addOrderedClone(String clone, List<UnfinishedOperation> unfinished) {
+    Set<String> resources =
+        Stream.ofNullable(names.assessment(clone))
+            .flatMap(ResourceAssessment::primitives)
+            .map(primitive -> names.agentName(primitive.id()))
+            .collect(Collectors.toSet());
+    Set<TaskName> running =
+        unfinished.stream()
+            .filter(
+                each ->
+                    Notification.TASKS.contains(each.task())
+                        && resources.contains(each.instance().resource()))
+            .map(UnfinishedOperation::task)
+            .collect(Collectors.toSet());
+    for (Action action : running.isEmpty() ? List.<Action>of() : actions) {
+      Instance instance = running.contains(action.task()) ? names.instanceOf(action) : null;
+      if (instance != null
+          && action.isExecuted()
+          && action.kind() == ExecutorKind.RESOURCE
+          && resources.contains(instance.resource())
+          && !unfinished.contains(new UnfinishedOperation(instance, action.task()))) {
+        block(action.id());
+      }
+    }
   }
 
   /** Holds all that a clone does while it owes notifications, and all that follows them. */

@@ -7,6 +7,7 @@ import dev.drover.model.fact.OrderPair;
 import dev.drover.model.status.NotificationRound.Instance;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,6 +126,7 @@ public record Decision(
    *     the variables of the notification
    * @param configuredOrders the order constraints, with sets and tags resolved
    * @param configuredColocations the colocation constraints, likewise
+   * @param orderedClones the clones whose instances start, stop and change roles one at a time
    */
   public record ExecutableDecision(
       Decision decision,
@@ -132,16 +134,23 @@ public record Decision(
       ActionOrder order,
       Map<Instance, PlannedAgentCall> notifyCalls,
       List<OrderPair> configuredOrders,
-      List<Colocation> configuredColocations) {
+      List<Colocation> configuredColocations,
+      Set<String> orderedClones) {
     /** Creates a decision that has no order but that of its transition, and owes nothing. */
     public ExecutableDecision(Decision decision, Map<Integer, PlannedAgentCall> agentCalls) {
-      this(decision, agentCalls, ActionOrder.NONE, Map.of(), List.of(), List.of());
+      this(decision, agentCalls, ActionOrder.NONE, Map.of(), List.of(), List.of(), Set.of());
     }
 
     /** Returns a copy with another form of the same decision, such as one with derivations. */
     public ExecutableDecision withDecision(Decision sameDecision) {
       return new ExecutableDecision(
-          sameDecision, agentCalls, order, notifyCalls, configuredOrders, configuredColocations);
+          sameDecision,
+          agentCalls,
+          order,
+          notifyCalls,
+          configuredOrders,
+          configuredColocations,
+          orderedClones);
     }
   }
 }
