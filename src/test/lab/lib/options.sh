@@ -39,6 +39,8 @@ reason_against() {
     echo "upgrades the Debian package; hint: use \`--stack drover-package\`"
   elif needs stack=drover "$1" && [ "$stack" != drover ]; then
     echo "needs \`--stack drover\`"
+  elif needs nodes=2 "$1" && [ "$voters" != 2 ]; then
+    echo "needs \`--nodes 2\` without a witness"
   elif needs nodes=3 "$1" && [ "$nodes/$voters" != 3/3 ]; then
     echo "needs \`--nodes 3\` without a witness"
   elif needs votes=3 "$1" && [ "$voters" -lt 3 ]; then

@@ -579,8 +579,8 @@ public final class ClusterMember
     if (replica != null) {
       replica.close();
     }
-    if (parts.nodeWorker.isRemovedFromMembers() || context.nodes().removed().isDone()) {
-      new LogFolder(context.site().dataFolder().resolve("log")).delete();
+    if (context.nodes().removed().isDone()) {
+      new LogFolder(context.site().dataFolder().resolve("log")).deleteWithPrevious();
     }
   }
 }

@@ -123,6 +123,34 @@ class LogRecoveryTest {
   }
 
   @Test
+  void joiningMemberContinuesFromItsPreviousLog() throws Exception {
+    try (TestCluster cluster =
+        startWithWeb(
+            new TestCluster(folder, "a", "b").withRelays(),
+            TestScripts.TWO_NODE_CONFIGURATION,
+            "a",
+            "b")) {
+      cluster.shutDown("b");
+      cluster.network().dropReplicationTo("b");
+      cluster.start("b");
+      cluster.waitUntil("b is joining", () -> cluster.isLogged("b is being added"));
+      cluster.powerOff("a");
+
+      cluster.waitUntil(
+          "the confirmation is accepted",
+          () ->
+              cluster
+                      .sendCommandTo("b", "fence-confirm", Map.of("node", "a", "lose", "true"))
+                      .exitCode()
+                  == 0);
+
+      cluster.waitUntil("web runs on b", () -> cluster.isRunning("web", "b"));
+      assertEquals(List.of(), cluster.fencedNodes());
+      assertEquals(List.of(), cluster.unexpectedErrors());
+    }
+  }
+
+  @Test
   void memberWithoutReplicationWorksForReachableLeader() throws Exception {
     try (TestCluster cluster =
         startWithWeb(

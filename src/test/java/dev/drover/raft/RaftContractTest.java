@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.format.DurableFiles;
 import dev.drover.raft.AppendException.NotLeaderAppendException;
 import dev.drover.raft.AppendException.UncertainAppendException;
 import dev.drover.raft.log.LogFolder;
@@ -492,6 +493,43 @@ class RaftContractTest {
     survivor.open();
     survivor.awaitNotification("leads 2");
     assertEquals(List.of(), history.findProblems(survivor.stateMachine.appliedByIndex()));
+  }
+
+  @Test
+  void droppedLogSurvivesEveryInterruptionAndAnEmptyReplacement() throws Exception {
+    TestNode survivor = start(2);
+    survivor.appendAndWait("one");
+    cluster.forEachInParallel(TestNode::stop);
+    LogFolder present = new LogFolder(survivor.folder);
+    LogFolder previous = present.previous();
+    LogFolder.LogOrigin origin = present.readOrigin().orElseThrow();
+    LogIdentity later = origin.logIdentity().afterLossyFailover("other");
+    LogFolder.LogOrigin restored =
+        new LogFolder.LogOrigin(later, List.of(survivor.member), origin.storedGroup());
+
+    // The move to `previous` is interrupted after the origin is written.
+    present.markDropped();
+    previous.writeOrigin(origin);
+    survivor.store().keepDroppedLog();
+    // It is interrupted after the entries are moved.
+    present.markDropped();
+    Files.copy(previous.folder().resolve("lineage"), present.folder().resolve("lineage"));
+    survivor.store().keepDroppedLog();
+    // The move back is interrupted at the same two points.
+    present.markDropped();
+    present.writeOrigin(restored);
+    survivor.store().keepDroppedLog();
+    present.markDropped();
+    present.writeOrigin(restored);
+    DurableFiles.replace(previous.groupsFolder(), present.groupsFolder());
+    survivor.join(later);
+    survivor.stop();
+
+    survivor.continueFromPreviousLog(1);
+
+    survivor.awaitNotification("leads 2000");
+    assertEquals(List.of("one"), survivor.stateMachine.entries());
+    assertFalse(previous.hasLog());
   }
 
   @Test

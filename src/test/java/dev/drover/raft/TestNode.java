@@ -50,7 +50,7 @@ public final class TestNode {
     this.leadershipListener = new RecordingLeadershipListener(changeSignal);
   }
 
-  private LogStore store() throws IOException {
+  LogStore store() throws IOException {
     stateMachine = new RecordingStateMachine(changeSignal);
     leadershipListener = new RecordingLeadershipListener(changeSignal);
     RaftSettings settings =
@@ -89,6 +89,10 @@ public final class TestNode {
 
   public void open() throws IOException {
     replica = store().open();
+  }
+
+  void continueFromPreviousLog(long knownEpoch) throws IOException {
+    replica = store().continueFromPreviousLog(knownEpoch);
   }
 
   public void stop() throws IOException {

@@ -111,7 +111,7 @@ public sealed interface ClusterMessage {
   /**
    * From the leader to a node: confirms that the node may shut down.
    *
-   * @param isRemovedFromMembers whether the node is no longer a voter, and must delete its log
+   * @param isRemovedFromMembers whether the node is no longer a voter, and must drop its log
    */
   record ShutdownConfirmation(String node, @StoredName("released") boolean isRemovedFromMembers)
       implements ClusterMessage {}
@@ -127,7 +127,8 @@ public sealed interface ClusterMessage {
    * @param hasFoundedCluster whether the member founded the cluster since its machine was booted
    * @param protocolVersion the member's {@link MessageCodec#VERSION}; null from a member of version
    *     0
-   * @param hasEntry whether the log has ever had an entry; null from a member of the first release
+   * @param hasEntry whether the log has ever had an entry, or the member keeps a previous log; null
+   *     from a member of the first release
    */
   record LogStatus(
       String node,

@@ -42,7 +42,7 @@ public final class NodeDirectory {
     NodeListFile file = NodeListFile.in(given.dataFolder());
     if (startsForTheFirstTime(given)) {
       // The machine may have been a node before. A new node has no vote, and needs no log.
-      new LogFolder(given.dataFolder().resolve("log")).delete();
+      new LogFolder(given.dataFolder().resolve("log")).deleteWithPrevious();
       file.write(given.nodeList());
     }
     return new NodeDirectory(file.applyTo(given), logger);

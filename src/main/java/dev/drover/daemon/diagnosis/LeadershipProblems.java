@@ -111,6 +111,7 @@ final class LeadershipProblems {
                         : ""),
             isOneOfTwo ? confirmLossCommand(other) : startCommand(members.get(0)));
       }
+      case LAST_COPY -> addOnlyOutdatedLog(names);
       case DIFFERENT_ORIGIN ->
           addError(
               "%s and %s have different copies of the cluster state, possibly because one was restored: %s. On the node with the wrong one, stop Drover, move the directory aside, and start Drover."

@@ -48,7 +48,6 @@ public final class NodeWorker implements AutoCloseable {
   private @Nullable String leader;
   private volatile @Nullable PacemakerState pacemaker;
   private boolean isShutdownRequested;
-  private boolean isRemovedFromMembers;
   private boolean isShutdownAllowed;
   private boolean isShutdownRecorded;
 
@@ -195,10 +194,9 @@ public final class NodeWorker implements AutoCloseable {
 
   /** Handles a confirmation, unless it answers the request of an earlier daemon. */
   private void shutdownConfirmedByLeader(ClusterMessage.ShutdownConfirmation confirmation) {
-    isRemovedFromMembers |= confirmation.isRemovedFromMembers();
     isShutdownRecorded |= isShutdownRequested;
     hasIgnoredConfirmation |= !isShutdownRequested;
-    if (isShutdownRequested || isRemovedFromMembers) {
+    if (isShutdownRequested || confirmation.isRemovedFromMembers()) {
       allowShutdown();
     }
   }
@@ -250,11 +248,6 @@ public final class NodeWorker implements AutoCloseable {
           }
         });
     return shutdownConfirmed;
-  }
-
-  /** Whether this node has shut down and is no longer a voter. */
-  public boolean isRemovedFromMembers() {
-    return isRemovedFromMembers;
   }
 
   /** Whether this node has asked to shut down. */

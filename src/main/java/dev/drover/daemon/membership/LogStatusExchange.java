@@ -73,12 +73,21 @@ public final class LogStatusExchange {
     }
   }
 
-  /** Sends the status to all other members until this one follows a leader, and has a vote. */
+  /**
+   * Sends the status to all other members until this one follows a leader, and has a vote. After
+   * that, it needs no previous log.
+   */
   public void resendUntilFollowing() {
     if (!logSelection.isMember() || !hasLeader.getAsBoolean()) {
       context.site().members().stream()
           .filter(member -> !member.name().equals(context.node()))
           .forEach(member -> send(member.name()));
+    } else {
+      try {
+        logSelection.deleteReplacedLog();
+      } catch (IOException e) {
+        context.logger().warn("the previous log cannot be deleted: " + e.getMessage());
+      }
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -29,7 +30,7 @@ final class MemberLogStates {
     if (other.epoch() < 0) {
       withoutLog.add(other.node());
     }
-    if (other.epoch() < 0 || Boolean.FALSE.equals(other.hasEntry())) {
+    if (!Objects.requireNonNullElse(other.hasEntry(), other.epoch() > 0)) {
       withoutEntry.add(other.node());
     }
   }
@@ -44,6 +45,12 @@ final class MemberLogStates {
   boolean hasLog(String member) {
     ClusterMessage.LogStatus status = latest.get(member);
     return status != null && status.epoch() > 0;
+  }
+
+  /** Returns whether a member has reported that it has no log, or only one that it is joining. */
+  boolean lacksLog(String member) {
+    ClusterMessage.LogStatus status = latest.get(member);
+    return status != null && (status.epoch() < 0 || status.asksToJoin());
   }
 
   /** Returns whether no member has sent its status yet. */

@@ -46,12 +46,19 @@ public final class StartupLogSelection implements OpenLog {
   /** Whether this member's log has ever contained an entry. */
   private boolean hasEntry;
 
+  /** Whether this member keeps a dropped log, because no other one has replaced it yet. */
+  private boolean hasPreviousLog;
+
+  /** The state before the first entry of a log. */
+  private final byte[] emptyState;
+
   /** Creates a selection that has opened no log yet. */
   public StartupLogSelection(
       Supplier<SiteConfiguration> site, LogStore store, DaemonLogger daemonLogger) {
     this.site = site;
     this.store = store;
     this.daemonLogger = daemonLogger;
+    this.emptyState = store.dependencies().stateMachine().snapshot();
   }
 
   @Override
@@ -59,13 +66,22 @@ public final class StartupLogSelection implements OpenLog {
     return replica;
   }
 
-  /** Returns why the log is not open; null if it is, or before the first attempt. */
+  /**
+   * Returns why the log is not open or not complete; null if it is, or before the first attempt.
+   */
   public @Nullable UnopenedLog unopenedLog() {
+    List<String> others = otherNames();
+    if (others.size() == 1 && needsPreviousLogWithout(others.get(0))) {
+      return otherMembers.lacksLog(others.get(0))
+          ? UnopenedLog.lastCopy(others.get(0))
+          : UnopenedLog.maybeOutdated(others);
+    }
     return replica == null ? unopenedLog : null;
   }
 
   /** Returns the status of this member's log for the other members. */
   ClusterMessage.LogStatus logStatus() throws IOException {
+    keepDroppedLog();
     Optional<LogIdentity> ownLog = ownLog();
     return new ClusterMessage.LogStatus(
         site.get().node(),
@@ -74,7 +90,48 @@ public final class StartupLogSelection implements OpenLog {
         replica != null,
         isJoining(),
         createdCluster,
-        hasEntry());
+        hasPreviousLog || hasEntry());
+  }
+
+  private void keepDroppedLog() throws IOException {
+    if (replica == null) {
+      store.keepDroppedLog();
+      hasPreviousLog = store.folder().previous().hasLog();
+    }
+  }
+
+  /** Deletes the previous log once its replacement is complete. */
+  void deleteReplacedLog() throws IOException {
+    if (hasPreviousLog && replica != null && replica.isComplete()) {
+      hasPreviousLog = false;
+      store.folder().previous().delete();
+    }
+  }
+
+  /** Returns whether only the previous log lets this member continue without the only other one. */
+  public boolean needsPreviousLogWithout(String member) {
+    return hasPreviousLog
+        && otherNames().equals(List.of(member))
+        && (replica == null || replica.continueAloneProblem().isPresent());
+  }
+
+  /**
+   * Gives up the log that this member was receiving, and makes it the only voter of the previous
+   * one.
+   *
+   * @param knownEpoch the epoch of the latest leader that this node has obeyed
+   */
+  public void continueFromPreviousLog(long knownEpoch) throws IOException {
+    RaftReplica incomplete = replica;
+    replica = null;
+    if (incomplete != null) {
+      incomplete.close();
+      store.dependencies().leadershipListener().leaderChanged(null);
+      store.dependencies().stateMachine().restore(emptyState);
+    }
+    joining = false;
+    open(store.continueFromPreviousLog(knownEpoch));
+    hasPreviousLog = false;
   }
 
   private boolean hasEntry() throws IOException {
@@ -126,6 +183,7 @@ public final class StartupLogSelection implements OpenLog {
 
   private boolean mayCreateCluster() {
     return !store.folder().hasDamagedLog()
+        && !hasPreviousLog
         && names().contains(site.get().node())
         && otherMembers.mayCreateCluster(
             otherNames(), LogIdentity.initial(site.get().cluster()).id().toString());
@@ -172,6 +230,7 @@ public final class StartupLogSelection implements OpenLog {
   }
 
   private void openChosenLog() throws IOException {
+    keepDroppedLog();
     if (store.deleteIfEmpty()) {
       daemonLogger.log(
           "this member had joined the cluster but received no entry: it starts without a log");
@@ -246,7 +305,8 @@ public final class StartupLogSelection implements OpenLog {
       daemonLogger.warn(
           "`%s` has a later log, of epoch `%d`: this member drops its own"
               .formatted(highestStatus.node(), highestStatus.epoch()));
-      store.folder().delete();
+      markLogDropped();
+      keepDroppedLog();
     }
     hasEntry = false;
     joining = true;

@@ -16,6 +16,8 @@ public record UnopenedLog(Reason reason, List<String> members, String detail) {
     NEW_CLUSTER,
     /** Other members may have continued while this machine was down. */
     MAYBE_OUTDATED,
+    /** The other of two members has lost its log, and this one has only its previous log. */
+    LAST_COPY,
     /** Another member has a log of the same epoch with another origin. */
     DIFFERENT_ORIGIN,
     /** The address for replication cannot be used. */
@@ -28,6 +30,10 @@ public record UnopenedLog(Reason reason, List<String> members, String detail) {
 
   static UnopenedLog maybeOutdated(List<String> otherMembers) {
     return new UnopenedLog(Reason.MAYBE_OUTDATED, otherMembers, "");
+  }
+
+  static UnopenedLog lastCopy(String otherMember) {
+    return new UnopenedLog(Reason.LAST_COPY, List.of(otherMember), "");
   }
 
   static UnopenedLog differingFrom(String member, Path folder) {

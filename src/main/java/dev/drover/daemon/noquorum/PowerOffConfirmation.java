@@ -67,6 +67,9 @@ public final class PowerOffConfirmation {
       return null;
     }
     requireUnreachable(node, reachableNodes);
+    if (logSelection.needsPreviousLogWithout(node)) {
+      return continueFromPreviousLog(node, by, isLossAccepted);
+    }
     if (logSelection.replica() == null && !logSelection.awaitedNames().equals(List.of(node))) {
       return null;
     }
@@ -94,10 +97,29 @@ public final class PowerOffConfirmation {
     }
     fencingService.confirmNodeOff(node, by);
     leadership.stopDeciding();
-    String loss = problem.isPresent() ? ", and accepts the loss of changes that only it has" : "";
     failover.continueAlone(
-        node, "off", by + " confirms that " + node + " is down" + loss, true, problem.isPresent());
+        node, "off", reason(node, by, problem.isPresent()), true, problem.isPresent());
     return CommandResponse.ok("");
+  }
+
+  private CommandResponse continueFromPreviousLog(String node, String by, boolean isLossAccepted) {
+    if (!isLossAccepted) {
+      return CommandResponse.unavailable(
+          rejectionMessage(node, "`%s` has continued without this member".formatted(node)));
+    }
+    try {
+      failover.continueFromPreviousLog(node, reason(node, by, true));
+    } catch (IOException e) {
+      throw new IllegalArgumentException("the log cannot be opened: " + e.getMessage(), e);
+    }
+    fencingService.confirmNodeOff(node, by);
+    return CommandResponse.ok("");
+  }
+
+  static String reason(String node, String by, boolean isLossAccepted) {
+    return "%s confirms that %s is down%s"
+        .formatted(
+            by, node, isLossAccepted ? ", and accepts the loss of changes that only it has" : "");
   }
 
   /**

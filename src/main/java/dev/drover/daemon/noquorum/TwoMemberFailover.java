@@ -486,6 +486,21 @@ public final class TwoMemberFailover {
         });
   }
 
+  /**
+   * Makes this member the only voter of the log that it had before it joined again.
+   *
+   * @param reason who has confirmed that the other member is off
+   */
+  void continueFromPreviousLog(String peer, String reason) throws IOException {
+    long epoch = nodeWorker.latestLeaderToken().epoch();
+    logSelection.continueFromPreviousLog(epoch);
+    state =
+        new PairState.SwitchingLog(
+            new PairState.Loss(peer, PairState.Cause.UNREACHABLE),
+            new LostMember(peer, "off", reason, true, epoch, next -> {}),
+            null);
+  }
+
   /** Returns whether this node fences no other one because none of its network answers. */
   public boolean isWithoutNetwork() {
     PairState last =
@@ -514,7 +529,7 @@ public final class TwoMemberFailover {
         && fencing.loss().member().equals(node)
         && !fencing.fencing().isCancelled()) {
       fencingService.confirmNodeOff(node, by);
-      continueAlone(node, "off", "%s confirms that %s is down".formatted(by, node), true, false);
+      continueAlone(node, "off", PowerOffConfirmation.reason(node, by, false), true, false);
       return true;
     }
     return false;

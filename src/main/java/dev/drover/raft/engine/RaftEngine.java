@@ -6,6 +6,7 @@ import dev.drover.raft.log.LogFolder.LogOrigin;
 import dev.drover.raft.log.LogIdentity;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
 
 /** Port: an implementation of Raft, with its files and its connections. */
@@ -27,6 +28,13 @@ public interface RaftEngine {
 
   /** Checks whether a log has ever had an entry. The log may be open. */
   boolean hasEntry(LogFolder folder, LogIdentity identity) throws IOException;
+
+  /**
+   * Reads the index of the last entry of a closed group; at most 0 if it has none, or is missing.
+   *
+   * @throws DamagedLogException if the log is damaged
+   */
+  long readLastIndex(LogFolder folder, UUID group) throws IOException;
 
   /** Reads the latest term that a log knows; empty if it has stored none. */
   Optional<Long> readTerm(LogFolder folder, LogIdentity identity) throws IOException;

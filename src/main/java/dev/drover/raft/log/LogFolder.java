@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A member's log directory. The file {@code lineage} states which log it holds. The directory
- * {@code log} contains one Raft group with the id of that log.
+ * {@code log} contains one Raft group with the id of that log. The directory {@code previous} has
+ * the same layout, and holds a dropped log until its replacement is complete.
  */
 public record LogFolder(Path folder) {
   private static final String WITNESS = "witness";
@@ -35,13 +36,18 @@ public record LogFolder(Path folder) {
    * @param copiedFrom group whose log must still be copied, or null if that is done
    */
   public record LogOrigin(
-      LogIdentity logIdentity, List<RaftMember> initialMembers, @Nullable UUID copiedFrom) {}
+      LogIdentity logIdentity, List<RaftMember> initialMembers, @Nullable UUID copiedFrom) {
+    /** Returns the group that has the entries of this log at present. */
+    public UUID storedGroup() {
+      return copiedFrom == null ? logIdentity.id() : copiedFrom;
+    }
+  }
 
   private Path originFile() {
     return folder.resolve("lineage");
   }
 
-  /** Exists if the log is no longer valid, but not deleted yet. */
+  /** Exists if the log is no longer valid, but has not been moved away yet. */
   private Path droppedMarker() {
     return folder.resolve("dropped");
   }
@@ -119,9 +125,11 @@ public record LogFolder(Path folder) {
   }
 
   public Optional<LogOrigin> readOrigin() throws IOException {
-    if (Files.exists(droppedMarker())) {
-      return Optional.empty();
-    }
+    return isDropped() ? Optional.empty() : readStoredOrigin();
+  }
+
+  /** Reads the origin even if the log was dropped. */
+  public Optional<LogOrigin> readStoredOrigin() throws IOException {
     try {
       if (Files.size(originFile()) > MAX_BYTES) {
         throw new DamagedLogException(originFile(), MAX_BYTES, "expected the end of the file");
@@ -153,9 +161,47 @@ public record LogFolder(Path folder) {
     }
   }
 
-  /** Marks the log as invalid. It may still be open, and is deleted later. */
+  /** Marks the log as invalid. It may still be open, and is moved away later. */
   public void markDropped() throws IOException {
     DurableFiles.write(droppedMarker(), new byte[0]);
+  }
+
+  /** Makes the log valid again. */
+  public void unmarkDropped() throws IOException {
+    DurableFiles.delete(droppedMarker());
+  }
+
+  public boolean isDropped() {
+    return Files.exists(droppedMarker());
+  }
+
+  /** Returns the directory of the log that this member had before it joined again. */
+  public LogFolder previous() {
+    return new LogFolder(folder.resolve("previous"));
+  }
+
+  /** Checks whether the directory holds a log, which may be dropped or damaged. */
+  public boolean hasLog() {
+    return Files.exists(originFile());
+  }
+
+  /**
+   * Moves the log, which must not be open, to a directory without a log. Its entries are in one of
+   * the two directories at every moment, together with an origin.
+   *
+   * @param origin the origin that the log gets there
+   */
+  public void moveTo(LogFolder target, LogOrigin origin) throws IOException {
+    target.writeOrigin(origin);
+    DurableFiles.syncFolder(folder);
+    DurableFiles.replace(groupsFolder(), target.groupsFolder());
+    delete();
+  }
+
+  /** Deletes the log and the previous one, because this machine is no longer the same member. */
+  public void deleteWithPrevious() throws IOException {
+    previous().delete();
+    delete();
   }
 
   /**

@@ -8,8 +8,8 @@ import java.util.UUID;
  * starts the next epoch.
  *
  * <p>Members compare their log identities before they open their logs. A member with a lower epoch
- * deletes its log and joins with an empty one. Two logs with the same epoch and different ids
- * cannot arise this way. If it happens anyway, an administrator must decide.
+ * drops its log and joins with an empty one. Two logs with the same epoch and different ids cannot
+ * arise this way. If it happens anyway, an administrator must decide.
  *
  * @param epoch 1 or more
  * @param id unique for each log
@@ -45,7 +45,7 @@ public record LogIdentity(long epoch, UUID id) {
   /**
    * Returns the identity after a survivor has continued alone although it may lack entries. The
    * other member may have continued alone before, but its epoch is lower, so that its log is
-   * deleted.
+   * dropped.
    */
   public LogIdentity afterLossyFailover(String survivor) {
     return successor((epoch / LOSSY_EPOCH_STEP + 1) * LOSSY_EPOCH_STEP, survivor);

@@ -16,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -70,6 +71,11 @@ public record RatisEngine(TlsCredentials credentials) implements RaftEngine {
   @Override
   public boolean hasEntry(LogFolder folder, LogIdentity identity) throws IOException {
     return files(folder, identity).hasEntry();
+  }
+
+  @Override
+  public long readLastIndex(LogFolder folder, UUID group) throws IOException {
+    return new RatisLogFiles(folder.groupFolder(group)).lastIndex();
   }
 
   @Override

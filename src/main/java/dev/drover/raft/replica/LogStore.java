@@ -4,6 +4,7 @@ import dev.drover.raft.EpochAndTerm;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.ReplicaDependencies;
 import dev.drover.raft.engine.RaftEngine;
+import dev.drover.raft.log.DamagedLogException;
 import dev.drover.raft.log.LogFolder;
 import dev.drover.raft.log.LogFolder.LogOrigin;
 import dev.drover.raft.log.LogIdentity;
@@ -52,6 +53,7 @@ public record LogStore(RaftEngine engine, ReplicaDependencies dependencies) {
           "%s: already has a log of epoch `%d`; open it or delete it first"
               .formatted(folder.folder(), existing.get().epoch()));
     }
+    keepDroppedLog();
     // an earlier deletion may have been interrupted
     folder.delete();
     engine.initialize(folder, origin);
@@ -75,6 +77,63 @@ public record LogStore(RaftEngine engine, ReplicaDependencies dependencies) {
                 () ->
                     new IOException(
                         folder().folder() + ": no log; create a cluster or join one first")));
+  }
+
+  /**
+   * Keeps a dropped log, which must not be open, as the previous one. If this member was still
+   * receiving it, and the previous one reaches further, it is deleted instead.
+   */
+  public void keepDroppedLog() throws IOException {
+    LogFolder folder = folder();
+    if (!folder.isDropped()) {
+      return;
+    }
+    if (lastIndex(folder) >= Math.max(1, lastIndex(folder.previous()))) {
+      folder.previous().delete();
+      folder.moveTo(folder.previous(), folder.readStoredOrigin().orElseThrow());
+    } else {
+      folder.delete();
+    }
+  }
+
+  /** Returns the index of the last entry in a directory; at most 0 if it has no usable one. */
+  private long lastIndex(LogFolder folder) throws IOException {
+    try {
+      Optional<LogOrigin> origin = folder.readStoredOrigin();
+      return origin.isEmpty() ? 0 : engine.readLastIndex(folder, origin.get().storedGroup());
+    } catch (DamagedLogException e) {
+      return 0;
+    }
+  }
+
+  /**
+   * Opens the previous log, or the present one if that reaches further, under a later epoch in
+   * which this member is the only voter. No log may be open. The other member must be off, and
+   * entries that only it has are lost.
+   *
+   * @param knownEpoch the latest epoch that this member has heard of otherwise
+   */
+  public RaftReplica continueFromPreviousLog(long knownEpoch) throws IOException {
+    LogFolder folder = folder();
+    long presentEpoch = folder.readIdentity().map(LogIdentity::epoch).orElse(0L);
+    folder.markDropped();
+    keepDroppedLog();
+    if (lastIndex(folder.previous()) <= 0) {
+      throw new DamagedLogException(folder.previous().folder(), "no entry can be read");
+    }
+    LogOrigin previous = folder.previous().readStoredOrigin().orElseThrow();
+    long epoch = Math.max(Math.max(knownEpoch, presentEpoch), previous.logIdentity().epoch());
+    RaftMember self = dependencies.self();
+    LogIdentity identity =
+        new LogIdentity(epoch, previous.logIdentity().id()).afterLossyFailover(self.name());
+    // The new origin counts only when its entries have arrived.
+    folder.markDropped();
+    folder
+        .previous()
+        .moveTo(folder, new LogOrigin(identity, List.of(self), previous.storedGroup()));
+    folder.writeSurvivor(identity.id(), dependencies.bootId());
+    folder.unmarkDropped();
+    return open();
   }
 
   /** Checks whether the log has ever had an entry. The log may be open. */

@@ -269,7 +269,7 @@ public final class RaftReplica implements AutoCloseable {
   /**
    * Removes the other one of two members before its shutdown, so that this leader continues alone
    * in the same epoch. Does nothing if the other one is no longer a member. The removed member must
-   * {@link LogFolder#delete} its log, and join again with an empty one.
+   * {@linkplain LogFolder#markDropped drop} its log, and join again with an empty one.
    *
    * @param member name of the other member
    * @return completes when the removal is committed; or exceptionally with an {@link IOException},
@@ -324,6 +324,14 @@ public final class RaftReplica implements AutoCloseable {
       logFolder.writeContact(contact, openGroup.logIdentity().id(), replicaDependencies.bootId());
       recordedContact = next;
     }
+  }
+
+  /**
+   * Checks whether this member votes, has contact with a majority, and lacks no committed entry.
+   */
+  public boolean isComplete() {
+    GroupView openGroup = group();
+    return openGroup != null && hasVote(replicaDependencies.self().name()) && hasContact(openGroup);
   }
 
   private static boolean hasContact(GroupView openGroup) {

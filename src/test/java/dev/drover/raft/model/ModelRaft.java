@@ -1,5 +1,6 @@
 package dev.drover.raft.model;
 
+import dev.drover.format.DurableFiles;
 import dev.drover.raft.ReplicaDependencies;
 import dev.drover.raft.engine.RaftEngine;
 import dev.drover.raft.engine.RaftNode;
@@ -11,11 +12,14 @@ import dev.drover.virtual.VirtualProcess;
 import dev.drover.virtual.VirtualTime;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +27,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Holds the logs of all members, and carries their messages. {@code RaftContractTest} checks that
@@ -73,6 +78,12 @@ public final class ModelRaft {
   final Machines machines;
   final int entriesPerSnapshot;
   private final Map<String, Map<UUID, ModelLog>> disks = new TreeMap<>();
+
+  /**
+   * All logs that ever existed. A group's directory contains a directory named after its number.
+   */
+  private final List<ModelLog> storedLogs = new ArrayList<>();
+
   private final Map<String, ModelNode> nodes = new HashMap<>();
   private final Map<String, Long> lastArrivals = new HashMap<>();
   private final Map<UUID, Integer> commitIndexes = new HashMap<>();
@@ -192,12 +203,31 @@ public final class ModelRaft {
     }
 
     @Override
-    public void initialize(LogFolder folder, LogOrigin origin) {
+    public void initialize(LogFolder folder, LogOrigin origin) throws IOException {
+      ModelLog log = new ModelLog(origin.logIdentity(), origin.initialMembers());
+      store(folder, log);
       wipe(member);
-      disk(member)
-          .put(
-              origin.logIdentity().id(),
-              new ModelLog(origin.logIdentity(), origin.initialMembers()));
+      disk(member).put(origin.logIdentity().id(), log);
+    }
+
+    private void store(LogFolder folder, ModelLog log) throws IOException {
+      Path group = folder.groupFolder(log.identity.id());
+      DurableFiles.delete(group);
+      Files.createDirectories(group.resolve(Integer.toString(storedLogs.size())));
+      storedLogs.add(log);
+    }
+
+    private Optional<ModelLog> find(LogFolder folder, UUID group) {
+      Path directory = folder.groupFolder(group);
+      return IntStream.range(0, storedLogs.size())
+          .filter(number -> Files.exists(directory.resolve(Integer.toString(number))))
+          .mapToObj(storedLogs::get)
+          .findFirst();
+    }
+
+    @Override
+    public long readLastIndex(LogFolder folder, UUID group) {
+      return find(folder, group).map(ModelLog::lastIndex).orElse(-1);
     }
 
     @Override
@@ -227,8 +257,8 @@ public final class ModelRaft {
 
     private ModelLog copy(LogFolder folder, LogOrigin origin) throws IOException {
       UUID id = origin.logIdentity().id();
-      ModelLog copy = disk(member).get(origin.copiedFrom()).copyFor(origin);
-      Files.createDirectories(folder.groupFolder(id));
+      ModelLog copy = find(folder, origin.storedGroup()).orElseThrow().copyFor(origin);
+      store(folder, copy);
       folder.writeOrigin(new LogOrigin(origin.logIdentity(), origin.initialMembers(), null));
       wipe(member);
       disk(member).put(id, copy);
