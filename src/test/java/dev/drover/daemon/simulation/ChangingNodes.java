@@ -36,6 +36,11 @@ final class ChangingNodes {
     return list;
   }
 
+  /** Returns to an earlier list, because the later ones are lost. */
+  void returnTo(NodeList earlier) {
+    list = earlier;
+  }
+
   /** Counts how often a node was removed. A replacement under the same name does not count. */
   int countRemovals(String name) {
     return removals.getOrDefault(name, 0);
@@ -81,9 +86,8 @@ final class ChangingNodes {
     for (String name : list.names()) {
       for (String service : next.keeps(name, list) ? List.<String>of() : cluster.setup.services()) {
         if (cluster.machine(name).services.state(service).isActive()) {
-          throw new Violation(
+          cluster.violate(
               Violation.Guarantee.ACTIVE_ONCE,
-              cluster.time,
               name + " is removed while " + service + " is active there");
         }
       }
@@ -103,7 +107,7 @@ final class ChangingNodes {
     SimulatedMachine machine = cluster.machine(name);
     if (list.keeps(name, awaited)) {
       cluster.progress.disturbed();
-      cluster.progress.shutDown(name);
+      cluster.history.shutDown(name);
       machine.install(awaited);
       cluster.network.attach(machine);
       if (!cluster.faults.hasNoPowerSupply(name)) {

@@ -31,9 +31,15 @@ final class ClusterFile {
   private String webAgent = "service";
   private String group = "stack";
   private String preferredNode;
+  private String preference = "50";
   private boolean hasWeb = true;
   private boolean hasGroup;
   private boolean isUngrouped;
+
+  /** Empty until it is written. */
+  private String text = "";
+
+  private String edits = "base";
 
   ClusterFile(Setup setup) {
     this.setup = setup;
@@ -69,6 +75,8 @@ final class ClusterFile {
 
   /** Applies edits such as {@code validator+prefer=n1}. An unknown name is a cluster option. */
   ClusterFile edit(String edits) {
+    this.edits += "+" + edits;
+    text = "";
     for (String edit : edits.split("\\+", -1)) {
       String[] parts = edit.split("=", 2);
       edit(parts[0], parts.length > 1 ? parts[1] : "");
@@ -96,6 +104,7 @@ final class ClusterFile {
       case "parameters" -> webParameters.put("port", value);
       case "agent" -> webAgent = value;
       case "prefer" -> preferredNode = value;
+      case "score" -> preference = value;
       case "ban" -> bannedNodes.add(value);
       case "ban-undiscovered" -> undiscoveredNodes.add(value);
       case "rename" -> web += RENAMED;
@@ -105,6 +114,11 @@ final class ClusterFile {
       case "remove-group" -> hasGroup = false;
       default -> options.put(name, value);
     }
+  }
+
+  /** Returns the edits that have led to this file. */
+  String edits() {
+    return edits;
   }
 
   /** Returns a cluster option, or its default. */
@@ -146,6 +160,11 @@ final class ClusterFile {
     return onFail.getOrDefault(task, "");
   }
 
+  /** Whether a failure of {@code web} may keep the cluster from stopping it. */
+  boolean mayBlock() {
+    return onFail.containsValue("block");
+  }
+
   /** Returns the number of failures on a node after which a service waits for a cleanup. */
   int failureLimit(String service) {
     return service.equals("web") && !onFail.isEmpty()
@@ -172,6 +191,13 @@ final class ClusterFile {
   }
 
   String text() {
+    if (text.isEmpty()) {
+      text = write();
+    }
+    return text;
+  }
+
+  private String write() {
     return """
         cluster: ring
         options: %s
@@ -277,7 +303,8 @@ final class ClusterFile {
   private List<String> constraints() {
     List<String> constraints = new ArrayList<>();
     if (hasWeb) {
-      constraints.add("{locate: %s, on: %s, score: 50}".formatted(outerWeb(), preferredNode));
+      constraints.add(
+          "{locate: %s, on: %s, score: %s}".formatted(outerWeb(), preferredNode, preference));
       bannedNodes.forEach(
           node ->
               constraints.add(

@@ -11,16 +11,15 @@ final class Expectations {
   }
 
   void requireRunning(String service) {
-    if (cluster.machines().stream().noneMatch(machine -> runs(machine, service))) {
-      throw new Violation(Violation.Guarantee.PROGRESS, cluster.time, service + " runs nowhere");
+    if (cluster.machines().stream().noneMatch(machine -> machine.services.runs(service))) {
+      cluster.violate(Violation.Guarantee.PROGRESS, service + " runs nowhere");
     }
   }
 
   void requireStopped(String service) {
     for (SimulatedMachine machine : cluster.machines()) {
       if (machine.services.state(service).isActive()) {
-        throw new Violation(
-            Violation.Guarantee.CHANGE_KEPT, cluster.time, service + " runs on " + machine.name);
+        cluster.violate(Violation.Guarantee.CHANGE_KEPT, service + " runs on " + machine.name);
       }
     }
   }
@@ -30,19 +29,13 @@ final class Expectations {
     cluster.time.every(
         Duration.ofMillis(50),
         () -> {
-          if (!runs(machine, service)) {
-            throw new Violation(
+          if (!machine.services.runs(service)) {
+            cluster.violate(
                 Violation.Guarantee.LEFT_ALONE,
-                cluster.time,
                 "the healthy %s on %s %s"
                     .formatted(
                         service, machine.name, machine.isOn() ? "is stopped" : "loses power"));
           }
         });
-  }
-
-  private static boolean runs(SimulatedMachine machine, String service) {
-    SimulatedServices.State state = machine.services.state(service);
-    return state == SimulatedServices.State.STARTED || state == SimulatedServices.State.PROMOTED;
   }
 }

@@ -12,12 +12,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Carries out the steps of a story at their times, or when their triggers occur. */
 final class FaultInjector {
   private static final int ASSIGNMENT =
       MessageCodec.kindOf(new ClusterMessage.OperationAssignmentMessage(null));
   private static final Set<String> CHANGING_TASKS = Set.of("start", "stop", "promote", "demote");
+
+  /** Ends a step that has no lasting effect. */
+  private static final Runnable NOTHING = () -> {};
 
   private final SimulatedCluster cluster;
   private final VirtualTime time;
@@ -26,8 +30,7 @@ final class FaultInjector {
   private final List<Step> waitingSteps = new ArrayList<>();
   private final List<String> withoutPowerSupply = new ArrayList<>();
 
-  /** The faults under which the cluster need not recover, until they end. */
-  private final List<Step> hindrances = new ArrayList<>();
+  final OngoingFaults ongoing;
 
   /** The link over which each node got the latest assignment that a step waited for. */
   private final Map<String, Integer> usedLinks = new HashMap<>();
@@ -39,10 +42,7 @@ final class FaultInjector {
     this.time = cluster.time;
     this.network = cluster.network;
     this.operator = cluster.operator;
-  }
-
-  boolean isHinderingRecovery() {
-    return !hindrances.isEmpty();
+    this.ongoing = new OngoingFaults(time);
   }
 
   boolean hasNoPowerSupply(String machine) {
@@ -115,6 +115,7 @@ final class FaultInjector {
           case Step.SUBJECT -> subject;
           case Step.LEADER -> cluster.lastLeader();
           case Step.HOST -> cluster.lastHost();
+          case Step.BYSTANDER -> bystander();
           case Step.HYPERVISOR -> cluster.hypervisor.lastHost();
           default -> step.node();
         };
@@ -133,8 +134,24 @@ final class FaultInjector {
     triggered(Step.Trigger.FAULT, node);
   }
 
+  private String bystander() {
+    return cluster.nodes.memberNames().stream()
+        .filter(name -> !name.equals(cluster.lastHost()))
+        .findFirst()
+        .orElseThrow();
+  }
+
   /** Begins a step, and returns what ends it. */
   Runnable begin(Step step, SimulatedMachine machine) {
+    cluster.decisions.stepBegins(step, machine.name);
+    Runnable undo = carryOut(step, machine);
+    return undo == NOTHING
+        ? NOTHING
+        : ongoing.add(
+            step.kind(), machine.name, both(() -> cluster.decisions.stepEnds(step), undo));
+  }
+
+  private Runnable carryOut(Step step, SimulatedMachine machine) {
     String node = machine.name;
     String argument =
         step.argument().equals(Step.USED_LINK)
@@ -158,7 +175,7 @@ final class FaultInjector {
       case WIPE_DISK -> once(() -> loseLogCopy(machine, machine::wipeDisk));
       case FILL_DISK -> {
         machine.setDiskFull(true);
-        yield both(add(hindrances, step), () -> machine.setDiskFull(false));
+        yield () -> machine.setDiskFull(false);
       }
       case JUMP_CLOCK ->
           once(
@@ -195,35 +212,18 @@ final class FaultInjector {
                         && (time.millis() >= silentFrom || time.chance(0.7))));
       }
       case LOSE_PACKETS ->
-          both(
-              add(hindrances, step),
-              add(network.losses, (from, to, link) -> from.equals(node) || to.equals(node)));
+          add(network.losses, (from, to, link) -> from.equals(node) || to.equals(node));
       case BLOCK_REPLICATION ->
-          both(
-              add(hindrances, step),
-              add(
-                  network.replicationBlocks,
-                  (from, to, link) -> from.equals(node) || to.equals(node)));
-      case DEVICE_FAILS ->
-          both(add(hindrances, step), add(cluster.powerSwitch.faults, PowerSwitch.Behaviour.FAILS));
-      case DEVICE_HANGS ->
-          both(add(hindrances, step), add(cluster.powerSwitch.faults, PowerSwitch.Behaviour.HANGS));
+          add(network.replicationBlocks, (from, to, link) -> from.equals(node) || to.equals(node));
+      case DEVICE_FAILS -> add(cluster.powerSwitch.faults, PowerSwitch.Behaviour.FAILS);
+      case DEVICE_HANGS -> add(cluster.powerSwitch.faults, PowerSwitch.Behaviour.HANGS);
       case DEVICE_ACTS_SILENTLY ->
-          both(
-              add(hindrances, step),
-              add(cluster.powerSwitch.faults, PowerSwitch.Behaviour.ACTS_SILENTLY));
+          add(cluster.powerSwitch.faults, PowerSwitch.Behaviour.ACTS_SILENTLY);
       case KILL_SERVICE ->
           once(() -> cluster.machines().forEach(each -> each.services.kill(argument)));
-      case AGENT_FAILS -> both(add(hindrances, step), add(machine.services.failingTasks, argument));
-      case AGENT_HANGS -> both(add(hindrances, step), add(machine.services.hangingTasks, argument));
-      case APPLY ->
-          once(
-              () ->
-                  operator.change(
-                      node,
-                      "config-apply",
-                      Map.of("name", "cluster.yaml", "text", changedConfiguration()),
-                      () -> {}));
+      case AGENT_FAILS -> add(machine.services.failingTasks, argument);
+      case AGENT_HANGS -> add(machine.services.hangingTasks, argument);
+      case APPLY -> once(() -> operator.apply(node, withOtherPreference(), () -> {}));
       case MOVE ->
           once(
               () ->
@@ -234,16 +234,17 @@ final class FaultInjector {
                           "kind", "PLACE", "subject", argument, "name", node, "value", "INFINITY"),
                       () -> {}));
       case STANDBY -> setMode(node, "standby");
-      case MAINTENANCE -> both(add(hindrances, step), setMode(node, "maintenance"));
+      case MAINTENANCE -> setMode(node, "maintenance");
       case CLEANUP ->
           once(() -> operator.change(node, "cleanup", Map.of("resource", argument), () -> {}));
       case SET_ATTRIBUTE -> once(() -> operator.setPermanentAttribute(node));
       case SET_TRANSIENT_ATTRIBUTE -> once(() -> operator.setTransientAttribute(node, argument));
       case CONFIRM_OFF -> confirmOff(machine);
       case CHANGE_NODES -> once(() -> cluster.nodes.change(argument, node));
-      case CONFIGURE ->
-          once(() -> operator.change(node, "config-apply", editedFile(argument), () -> {}));
-      case CONFIGURE_FOR_GOOD -> once(() -> operator.insist("config-apply", editedFile(argument)));
+      case CONFIGURE -> once(() -> operator.apply(node, editedFile(argument), () -> {}));
+      case CONFIGURE_FOR_GOOD -> once(() -> operator.insistOn(editedFile(argument)));
+      case FOLLOW_STATUS -> once(cluster.progress::followStatus);
+      case MOVE_IF_UNMANAGED -> once(() -> moveIfUnmanaged(argument, machine));
       case CONFIRM_ACCEPTING_LOSS -> once(() -> confirmAcceptingLoss(machine));
       case LOSE_LOG -> once(machine::wipeDisk);
       case MOVE_BY_HAND -> once(() -> moveByHand(argument, machine));
@@ -252,16 +253,13 @@ final class FaultInjector {
       case EXPECT_STOPPED -> once(() -> cluster.expectations.requireStopped(argument));
       case PROTECT -> once(() -> cluster.expectations.protect(machine, argument));
       case SHOW_STATUS -> once(() -> operator.sendAndTrace(node, "status", Map.of()));
-      case HANG_DISK ->
-          both(add(hindrances, step), add(machine.diskFaults, SimulatedMachine.DiskFault.HUNG));
-      case READ_ONLY_DISK ->
-          both(
-              add(hindrances, step), add(machine.diskFaults, SimulatedMachine.DiskFault.READ_ONLY));
+      case HANG_DISK -> add(machine.diskFaults, SimulatedMachine.DiskFault.HUNG);
+      case READ_ONLY_DISK -> add(machine.diskFaults, SimulatedMachine.DiskFault.READ_ONLY);
       case DAMAGE_SNAPSHOT -> once(() -> loseLogCopy(machine, machine::damageSnapshot));
-      case CRASH_LOOP -> both(add(hindrances, step), crashRepeatedly(machine, argument));
+      case CRASH_LOOP -> crashRepeatedly(machine, argument);
       case RESTART -> once(machine::restart);
       case SHUT_DOWN -> {
-        cluster.progress.shutDown(node);
+        cluster.history.shutDown(node);
         machine.shutDown();
         yield machine::start;
       }
@@ -274,13 +272,19 @@ final class FaultInjector {
     }
   }
 
-  /** Acknowledged changes survive only while no other copy of the log is missing. */
+  /**
+   * Destroys a log if the cluster can continue from the others: all must have the latest one,
+   * except that one of a pair can continue from an outdated one.
+   */
   private void loseLogCopy(SimulatedMachine machine, Runnable loss) {
     List<String> voters = cluster.nodes.voterNames();
+    Predicate<String> keepsCopy =
+        cluster.nodes.isPair() && cluster.nodes.list().version() == 0
+            ? cluster.history::mustHaveLog
+            : cluster.raft::hasLatestLog;
     if (voters.size() > 1
         && voters.contains(machine.name)
-        && voters.stream()
-            .allMatch(voter -> voter.equals(machine.name) || cluster.raft.hasLatestLog(voter))) {
+        && voters.stream().allMatch(voter -> voter.equals(machine.name) || keepsCopy.test(voter))) {
       loss.run();
     }
   }
@@ -300,7 +304,7 @@ final class FaultInjector {
     if (machine.isOn()
         || !hasNoPowerSupply(machine.name)
         || !cluster.setup.nodeNames().contains(machine.name)) {
-      return () -> {};
+      return NOTHING;
     }
     later(
         Duration.ofSeconds(10),
@@ -328,23 +332,39 @@ final class FaultInjector {
     target.services.adopt(service, SimulatedServices.State.STARTED);
   }
 
-  private Map<String, String> editedFile(String edits) {
-    return Map.of(
-        "name", "cluster.yaml", "text", new ClusterFile(cluster.setup).edit(edits).text());
+  /**
+   * A careful operator waits until the cluster has let go of a service, and can see all machines.
+   */
+  private void moveIfUnmanaged(String service, SimulatedMachine target) {
+    ClusterFile file = cluster.changes.file();
+    if (!file.manages(service)
+        && file.wants(service)
+        && file.option("enable-startup-probes", "true").equals("true")
+        && cluster.changes.millisSinceFileChange() > 3_000
+        && cluster.setup.nodeNames().contains(target.name)
+        && cluster.nodes.isListed(target)
+        && target.isOn()
+        && !target.services.state("spare").isActive()
+        && cluster.machines().stream().noneMatch(each -> each.services.isChanging())) {
+      cluster.log(target.name, service + " is moved here by hand");
+      moveByHand(service, target);
+    }
   }
 
-  private String changedConfiguration() {
+  private ClusterFile editedFile(String edits) {
+    return new ClusterFile(cluster.setup).edit(edits);
+  }
+
+  private ClusterFile withOtherPreference() {
     List<String> nodes = cluster.setup.nodeNames();
-    return cluster
-        .setup
-        .configuration()
-        .replace("score: 50", "score: " + time.random().nextInt(1, 60))
-        .replaceFirst("on: \\w+", "on: " + nodes.get(time.random().nextInt(nodes.size())));
+    return editedFile(cluster.changes.file().edits())
+        .edit("score=" + time.random().nextInt(1, 60))
+        .edit("prefer=" + nodes.get(time.random().nextInt(nodes.size())));
   }
 
   private Runnable setMode(String node, String mode) {
     if (!cluster.setup.nodeNames().contains(node)) {
-      return () -> {};
+      return NOTHING;
     }
     operator.change(node, "amend", Operator.nodeAttribute(node, mode, "true"), () -> {});
     // The first command may wait for a leader for some seconds.
@@ -378,6 +398,6 @@ final class FaultInjector {
 
   private static Runnable once(Runnable action) {
     action.run();
-    return () -> {};
+    return NOTHING;
   }
 }

@@ -94,7 +94,7 @@ final class FencingCheck {
 
   private boolean isStranded(SimulatedMachine machine) {
     return cluster.nodes.list().version() > 0
-        && cluster.progress.isStranded(
+        && cluster.partitions.isStranded(
             machine,
             cluster.machines().stream()
                 .filter(SimulatedMachine::isRunning)
@@ -184,9 +184,8 @@ final class FencingCheck {
         && !isRetry
         && machine.isOn()
         && !machine.services.hasFailedToStop) {
-      throw new Violation(
+      cluster.violate(
           Violation.Guarantee.FENCING_JUSTIFIED,
-          time,
           "%s fences %s, which has had no cause for %d s"
               .formatted(member, target, wellMillis / 1000));
     }

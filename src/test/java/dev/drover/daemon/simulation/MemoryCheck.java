@@ -44,9 +44,8 @@ final class MemoryCheck {
     }
     ClusterMemory.Fencing remembered = memory.fencings().get(record.target());
     if (remembered == null || (!hasClockJumped && remembered.time() < record.finishedAt())) {
-      throw new Violation(
+      cluster.violate(
           Violation.Guarantee.FENCING_REMEMBERED,
-          cluster.time,
           "%s remembers %s, but its log has %s".formatted(leader, remembered, record));
     }
   }

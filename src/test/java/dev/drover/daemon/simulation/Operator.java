@@ -3,12 +3,8 @@ package dev.drover.daemon.simulation;
 import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.MessageCodec;
-import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.model.status.ClusterState;
-import dev.drover.model.status.FailCount;
-import dev.drover.model.status.NodeState;
-import dev.drover.model.status.ResourceHistory;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
 import dev.drover.transport.Connection;
@@ -22,49 +18,22 @@ import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/** Sends commands to members, and checks that each acknowledged change was committed and stays. */
+/** Sends commands to members, and reports the acknowledged changes to {@link ChangeCheck}. */
 final class Operator {
   private final SimulatedCluster cluster;
 
-  /** The marks in committed entries. Each command has its own, as the name of its operator. */
-  private final Set<String> committedMarks = new HashSet<>();
-
-  /** The acknowledged attributes of n1, and how often it had been removed when each was sent. */
-  private final Map<String, Integer> permanentAttributes = new TreeMap<>();
-
   private int markCount;
-
-  private static final Pattern MARK = Pattern.compile("op\\d+x");
 
   Operator(SimulatedCluster cluster) {
     this.cluster = cluster;
-  }
-
-  void committed(byte[] entry) {
-    String text = new String(entry, StandardCharsets.ISO_8859_1);
-    for (int start = text.indexOf("op"); start >= 0; start = text.indexOf("op", start + 1)) {
-      if (Character.isDigit(text.charAt(start + 2))) {
-        Matcher mark = MARK.matcher(text).region(start, text.length());
-        if (mark.lookingAt()) {
-          committedMarks.add(mark.group());
-        }
-      }
-    }
   }
 
   private String nextMark() {
@@ -90,6 +59,9 @@ final class Operator {
     DaemonProcess process = cluster.machine(member).process();
     ConnectionListener acceptor = process == null ? null : process.acceptor;
     if (acceptor != null) {
+      if (command.equals("fence-confirm") && arguments.containsKey("lose")) {
+        cluster.changes.lossAccepted();
+      }
       CommandRequest request = new CommandRequest(1, mark, command, new TreeMap<>(arguments));
       process.networkThread.execute(
           () -> new OperatorConnection(process, acceptor, mark, respond).open(request));
@@ -111,7 +83,27 @@ final class Operator {
   /** Sends a change to a member: the given one, or else any that runs. */
   void change(
       String preferred, String command, Map<String, String> arguments, Runnable onAcknowledged) {
+    change(preferred, nextMark(), command, arguments, onAcknowledged);
+  }
+
+  /** Applies a cluster file in the same way. */
+  void apply(String preferred, ClusterFile file, Runnable onAcknowledged) {
     String mark = nextMark();
+    cluster.changes.fileSent(mark, file);
+    change(
+        preferred,
+        mark,
+        "config-apply",
+        Map.of("name", "cluster.yaml", "text", file.text()),
+        onAcknowledged);
+  }
+
+  private void change(
+      String preferred,
+      String mark,
+      String command,
+      Map<String, String> arguments,
+      Runnable onAcknowledged) {
     List<String> members =
         cluster.nodes.memberNames().stream()
             .filter(name -> cluster.machine(name).isRunning())
@@ -133,23 +125,24 @@ final class Operator {
   private void responded(String mark, String command, int exitCode, Runnable onAcknowledged) {
     cluster.log(mark, command + " exits with " + exitCode);
     if (exitCode == CommandResponse.OK) {
-      if (!committedMarks.contains(mark)) {
-        throw new Violation(
-            Violation.Guarantee.CHANGE_KEPT,
-            cluster.time,
-            command + " of " + mark + " is acknowledged, but not committed");
-      }
+      cluster.changes.acknowledged(mark, command);
       onAcknowledged.run();
     }
   }
 
   /** Repeats a change until it is acknowledged. */
   void insist(String command, Map<String, String> arguments) {
+    insist(onAcknowledged -> change("", command, arguments, onAcknowledged));
+  }
+
+  /** Applies a cluster file until that is acknowledged. */
+  void insistOn(ClusterFile file) {
+    insist(onAcknowledged -> apply("", file, onAcknowledged));
+  }
+
+  private void insist(Consumer<Runnable> attempt) {
     AtomicBoolean isDone = new AtomicBoolean();
-    change(
-        "",
-        command,
-        arguments,
+    attempt.accept(
         () -> {
           isDone.set(true);
           cluster.progress.disturbed();
@@ -158,7 +151,7 @@ final class Operator {
         Duration.ofSeconds(6),
         () -> {
           if (!isDone.get()) {
-            insist(command, arguments);
+            insist(attempt);
           }
         });
   }
@@ -174,7 +167,7 @@ final class Operator {
         member,
         "amend",
         nodeAttribute("n1", name, "yes"),
-        () -> permanentAttributes.put(name, removals));
+        () -> cluster.changes.attributeSet(name, removals));
   }
 
   /** Does what {@code crm_attribute -N TARGET -l reboot} does on a node. */
@@ -202,51 +195,6 @@ final class Operator {
     }
   }
 
-  /**
-   * Cleans up the services that have a final failure on a node, which keeps them from there.
-   *
-   * @return false if no member leads
-   */
-  boolean cleanUpFailures() {
-    Optional<ClusterState> state = cluster.activeLeader().map(ActiveLeader::state);
-    state.ifPresent(
-        known ->
-            Stream.of(cluster.setup.services(), List.of(Setup.VM), cluster.setup.connections())
-                .flatMap(List::stream)
-                .filter(cluster.failedServices::contains)
-                .filter(
-                    service ->
-                        known.status().nodes().stream()
-                            .anyMatch(node -> hasFinalFailure(node, service)))
-                .forEach(
-                    service ->
-                        change(
-                            cluster.lastLeader(),
-                            "cleanup",
-                            Map.of("resource", service),
-                            () -> {})));
-    return state.isPresent();
-  }
-
-  private static boolean hasFinalFailure(NodeState node, String service) {
-    FailCount failures =
-        FailCount.read(node.attributes(), ResourceHistory::withoutInstanceNumber).get(service);
-    return failures != null && failures.count().isInfinity();
-  }
-
-  void checkChangesKept(ClusterState state) {
-    // The attributes of a node are removed with it.
-    permanentAttributes.values().removeIf(removals -> removals < cluster.nodes.countRemovals("n1"));
-    for (String name : permanentAttributes.keySet()) {
-      if (!attributes(state, "n1").containsKey(name)) {
-        throw new Violation(
-            Violation.Guarantee.CHANGE_KEPT,
-            cluster.time,
-            "the acknowledged attribute " + name + " is lost");
-      }
-    }
-  }
-
   static boolean isInStandby(ClusterState state, String node) {
     return "true".equals(attributes(state, node).get("standby"));
   }
@@ -255,7 +203,7 @@ final class Operator {
     return "true".equals(attributes(state, node).get("maintenance"));
   }
 
-  private static Map<String, String> attributes(ClusterState state, String node) {
+  static Map<String, String> attributes(ClusterState state, String node) {
     return state.configuration().nodes().stream()
         .filter(each -> each.name().equals(node))
         .map(

@@ -16,6 +16,8 @@ final class RemoteNodeCauseCheck {
   private static final Set<Step.Kind> PLACING =
       EnumSet.of(
           Step.Kind.APPLY,
+          Step.Kind.CONFIGURE,
+          Step.Kind.CONFIGURE_FOR_GOOD,
           Step.Kind.MOVE,
           Step.Kind.STANDBY,
           Step.Kind.MAINTENANCE,
@@ -78,9 +80,8 @@ final class RemoteNodeCauseCheck {
   private void checkFailure(FailedOperation failed) {
     if (!cluster.fencingCheck.hadCauseSince(failed.resource(), leaderSeenMillis)
         && !failed.result().reason().endsWith(" was interrupted")) {
-      throw new Violation(
+      cluster.violate(
           Violation.Guarantee.STATUS_TRUTHFUL,
-          cluster.time,
           "%s of the connection %s has failed (%s), but its node is well"
               .formatted(failed.operation(), failed.resource(), failed.result().reason()));
     }
@@ -97,7 +98,7 @@ final class RemoteNodeCauseCheck {
       hasAgentFailed = false;
       migrationSource = "";
       if (host.name.equals(movedFrom) && !mayHaveBeenPlacedAnew()) {
-        throw violation("restarts", host);
+        violate("restarts", host);
       }
       movedFrom = "";
       return;
@@ -124,7 +125,7 @@ final class RemoteNodeCauseCheck {
         && !isInMaintenance
         && cluster.setup.services().stream()
             .anyMatch(service -> guest.services.state(service).isActive())) {
-      throw violation("fences", host);
+      violate("fences", host);
     }
     movedFrom = hasCause ? "" : host.name;
   }
@@ -139,10 +140,9 @@ final class RemoteNodeCauseCheck {
                         && cluster.fencingCheck.wasDisturbedSince(machine.name, since));
   }
 
-  private Violation violation(String verb, SimulatedMachine host) {
-    return new Violation(
+  private void violate(String verb, SimulatedMachine host) {
+    cluster.violate(
         Violation.Guarantee.FENCING_JUSTIFIED,
-        cluster.time,
         "%s %s the guest node without a cause".formatted(host.name, verb));
   }
 }

@@ -32,8 +32,7 @@ final class SafetyCheck {
                   "db",
                   state -> hasReached(state, SimulatedServices.State.PROMOTED),
                   change);
-          case "web" -> requireOrder(local, "spare", state -> !state.isActive(), change);
-          case "spare" -> requireOrder(local, "web", state -> !state.isActive(), change);
+          case "web", "spare" -> checkStartOfPairedService(local, service, change);
           default -> {}
         }
       }
@@ -41,11 +40,29 @@ final class SafetyCheck {
           requireOnlyHere(machine, service, other -> other.mayBePromoted(service), change);
       case DEMOTING -> requireOrder(local, "address", state -> !state.isActive(), change);
       case STOPPING -> {
-        if (service.equals("disk")) {
-          requireOrder(local, "app", state -> !state.isActive(), change);
+        switch (service) {
+          case "disk" -> requireOrder(local, "app", state -> !state.isActive(), change);
+          case "vip1" -> requireOrder(local, "web", state -> !state.isActive(), change);
+          case "vip2" -> requireOrder(local, "spare", state -> !state.isActive(), change);
+          default -> {}
         }
       }
       default -> throw new IllegalArgumentException(change);
+    }
+  }
+
+  private void checkStartOfPairedService(SimulatedServices local, String service, String change) {
+    boolean isWeb = service.equals("web");
+    // The constraints that keep the two apart are removed with web.
+    if (isWeb || cluster.changes.file().contains("web")) {
+      requireOrder(local, isWeb ? "spare" : "web", state -> !state.isActive(), change);
+    }
+    if (cluster.setup.has(Setup.Feature.VALIDATOR)) {
+      requireOrder(
+          local,
+          isWeb ? "vip1" : "vip2",
+          state -> hasReached(state, SimulatedServices.State.STARTED),
+          change);
     }
   }
 
@@ -62,9 +79,8 @@ final class SafetyCheck {
     for (SimulatedMachine other : cluster.machines()) {
       SimulatedServices.State state = other.services.state(service);
       if (other != machine && counts.test(other.services)) {
-        throw new Violation(
+        cluster.violate(
             Violation.Guarantee.ACTIVE_ONCE,
-            cluster.time,
             "%s while it is %s on %s".formatted(change, Step.word(state), other.name));
       }
     }
@@ -76,9 +92,8 @@ final class SafetyCheck {
       Predicate<SimulatedServices.State> isReady,
       String change) {
     if (!isReady.test(local.state(other))) {
-      throw new Violation(
+      cluster.violate(
           Violation.Guarantee.ORDER_KEPT,
-          cluster.time,
           "%s while %s is %s there".formatted(change, other, Step.word(local.state(other))));
     }
   }

@@ -26,6 +26,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "run", description = "Search for faults in simulated clusters, or replay a story.")
 final class Search implements Callable<Integer> {
   private static final int PROGRESS_INTERVAL = 500;
+  private static final String REFUSAL = "refused by the safety gate";
 
   @Option(names = "--from", description = "The first seed (default: 1).")
   long firstSeed = 1;
@@ -70,6 +71,12 @@ final class Search implements Callable<Integer> {
   boolean checksRecordings;
 
   @Option(
+      names = "--without-safety-rules",
+      description =
+          "Disable the safety rules for ordering, and in two of three seeds those for fencing. Check only `active-once`.")
+  boolean lacksSafetyRules;
+
+  @Option(
       names = "--story",
       paramLabel = "FILE",
       description = "Replay this story instead of seeds.")
@@ -81,6 +88,7 @@ final class Search implements Callable<Integer> {
   @Spec CommandSpec spec;
 
   private final AtomicInteger violations = new AtomicInteger();
+  private final AtomicInteger refusals = new AtomicInteger();
   private final AtomicInteger finished = new AtomicInteger();
 
   public static void main(String... arguments) {
@@ -117,25 +125,27 @@ final class Search implements Callable<Integer> {
       pool.shutdownNow();
     }
     print(
-        "%d seeds, %d violations, %.1f seeds per second"
+        "%d seeds, %d violations, %d refusals, %.1f seeds per second"
             .formatted(
                 finished.get(),
                 violations.get(),
+                refusals.get(),
                 finished.get() * 1e9 / (System.nanoTime() - start)));
     return Math.min(1, violations.get());
   }
 
   private void run(String name, Story given, Duration length) {
-    Story story =
-        checksRecordings
-            ? new Story(given.setup().with(Setup.Feature.RECORDINGS), given.steps())
-            : given;
+    Story story = new Story(withOptions(given.setup()), given.steps());
+    AtomicInteger refusalCount = new AtomicInteger();
     CRC32 digest = new CRC32();
     Optional<Violation> violation =
         story.run(
             length,
             line -> {
               digest.update(line.getBytes(StandardCharsets.UTF_8));
+              if (line.contains(REFUSAL)) {
+                refusalCount.incrementAndGet();
+              }
               if (isTraced) {
                 print(line);
               }
@@ -146,6 +156,10 @@ final class Search implements Callable<Integer> {
     }
     if (printsDigest) {
       print("%s: %08x".formatted(name, digest.getValue()));
+    }
+    if (refusalCount.get() > 0) {
+      refusals.addAndGet(refusalCount.get());
+      print("# %s: %d refusals of the safety gate".formatted(name, refusalCount.get()));
     }
     if (violation.isPresent()) {
       violations.incrementAndGet();
@@ -161,6 +175,16 @@ final class Search implements Callable<Integer> {
                 + shorter);
       }
     }
+  }
+
+  private Setup withOptions(Setup given) {
+    Setup setup = checksRecordings ? given.with(Setup.Feature.RECORDINGS) : given;
+    if (lacksSafetyRules) {
+      setup = setup.with(Setup.Feature.NO_ORDERING_RULES);
+      // With the rules for fencing, starts race with the device; without them, nobody is fenced.
+      return setup.seed() % 3 == 0 ? setup : setup.with(Setup.Feature.NO_FENCING_RULES);
+    }
+    return setup;
   }
 
   private void print(String line) {

@@ -11,6 +11,14 @@ final class Shrinker {
   /** Other delays may show the same violation after a change has shifted them. */
   private static final int SEEDS_PER_CANDIDATE = 2;
 
+  /** The features that steps or checks depend on. */
+  private static final Set<Setup.Feature> KEPT_FEATURES =
+      Set.of(Setup.Feature.WITNESS, Setup.Feature.SPARE_MACHINES);
+
+  /** The features without which a healthy service may rightly be disturbed. */
+  private static final Set<Setup.Feature> PROTECTING_FEATURES =
+      Set.of(Setup.Feature.PRIORITY_DELAY, Setup.Feature.VALIDATOR);
+
   private final Predicate<Story> isViolated;
   private Story story;
 
@@ -45,11 +53,14 @@ final class Shrinker {
   }
 
   private void removeFeatures() {
+    boolean isProtecting =
+        story.steps().stream().anyMatch(step -> step.kind() == Step.Kind.PROTECT);
     for (Setup.Feature feature : story.setup().features()) {
       Setup setup = story.setup();
       Set<Setup.Feature> fewer = new HashSet<>(setup.features());
       fewer.remove(feature);
-      if (feature != Setup.Feature.WITNESS && feature != Setup.Feature.SPARE_MACHINES) {
+      if (!KEPT_FEATURES.contains(feature)
+          && !(isProtecting && PROTECTING_FEATURES.contains(feature))) {
         adopt(new Setup(setup.seed(), setup.members(), setup.workers(), fewer), story.steps());
       }
     }

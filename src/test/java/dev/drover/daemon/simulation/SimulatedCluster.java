@@ -52,6 +52,11 @@ final class SimulatedCluster implements AutoCloseable {
   final SafetyCheck safety;
   final FencingCheck fencingCheck;
   final ProgressCheck progress;
+  final ChangeCheck changes;
+  final DecisionCheck decisions;
+  final RestartCheck restarts = new RestartCheck(this);
+  final MemberHistory history = new MemberHistory(this);
+  final Partitions partitions = new Partitions(this);
   final RemoteNodeCauseCheck remoteCheck = new RemoteNodeCauseCheck(this);
   final Expectations expectations = new Expectations(this);
   final Hypervisor hypervisor = new Hypervisor(this);
@@ -103,6 +108,8 @@ final class SimulatedCluster implements AutoCloseable {
     powerSwitch = new PowerSwitch(this);
     safety = new SafetyCheck(this);
     fencingCheck = new FencingCheck(this);
+    changes = new ChangeCheck(this, setup);
+    decisions = new DecisionCheck(this);
     progress = new ProgressCheck(this);
     raft =
         new ModelRaft(time, new RaftMachines(), setup.has(Setup.Feature.SNAPSHOTS) ? 40 : 10_000);
@@ -110,10 +117,24 @@ final class SimulatedCluster implements AutoCloseable {
     setup.spares().forEach(name -> machines.put(name, new SimulatedMachine(this, name)));
     machines.values().forEach(network::attach);
     time.every(FencingCheck.INTERVAL, this::observe);
+    time.every(Duration.ofSeconds(1), history::observe);
+    if (lacksSafetyRules()) {
+      scheduler = UnsafePolicy.scheduler(RULES, UnsafePolicy.disabledStages(setup));
+    }
+  }
+
+  private boolean lacksSafetyRules() {
+    return !UnsafePolicy.disabledStages(setup).isEmpty();
+  }
+
+  /** Ends the run, unless the guarantee depends on safety rules that the setup disables. */
+  void violate(Violation.Guarantee guarantee, String description) {
+    if (guarantee == Violation.Guarantee.ACTIVE_ONCE || !lacksSafetyRules()) {
+      throw new Violation(guarantee, time, description);
+    }
   }
 
   private void observe() {
-
     fencingCheck.observe();
     memoryCheck.observe();
     for (SimulatedMachine machine : machines.values()) {
@@ -127,16 +148,13 @@ final class SimulatedCluster implements AutoCloseable {
   /** Boots all machines, applies the configuration, and carries out steps until all is checked. */
   void play(List<Step> steps, Duration minimum) {
     machines.values().forEach(machine -> machine.powerOn(time.between(0, 1_000)));
-    time.after(
-        Duration.ofSeconds(7),
-        () ->
-            operator.insist(
-                "config-apply", Map.of("name", "cluster.yaml", "text", setup.configuration())));
+    time.after(Duration.ofSeconds(7), () -> operator.insistOn(new ClusterFile(setup)));
+    time.every(Duration.ofSeconds(1), changes::observe);
     time.every(Duration.ofSeconds(1), progress::observe);
     steps.forEach(faults::schedule);
     time.runFor(minimum);
     if (!time.runUntil(() -> faults.isFinished() && progress.isChecked(), Duration.ofHours(1))) {
-      throw new Violation(Violation.Guarantee.PROGRESS, time, "the cluster does not come to rest");
+      violate(Violation.Guarantee.PROGRESS, "the cluster does not come to rest");
     }
     if (setup.has(Setup.Feature.RECORDINGS)) {
       new RecordingCheck(this).checkAll();
@@ -190,7 +208,9 @@ final class SimulatedCluster implements AutoCloseable {
 
   private void daemonLogged(String machine, String line) {
     log(machine, line);
-    if (INTERNAL_ERROR.matcher(line).find() && !line.contains(INJECTED_ERROR)) {
+    if (INTERNAL_ERROR.matcher(line).find()
+        && !line.contains(INJECTED_ERROR)
+        && !lacksSafetyRules()) {
       var unused =
           new Violation(Violation.Guarantee.NO_INTERNAL_ERROR, time, machine + " logs: " + line);
     }
@@ -234,7 +254,7 @@ final class SimulatedCluster implements AutoCloseable {
 
     @Override
     public void committed(byte[] content) {
-      operator.committed(content);
+      changes.committed(content);
       nodes.committed(content);
     }
 

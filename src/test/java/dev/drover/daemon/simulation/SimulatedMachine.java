@@ -222,7 +222,7 @@ final class SimulatedMachine implements Closeable {
 
   private void startDaemon(DaemonProcess started) {
     DaemonLogger logger = cluster.logger(name);
-    cluster.progress.daemonStarted(name);
+    cluster.history.daemonStarted(name);
     cluster.fencingCheck.daemonStarted(name);
     try {
       DataFolderPermissions.ensurePrivate(site.dataFolder(), logger);
@@ -346,6 +346,7 @@ final class SimulatedMachine implements Closeable {
   /** Kills the daemon, and deletes its log. */
   void wipeDisk() {
     killDaemon();
+    cluster.history.logDestroyed(name);
     cluster.raft.wipe(name);
     changeDisk(() -> DurableFiles.delete(site.dataFolder().resolve("log")));
   }
@@ -353,6 +354,7 @@ final class SimulatedMachine implements Closeable {
   /** Kills the daemon, and damages the latest snapshot of its log. */
   void damageSnapshot() {
     killDaemon();
+    cluster.history.logDestroyed(name);
     cluster.raft.damageSnapshot(name);
   }
 

@@ -77,6 +77,15 @@ final class SimulatedServices {
     return states.getOrDefault(service, State.STOPPED);
   }
 
+  /** Whether an agent is changing any service. */
+  boolean isChanging() {
+    return agents.stream().anyMatch(agent -> agent.during != null);
+  }
+
+  boolean runs(String service) {
+    return state(service) == State.STARTED || state(service) == State.PROMOTED;
+  }
+
   /** Whether a service is promoted, or was so when its agent failed, and has not stopped since. */
   boolean mayBePromoted(String service) {
     return promotedServices.contains(service);
@@ -88,6 +97,7 @@ final class SimulatedServices {
     } else if (state != State.BROKEN && state != State.STOPPING) {
       promotedServices.remove(service);
     }
+    cluster.restarts.stateChanged(machine, service, state(service), state);
     states.put(service, state);
     if (service.equals(Setup.VM)) {
       cluster.hypervisor.update(machine);
@@ -95,7 +105,8 @@ final class SimulatedServices {
   }
 
   boolean isMonitored(String service) {
-    return time.millis() - lastMonitors.getOrDefault(service, 0L) < 30_000;
+    return time.millis() - lastMonitors.getOrDefault(service, 0L)
+        < (cluster.setup.has(Setup.Feature.VALIDATOR) ? 80_000 : 30_000);
   }
 
   /** Ends a service without its agent. */

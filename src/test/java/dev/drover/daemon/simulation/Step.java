@@ -25,6 +25,9 @@ record Step(
   /** The node on which {@code web} started last. */
   static final String HOST = "host";
 
+  /** The first member that is not the {@link #HOST}. */
+  static final String BYSTANDER = "bystander";
+
   /** The node on which the machine of the guest node ran last. */
   static final String HYPERVISOR = "hypervisor";
 
@@ -119,6 +122,10 @@ record Step(
     LOSE_LOG,
     /** An operator moves the service in the argument to the node, without the cluster. */
     MOVE_BY_HAND,
+    /** The same, but only if the cluster does not manage the service, and no agent is at work. */
+    MOVE_IF_UNMANAGED,
+    /** If the cluster waits for an operator, applies the remedy: see {@link Remedies}. */
+    FOLLOW_STATUS,
     /** The next decision of any member throws an exception. */
     DECISION_THROWS,
     /** The service in the argument must run on some node. */

@@ -1,0 +1,137 @@
+package dev.drover.daemon.simulation;
+
+import dev.drover.daemon.simulation.Setup.Feature;
+import dev.drover.daemon.simulation.Step.Kind;
+import dev.drover.transport.peer.NodeList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds, in the true state of the machines, the waits for an operator that docs/guarantees.md
+ * lists.
+ */
+final class OperatorWaits {
+  /** What ends a wait. */
+  enum Remedy {
+    /** The {@code fence confirm} that {@code status} prints. No machine is repaired. */
+    CONFIRMATION,
+    /** The same if {@code status} prints one, or else a repair. */
+    CONFIRMATION_OR_REPAIR,
+    /** All faults end, and all machines run again. */
+    REPAIR,
+    /** The commands with which {@code status} says that maintenance ends. */
+    END_OF_MAINTENANCE
+  }
+
+  /** A wait, and the members that an operator asks for their status. */
+  record Wait(String reason, Remedy remedy, List<SimulatedMachine> members) {}
+
+  private final SimulatedCluster cluster;
+  private final Setup setup;
+  private final Partitions partitions;
+
+  OperatorWaits(SimulatedCluster cluster) {
+    this.cluster = cluster;
+    this.setup = cluster.setup;
+    this.partitions = cluster.partitions;
+  }
+
+  Optional<Wait> find() {
+    List<SimulatedMachine> group = partitions.survivors().orElse(null);
+    if (group == null || partitions.areOverlapping()) {
+      String reason = group == null ? "votes are missing" : "the partitions overlap";
+      return Optional.of(new Wait(reason, Remedy.REPAIR, List.of()));
+    }
+    return findWaitOf(group);
+  }
+
+  /** Finds why a group that has the votes need not recover. */
+  Optional<Wait> findWaitOf(List<SimulatedMachine> group) {
+    List<SimulatedMachine> members = Partitions.membersOf(group);
+    OngoingFaults faults = cluster.faults.ongoing;
+    boolean isLed = Partitions.leaderIn(group).isPresent();
+    List<SimulatedMachine> absent =
+        cluster.machines().stream()
+            .filter(machine -> cluster.nodes.isListed(machine) && !group.contains(machine))
+            .toList();
+    List<SimulatedMachine> withLog =
+        members.stream().filter(member -> cluster.history.mustHaveLog(member.name)).toList();
+    boolean isAlone = !isLed && cluster.nodes.isPair() && withLog.size() == 1;
+    boolean isInMaintenance =
+        faults.has(Kind.MAINTENANCE) || !cluster.changes.file().manages("web");
+    boolean cannotFence =
+        faults.has(Kind.DEVICE_FAILS, Kind.DEVICE_HANGS, Kind.DEVICE_ACTS_SILENTLY)
+            || !partitions.reachesPowerSwitch(isAlone ? withLog : group);
+    if (faults.has(Kind.AGENT_FAILS, Kind.AGENT_HANGS)) {
+      return wait("an agent keeps failing", Remedy.REPAIR, members);
+    } else if (isAlone && !cluster.history.hasHadContact(withLog.get(0))) {
+      return wait("one of a pair has booted alone", Remedy.CONFIRMATION, withLog);
+    } else if (isAlone && (cannotFence || isAllInMaintenance(withLog.get(0)))) {
+      return wait("one of a pair does not fence the other", Remedy.CONFIRMATION, withLog);
+    } else if (!isLed && hasBootedWithoutFormerPartner(members)) {
+      return wait("a pair grows or shrinks", Remedy.CONFIRMATION_OR_REPAIR, members);
+    } else if (isLed && isInMaintenance) {
+      return wait("maintenance", Remedy.END_OF_MAINTENANCE, members);
+    } else if (cannotFence) {
+      return wait("fencing fails", Remedy.CONFIRMATION_OR_REPAIR, members);
+    } else if (isLed && absent.stream().anyMatch(this::lacksLease)) {
+      return wait("a lost node has no lease", Remedy.CONFIRMATION_OR_REPAIR, members);
+    } else if (isLed && absent.stream().anyMatch(this::keepsShutdownLock)) {
+      return wait("a node that was shut down keeps its resources", Remedy.REPAIR, members);
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Wait> wait(String reason, Remedy remedy, List<SimulatedMachine> members) {
+    return Optional.of(new Wait(reason, remedy, members));
+  }
+
+  /**
+   * Whether only its watchdog could fence a node, which was lost right after it had joined, or was
+   * shut down while it could leave services running.
+   */
+  private boolean lacksLease(SimulatedMachine node) {
+    return setup.has(Feature.WATCHDOGS)
+        && (cluster.history.wasBrieflyInCluster(node.name)
+            || cluster.history.wasShutDownInMaintenance(node.name));
+  }
+
+  private boolean keepsShutdownLock(SimulatedMachine node) {
+    return cluster.changes.file().option("shutdown-lock", "false").equals("true")
+        && cluster.history.wasShutDown(node.name);
+  }
+
+  /** Whether no resource is managed, so that nobody is fenced. */
+  private boolean isAllInMaintenance(SimulatedMachine member) {
+    return cluster.changes.file().option("maintenance-mode", "false").equals("true")
+        || member.member().stream()
+            .map(running -> running.replicatedState().current().state())
+            .anyMatch(
+                state ->
+                    setup.nodeNames().stream()
+                        .anyMatch(node -> Operator.isInMaintenance(state, node)));
+  }
+
+  /**
+   * While a pair grows or shrinks, a member that has booted waits for the other one, as in any
+   * pair.
+   */
+  private boolean hasBootedWithoutFormerPartner(List<SimulatedMachine> members) {
+    NodeList list = cluster.nodes.list();
+    List<String> voters =
+        cluster.nodes.voterNames().stream()
+            .filter(name -> !list.isIn(NodeList.Phase.AWAITED, name))
+            .toList();
+    List<String> pair =
+        voters.size() == 2
+            ? voters
+            : voters.stream().filter(name -> !list.isChanging(name)).toList();
+    List<SimulatedMachine> present =
+        members.stream().filter(member -> pair.contains(member.name)).toList();
+    return list.change() != null
+        && pair.size() == 2
+        && cluster.nodes.memberNames().containsAll(pair)
+        && present.size() == 1
+        && !cluster.history.hasHadContact(present.get(0));
+  }
+}

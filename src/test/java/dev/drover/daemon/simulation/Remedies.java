@@ -1,0 +1,178 @@
+package dev.drover.daemon.simulation;
+
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.daemon.leader.ActiveLeader;
+import dev.drover.daemon.simulation.Step.Kind;
+import dev.drover.daemon.simulation.Step.Trigger;
+import dev.drover.daemon.simulation.Violation.Guarantee;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.FailCount;
+import dev.drover.model.status.NodeState;
+import dev.drover.model.status.ResourceHistory;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Does what {@code status} advises, as a careful operator would. */
+final class Remedies {
+  private static final Pattern COMMAND = Pattern.compile("\"command\" : \"([^\"]+)\"");
+  private static final Pattern CONFIRMATION =
+      Pattern.compile("drover fence confirm --it-is-off (--accept-data-loss )?(\\w+)");
+  private static final Pattern CLEANUP = Pattern.compile("drover resource cleanup ([a-z][\\w-]*)");
+  private static final Pattern END_OF_MAINTENANCE =
+      Pattern.compile("drover (node (maintenance --off|unmaintenance) \\w+|config apply FILE)");
+
+  /** The time in which the heartbeats of a machine that was turned off are missed. */
+  private static final Duration POWER_OFF_TIME = Duration.ofSeconds(5);
+
+  private static final Duration RESPONSE_TIME = Duration.ofSeconds(8);
+
+  private final SimulatedCluster cluster;
+
+  Remedies(SimulatedCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /** Ends a wait. Machines that are confirmed to be off stay so until a repair. */
+  void end(OperatorWaits.Wait wait) {
+    cluster.log("operator", "the cluster waits: " + wait.reason());
+    if (wait.remedy() == OperatorWaits.Remedy.REPAIR) {
+      repair();
+      return;
+    }
+    String member =
+        wait.members().stream()
+            .map(machine -> machine.name)
+            .max(Comparator.comparing(cluster.lastLeader()::equals))
+            .orElseThrow();
+    readAdvice(member, commands -> follow(wait, member, commands));
+  }
+
+  private void follow(OperatorWaits.Wait wait, String member, List<String> commands) {
+    boolean isMaintenance = wait.remedy() == OperatorWaits.Remedy.END_OF_MAINTENANCE;
+    List<Matcher> advised = matches(isMaintenance ? END_OF_MAINTENANCE : CONFIRMATION, commands);
+    if (advised.isEmpty() && wait.remedy() == OperatorWaits.Remedy.CONFIRMATION_OR_REPAIR) {
+      repair();
+    } else if (advised.isEmpty()) {
+      cluster.violate(
+          Guarantee.STATUS_TRUTHFUL,
+          "the cluster waits (%s), but the status of %s advises only %s"
+              .formatted(wait.reason(), member, commands));
+    } else if (isMaintenance) {
+      cluster.faults.ongoing.endAll(Kind.MAINTENANCE::equals);
+      if (!cluster.changes.file().manages("web")) {
+        cluster.operator.insistOn(
+            new ClusterFile(cluster.setup).edit(cluster.changes.file().edits()).edit("manage"));
+      }
+    } else {
+      // The first command for a node belongs to the most urgent problem.
+      Set<String> nodes = new HashSet<>();
+      advised.stream()
+          .filter(command -> nodes.add(command.group(2)))
+          .forEach(command -> confirm(member, command.group(2), command.group(1) != null));
+    }
+  }
+
+  private void confirm(String member, String node, boolean acceptsLoss) {
+    if (node.equals(member) && cluster.nodes.isPair()) {
+      cluster.violate(
+          Guarantee.STATUS_TRUTHFUL, "the last member of a pair advises to turn itself off");
+    }
+    cluster.faults.begin(
+        new Step(cluster.time.millis(), Trigger.NOW, Kind.POWER_LOSS, node, "", 0),
+        cluster.machine(node));
+    cluster.time.after(
+        POWER_OFF_TIME,
+        () -> {
+          if (!cluster.machine(node).isOn()) {
+            cluster.operator.sendAndTrace(
+                member,
+                "fence-confirm",
+                acceptsLoss ? Map.of("node", node, "lose", "") : Map.of("node", node));
+          }
+        });
+  }
+
+  /** Ends all faults, and starts every machine and daemon. */
+  private void repair() {
+    cluster.faults.ongoing.endAll(kind -> kind != Kind.STANDBY && kind != Kind.MAINTENANCE);
+    for (SimulatedMachine machine : cluster.machines()) {
+      if (cluster.nodes.isListed(machine)) {
+        machine.powerOn(cluster.time.between(1_000, 5_000));
+        machine.start();
+      }
+    }
+  }
+
+  /**
+   * Runs the cleanups that {@code status} advises for services that have failed too often on a
+   * node. The cluster must recover from other failures by itself.
+   *
+   * @return false if no member leads
+   */
+  boolean cleanUpFailures() {
+    Optional<ClusterState> state = cluster.activeLeader().map(ActiveLeader::state);
+    Set<String> waiting = new HashSet<>();
+    for (NodeState node : state.map(known -> known.status().nodes()).orElse(List.of())) {
+      FailCount.read(node.attributes(), ResourceHistory::withoutInstanceNumber)
+          .forEach(
+              (resource, failures) -> {
+                String service = ClusterFile.serviceOf(resource);
+                if (cluster.failedServices.contains(service)
+                    && failures.count().value() >= cluster.changes.file().failureLimit(service)) {
+                  waiting.add(service);
+                }
+              });
+    }
+    if (cluster.failedServices.contains("web") && cluster.changes.file().failureLimit("web") == 1) {
+      waiting.add("web"); // an interrupted operation is not counted, but its `on-fail` applies
+    }
+    if (state.isPresent() && !waiting.isEmpty()) {
+      String leader = cluster.lastLeader();
+      readAdvice(
+          leader,
+          commands ->
+              matches(CLEANUP, commands).stream()
+                  .map(command -> command.group(1))
+                  .filter(resource -> waiting.contains(ClusterFile.serviceOf(resource)))
+                  .forEach(
+                      resource ->
+                          cluster.operator.change(
+                              leader, "cleanup", Map.of("resource", resource), () -> {})));
+    }
+    return state.isPresent();
+  }
+
+  /** Passes on the commands in the status of a member, unless it does not answer in time. */
+  private void readAdvice(String member, Consumer<List<String>> follow) {
+    long askedMillis = cluster.time.millis();
+    cluster.operator.send(
+        member,
+        "status",
+        Map.of("check", "", "as", "json"),
+        response -> {
+          cluster.log(member, "status: " + response.text());
+          if (response.exitCode() != CommandResponse.UNAVAILABLE
+              && cluster.time.millis() - askedMillis < RESPONSE_TIME.toMillis()) {
+            follow.accept(
+                COMMAND
+                    .matcher(response.text())
+                    .results()
+                    .map(found -> found.group(1))
+                    .distinct()
+                    .toList());
+          }
+        });
+  }
+
+  private static List<Matcher> matches(Pattern pattern, List<String> commands) {
+    return commands.stream().map(pattern::matcher).filter(Matcher::matches).toList();
+  }
+}
