@@ -1,5 +1,6 @@
 package dev.drover.controller;
 
+import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.state.StatusDraft;
@@ -26,6 +27,7 @@ final class ActionStarter {
   private final TransitionListener listener;
   private final WorkerSessions sessions;
   private final ConnectionAgent connectionAgent;
+  private final ClaimEnforcer claims;
 
   ActionStarter(
       WorkingState current,
@@ -33,7 +35,9 @@ final class ActionStarter {
       ActionDispatcher dispatcher,
       TransitionListener listener,
       WorkerSessions sessions,
-      ConnectionAgent connectionAgent) {
+      ConnectionAgent connectionAgent,
+      ClaimEnforcer claims) {
+    this.claims = claims;
     this.current = current;
     this.operationTracker = operationTracker;
     this.dispatcher = dispatcher;
@@ -44,9 +48,9 @@ final class ActionStarter {
 
   /** Starts all actions of a transition that may start now. */
   void startReadyActions(ActiveTransition transition, Instant now) {
-    for (Optional<Action> next = transition.startNextAction(operationTracker, this::mayPerform);
+    for (Optional<Action> next = startNextAction(transition, now);
         next.isPresent();
-        next = transition.startNextAction(operationTracker, this::mayPerform)) {
+        next = startNextAction(transition, now)) {
       Action action = next.get();
       switch (action.kind()) {
         case PSEUDO -> performPseudoAction(transition, action, now);
@@ -73,10 +77,34 @@ final class ActionStarter {
     }
   }
 
-  /** Holds the fencing of a guest node back until all stops of its machine have succeeded. */
-  private boolean mayPerform(Action pseudoAction) {
-    String node = pseudoAction.node();
-    return pseudoAction.task() != Task.FENCE || node == null || !sessions.isGuestRunning(node);
+  private Optional<Action> startNextAction(ActiveTransition transition, Instant now) {
+    claims.reset();
+    return transition.startNextAction(operationTracker, action -> isSafe(transition, action, now));
+  }
+
+  private boolean isSafe(ActiveTransition transition, Action action, Instant now) {
+    String node = action.node();
+    if (action.kind() == Action.ExecutorKind.PSEUDO) {
+      return action.task() != Task.FENCE || node == null || isGuestOff(transition, node, now);
+    }
+    if (action.kind() != Action.ExecutorKind.RESOURCE
+        || !(action.task().isStartOrPromote() || action.task() == Task.MIGRATE_TO)) {
+      return true;
+    }
+    PlannedOperation operation =
+        transition.recorder.operationFor(new StatusDraft(current.state()), action);
+    PlannedAgentCall call = transition.agentCall(action, operation);
+    return call == null || claims.permits(withDigest(operation, call), transition.decision(), now);
+  }
+
+  /** Whether the machine of a guest node has stopped everywhere, so that it counts as fenced. */
+  boolean isGuestOff(ActiveTransition transition, String guest, Instant now) {
+    return !sessions.isGuestRunning(guest)
+        && !claims.mayRunOnLostNode(guest, transition.decision(), now);
+  }
+
+  private static PlannedOperation withDigest(PlannedOperation operation, PlannedAgentCall call) {
+    return operation.withDigests(Map.of("op-digest", call.digest()));
   }
 
   private void performPseudoAction(ActiveTransition transition, Action action, Instant now) {
@@ -116,7 +144,7 @@ final class ActionStarter {
       transition.finish(action, false);
       return;
     }
-    PlannedOperation withDigest = operation.withDigests(Map.of("op-digest", call.digest()));
+    PlannedOperation withDigest = withDigest(operation, call);
     Optional<OperationAssignment> assignment =
         operationTracker.assignOperation(action, withDigest, call, transition.token);
     if (assignment.isPresent()) {
@@ -124,6 +152,7 @@ final class ActionStarter {
       OperationHistoryWriter.recordStart(
           status.node(operation.node(), operation.remoteNode()), operation.entry(), now);
       MigrationTargets.operationStarted(status, operation, now);
+      ClaimRecorder.operationStarted(status, withDigest);
       if (round != null) {
         NotificationRecorder.recordSent(status, round, operation.instance(), action);
       }

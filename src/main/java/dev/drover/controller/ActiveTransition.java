@@ -275,17 +275,17 @@ final class ActiveTransition {
   }
 
   /**
-   * Starts the next action whose dependencies have finished, unless fencing or a concurrency limit
-   * prevents it.
+   * Starts the next action whose dependencies have finished, unless fencing, a concurrency limit or
+   * the safety gate prevents it.
    */
-  Optional<Action> startNextAction(
-      OperationTracker operationTracker, Predicate<Action> mayPerformPseudo) {
+  Optional<Action> startNextAction(OperationTracker operationTracker, Predicate<Action> isSafe) {
     return transition.startNext(
         action ->
             operationTracker.mayStart(action)
                 && (operationTracker.isRunning(action)
-                    || limits.allows(action, operationTracker.runningOperations())),
-        mayPerformPseudo);
+                    || limits.allows(action, operationTracker.runningOperations()))
+                && isSafe.test(action),
+        isSafe);
   }
 
   void finish(Action action, boolean asExpected) {

@@ -65,6 +65,7 @@ public final class ClusterController {
   private final RecordedOperations recordedOperations = new RecordedOperations();
   private final SequelLimiter sequelLimiter = new SequelLimiter();
   private final WorkingState current;
+  private final ClaimEnforcer claims;
   private final ActionStarter actionStarter;
   private final MemoryRecorder memoryRecorder;
   private final WaitTimer waitTimer;
@@ -114,12 +115,13 @@ public final class ClusterController {
     this.listener = listener;
     this.token = token;
     this.current = new WorkingState(state);
+    this.claims = new ClaimEnforcer(current, operationTracker);
     this.sessions = new WorkerSessions(current, operationTracker, dispatcher);
     this.connectionAgent =
         new ConnectionAgent(current, operationTracker, dispatcher, this::operationUnanswered);
     this.actionStarter =
         new ActionStarter(
-            current, operationTracker, dispatcher, listener, sessions, connectionAgent);
+            current, operationTracker, dispatcher, listener, sessions, connectionAgent, claims);
     this.memoryRecorder = new MemoryRecorder(current);
     this.waitTimer = new WaitTimer(dispatcher, this::replan);
   }
@@ -191,6 +193,7 @@ public final class ClusterController {
   public void configurationChanged(Configuration configuration, Instant now) {
     ClusterState before = state();
     current.setConfiguration(configuration);
+    claims.configurationChanged();
     operationTracker.endRetryPauses();
     stateChangedSince(before);
     planAndDispatch(now);
@@ -522,6 +525,7 @@ public final class ClusterController {
           // A superseded operation has no result of its own; the one that supersedes it has one.
           if (result.status() != OperationResult.CANCELLED) {
             MigrationTargets.recordResult(status, operation, result, now);
+            claims.operationEnded(status, operation, result, now);
           }
           NotificationRecorder.recordResult(status, operation, assignment.call(), result);
         });
@@ -534,7 +538,7 @@ public final class ClusterController {
         && operation.isExpectedResult(result)) {
       // The next plan may come before the pseudo action that records this.
       latest.guestsFencedByStopOf(operation.entry().resource()).stream()
-          .filter(guest -> !sessions.isGuestRunning(guest))
+          .filter(guest -> actionStarter.isGuestOff(latest, guest, now))
           .forEach(guest -> actionStarter.recordGuestFencing(latest, guest, now));
     }
     // As in Pacemaker, an agent cannot stop a transition by failing a notification.
@@ -584,6 +588,8 @@ public final class ClusterController {
       do {
         actionStarter.startReadyActions(transition, now);
       } while (updateHistories(now) && !needsPlan);
+      claims.reportRefusals();
+      needsPlan |= claims.restoreObstacles(transition.decision(), now);
       if (operationTracker.cancelUnwantedFencing(transition::includesFencing, dispatcher)) {
         current.messageQueued();
       }
@@ -593,7 +599,8 @@ public final class ClusterController {
         needsSequel |=
             transition.hasChangedAnything()
                 && (operationTracker.hasOnlyInherited()
-                    || operationTracker.hasOnlyDelayedMonitors());
+                    || operationTracker.hasOnlyDelayedMonitors()
+                    || (claims.hasRefused() && operationTracker.isEmpty()));
       } else if (transitionState == Transition.State.DEADLOCKED) {
         activeTransition = null;
         needsPlan = hasDeferredChange;
@@ -618,6 +625,7 @@ public final class ClusterController {
       }
     }
     memoryRecorder.recordAttributes(now);
+    claims.seal();
     current.replicate(dispatcher);
   }
 
@@ -691,6 +699,10 @@ public final class ClusterController {
         settled != state();
         settled = MigrationTargets.settleNeglected(state(), decision.decision(), now)) {
       current.set(settled);
+      decision = transitionPlanner.plan(state(), now);
+    }
+    if (claims.restoreKnownClaims(decision.decision(), now)) {
+      sessions.update(now);
       decision = transitionPlanner.plan(state(), now);
     }
     if (memoryRecorder.recordDecision(decision, now)

@@ -9,6 +9,7 @@ import dev.drover.executor.AgentResult;
 import dev.drover.model.plan.Action;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.status.Refusal;
 import dev.drover.model.task.Task;
 import java.util.Locale;
 import java.util.Objects;
@@ -53,6 +54,18 @@ public record EventLine(
       PlannedOperation operation, @Nullable String reason, LeaderToken decision) {
     return new EventLine(
         subject(operation) + " requested" + details(reason), false, decision, operation);
+  }
+
+  /** Describes an operation that the safety gate keeps from starting on a node. */
+  static EventLine operationRefused(String node, Refusal refusal) {
+    return problem(
+        "%s on %s: %s refused by the safety gate (it may be %s on %s)"
+            .formatted(
+                refusal.resource(),
+                node,
+                refusal.task(),
+                refusal.task() == Task.PROMOTE ? "promoted" : "active",
+                String.join(", ", refusal.holders())));
   }
 
   /** Describes the result of an operation that belongs to a decision. */

@@ -1,5 +1,6 @@
 package dev.drover.controller;
 
+import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.protocol.OperationReport;
 import dev.drover.controller.state.NodeDraft;
@@ -60,6 +61,12 @@ final class NodeStateUpdates {
     }
     if (isNewStart && recorded != null && isSameMachineStart(recorded, report)) {
       recordInterruptions(node, recorded, now);
+    }
+    if (isNewStart && recorded != null && !isSameMachineStart(recorded, report)) {
+      boolean hasRebooted =
+          report.machineStartId() != null
+              && recorded.flags().containsKey(NodeReport.MACHINE_START_ID);
+      ClaimRecorder.daemonReplaced(node, hasRebooted);
     }
     if (isNewStart) {
       node.flags().put(NodeReport.DAEMON_START_ID, report.daemonStartId());

@@ -1,5 +1,6 @@
 package dev.drover.controller;
 
+import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.protocol.NodeReport;
@@ -152,6 +153,18 @@ final class OperationTracker {
                     assignment != null
                         && assignment.operation().entry().intervalMs() > 0
                         && assignment.call().delayMs() > 0);
+  }
+
+  /** Whether a running operation may start or promote a service on a node, or move it there. */
+  boolean isActivating(Instance instance) {
+    return pending.values().stream()
+        .filter(entry -> !entry.isSuperseded)
+        .flatMap(entry -> Stream.ofNullable(entry.assignment))
+        .map(OperationAssignment::operation)
+        .anyMatch(
+            operation ->
+                operation.entry().resource().equals(instance.resource())
+                    && instance.node().equals(ClaimRecorder.activatedNode(operation)));
   }
 
   /** Whether any operation of a node is running. */

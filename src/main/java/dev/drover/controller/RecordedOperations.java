@@ -1,5 +1,6 @@
 package dev.drover.controller;
 
+import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.state.StatusDraft;
@@ -69,11 +70,12 @@ final class RecordedOperations {
 
   /**
    * Records the stops and demotions that a node has begun without a leader, so that an interruption
-   * is noticed.
+   * is noticed, and the claims of all its operations.
    */
   static void recordRunning(StatusDraft status, NodeReport report, Instant now) {
     for (OperationAssignment assignment : report.runningOperations()) {
       PlannedOperation operation = assignment.operation();
+      ClaimRecorder.operationStarted(status, operation);
       if (!operation.remoteNode() && operation.entry().task().isStopOrDemote()) {
         OperationHistoryWriter.recordStart(status.node(report.node()), operation.entry(), now);
       }

@@ -23,7 +23,7 @@ import java.util.Optional;
 
 /** A cluster controller with a dispatcher that only records actions, and with a fixed time. */
 public class ControllerFixture implements ActionDispatcher {
-  private static final Scheduler SCHEDULER = SchedulerLoader.create(Path.of("rules"));
+  static final Scheduler SCHEDULER = SchedulerLoader.create(Path.of("rules"));
 
   public static final Instant NOW = Instant.parse("2026-05-04T10:00:00Z");
 

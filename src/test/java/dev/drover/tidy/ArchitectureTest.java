@@ -47,6 +47,7 @@ class ArchitectureTest {
     HERE + "model..",
     HERE + "scheduler..",
     HERE + "controller",
+    HERE + "controller.gate..",
     HERE + "controller.state..",
     HERE + "controller.transition..",
     HERE + "simulator",

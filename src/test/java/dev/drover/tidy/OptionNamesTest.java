@@ -48,6 +48,7 @@ class OptionNamesTest {
           // a clone with one instance runs on one node, whatever the rules decide
           "daemon/diagnosis/SingleNodeServices.java",
           // the safety checks judge what the rules have decided, so they must not ask the rules
+          "controller/gate/ActivationLimits.java",
           "simulator/OrderCheck.java",
           "simulator/QuorumCheck.java",
           "simulator/SafetyChecks.java",

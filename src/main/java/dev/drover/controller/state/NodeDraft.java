@@ -3,6 +3,7 @@ package dev.drover.controller.state;
 import dev.drover.model.AgentId;
 import dev.drover.model.PacemakerState;
 import dev.drover.model.SessionState;
+import dev.drover.model.status.Claim;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ReportedMembership;
@@ -88,6 +89,8 @@ public final class NodeDraft {
   /** Marks the node as online and part of the cluster. */
   public void markOnline() {
     node = node.withMembership(ReportedMembership.ONLINE);
+    flags.remove(NodeState.UNMANAGED_AT_SHUTDOWN);
+    flags.remove(NodeState.CONFIGURED_AT_SHUTDOWN);
   }
 
   /** Marks the node as shut down. */
@@ -263,6 +266,8 @@ public final class NodeDraft {
   public void markShutDown(Set<String> running) {
     markOffline();
     forgetThatPacemakerIsStopped();
+    flags.compute(
+        NodeState.UNMANAGED_AT_SHUTDOWN, (flag, old) -> flags.get(NodeState.UNMANAGED_RESOURCES));
     if (running.isEmpty()) {
       clearExceptLocked();
       return;
@@ -280,8 +285,9 @@ public final class NodeDraft {
     return history.attributes.containsKey(ResourceHistory.SHUTDOWN_LOCK);
   }
 
-  /** Removes the history of all resources and the transient attributes, as after a reboot. */
+  /** Removes all histories, claims and transient attributes, because the machine was off. */
   public void clear() {
+    Claim.releaseAll(flags);
     histories.clear();
     attributes.clear();
     privateAttributes.clear();

@@ -74,7 +74,7 @@ public final class RecordedResourceNames {
   }
 
   /** Returns the id that the decision has given to each active primitive on each node. */
-  Map<Instance, String> activeInstances() {
+  public Map<Instance, String> activeInstances() {
     Map<Instance, String> active = new HashMap<>();
     for (ResourceAssessment resource : assessments.values()) {
       if (resource.kind() == ResourceKind.PRIMITIVE) {

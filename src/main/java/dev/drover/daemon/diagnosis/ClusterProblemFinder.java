@@ -29,6 +29,7 @@ public final class ClusterProblemFinder {
             new MembershipProblems(observation).find(),
             new NodeProblems(observation).find(),
             new AutostartProblems(observation).find(),
+            new SafetyGateProblems(observation).find(),
             new ResourceProblems(observation).find(),
             new LocationProblems(observation).find(),
             observation.otherProblems())

@@ -299,7 +299,7 @@ public final class NodeListUpdater {
             .filter(
                 known ->
                     (known.wentOffline() && !known.hasLeftWithRunningResources())
-                        || wasLostAfterItsStops(known))
+                        || wasLostAfterItsStops(known, state))
             .isPresent()
         || (state.configuration().nodes().stream()
                 .noneMatch(configured -> configured.name().equals(node))
@@ -309,10 +309,10 @@ public final class NodeListUpdater {
   }
 
   /** Such a node is not fenced, and will never be. */
-  private static boolean wasLostAfterItsStops(NodeState node) {
+  private static boolean wasLostAfterItsStops(NodeState node, ClusterState state) {
     return node.wasLost()
         && node.attributes().containsKey("shutdown")
-        && node.activeResources().isEmpty();
+        && node.activeOrClaimedResources(state.configuration()).isEmpty();
   }
 
   private static Optional<NodeState> statusOf(ClusterState state, String node) {

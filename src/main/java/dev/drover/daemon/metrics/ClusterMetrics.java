@@ -26,6 +26,7 @@ import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
@@ -65,10 +66,14 @@ final class ClusterMetrics {
   private final InstantSource clock;
   private final Map<String, MultiGauge> gauges = new HashMap<>();
   private @Nullable KnownDecision latestDecision;
+  private int refusalCount;
 
   ClusterMetrics(MeterRegistry registry, InstantSource clock) {
     this.registry = registry;
     this.clock = clock;
+    FunctionCounter.builder("drover_gate_refusals", this, metrics -> metrics.refusalCount)
+        .description("The starts and promotions that the safety gate has refused in the cluster")
+        .register(registry);
   }
 
   /** Replaces all values; without an observation there are none. */
@@ -80,6 +85,10 @@ final class ClusterMetrics {
     ClusterState state = undecided.get().state();
     Decision decision = decide(state, undecided.get().planner());
     ClusterObservation observation = undecided.get().observe().apply(decision);
+    refusalCount =
+        state.status().nodes().stream()
+            .mapToInt(node -> node.failureCount(NodeState.REFUSAL_COUNT))
+            .sum();
     setNodes(observation);
     setNodeAttributes(state, decision);
     setResources(decision);

@@ -2,6 +2,7 @@ package dev.drover.format.cib;
 
 import dev.drover.format.xml.XmlElement;
 import dev.drover.model.AgentId;
+import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
@@ -51,6 +52,7 @@ final class StatusWriter {
             "expected",
             node.expected());
     element.attributes().putAll(node.flags());
+    element.attributes().keySet().removeIf(flag -> flag.startsWith(Claim.FLAG_PREFIX));
     if (!node.attributes().isEmpty() || !node.utilization().isEmpty()) {
       XmlElement transients = element.add("transient_attributes", "id", node.id());
       addValues(

@@ -2,7 +2,9 @@ package dev.drover.model.status;
 
 import dev.drover.model.SessionState;
 import dev.drover.model.StoredName;
+import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.ValueParser;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -73,6 +75,24 @@ public record NodeState(
    * instance number; {@code *} for all.
    */
   public static final String UNMANAGED_RESOURCES = "unattended";
+
+  /** The flag with the {@link #UNMANAGED_RESOURCES} at the time when the node was shut down. */
+  public static final String UNMANAGED_AT_SHUTDOWN = Claim.FLAG_PREFIX + "unmanaged";
+
+  /** The flag with the primitives that were configured when the node left with such services. */
+  public static final String CONFIGURED_AT_SHUTDOWN = Claim.FLAG_PREFIX + "configured";
+
+  /** The flag with the primitives that were configured when a claimed one was removed. */
+  public static final String CONFIGURED_AT_REMOVAL = Claim.FLAG_PREFIX + "beside-removed";
+
+  /** The flag that shows whether a leader that keeps no {@link Claim}s has changed the node. */
+  public static final String CLAIMS_CURRENT_AT = Claim.FLAG_PREFIX + "current-at";
+
+  /** The flag with the present {@link Refusal}s of operations on the node. */
+  public static final String REFUSALS = Claim.FLAG_PREFIX + "refusals";
+
+  /** The flag with the number of all {@link Refusal}s of operations on the node so far. */
+  public static final String REFUSAL_COUNT = Claim.FLAG_PREFIX + "refusal-count";
 
   /** The flag with the {@link SessionState} of a remote or guest node in a running cluster. */
   public static final String SESSION = "session";
@@ -224,6 +244,15 @@ public record NodeState(
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
+  /** Returns the resources that may be active by their histories, or by their claims. */
+  public Set<String> activeOrClaimedResources(Configuration configuration) {
+    Set<String> resources = new TreeSet<>(activeResources());
+    // Nothing would release the claim of a removed resource that has no history.
+    Claim.of(flags, primitive -> configuration.findResource(primitive).isPresent())
+        .forEach(claim -> resources.add(claim.resource()));
+    return resources;
+  }
+
   /** Finds the history of a resource. */
   public Optional<ResourceHistory> findHistory(String resource) {
     return history.stream().filter(each -> each.resource().equals(resource)).findFirst();
@@ -249,18 +278,23 @@ public record NodeState(
   }
 
   /**
-   * Returns the number of consecutive failures to fence or unfence the node.
+   * Returns the number in a flag; 0 if there is none.
    *
-   * @param flag {@link #FENCING_FAILURES} or {@link #UNFENCING_FAILURES}
+   * @param flag {@link #FENCING_FAILURES}, {@link #UNFENCING_FAILURES} or {@link #REFUSAL_COUNT}
    */
   public int failureCount(String flag) {
     String failures = flags.get(flag);
     return failures != null && failures.matches("\\d{1,9}") ? Integer.parseInt(failures) : 0;
   }
 
-  /** Returns a copy with other attributes and histories, and without private attributes. */
+  /**
+   * Returns a copy with other attributes and histories, and without private attributes. Claims are
+   * left out too, because they contain digests of parameters.
+   */
   public NodeState publicCopyWith(
       Map<String, String> newAttributes, List<ResourceHistory> newHistory) {
+    Map<String, String> publicFlags = new LinkedHashMap<>(flags);
+    publicFlags.keySet().removeIf(flag -> flag.startsWith(Claim.FLAG_PREFIX));
     return new NodeState(
         id,
         name,
@@ -269,7 +303,7 @@ public record NodeState(
         daemonStatus,
         join,
         expected,
-        flags,
+        publicFlags,
         newAttributes,
         utilization,
         newHistory);

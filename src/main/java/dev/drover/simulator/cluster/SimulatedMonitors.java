@@ -1,5 +1,6 @@
 package dev.drover.simulator.cluster;
 
+import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.OperationEffects.FailureCounter;
@@ -170,6 +171,7 @@ public final class SimulatedMonitors {
               false,
               machines.clock());
           OperationHistoryWriter.recordResult(node, entry, result, machines.clock());
+          ClaimRecorder.monitorEnded(node, entry, result);
         });
   }
 

@@ -76,6 +76,8 @@ final class StateFingerprint {
 
   private static void append(StringBuilder text, NodeState node) {
     Map<String, String> flags = new TreeMap<>(node.flags());
+    flags.remove(NodeState.CLAIMS_CURRENT_AT);
+    flags.remove(NodeState.REFUSAL_COUNT);
     String startId = flags.get(NodeReport.DAEMON_START_ID);
     flags.replaceAll(
         (name, value) ->

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.format.InputException;
+import dev.drover.model.status.NodeState;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -146,6 +147,13 @@ class NodeMetricsTest {
     assertValues("drover_elections_total", " 1.0\n");
     assertValues("drover_heartbeats_lost_total", "{node=\"b\"} 1.0\n");
     assertValues("drover_decision_seconds_count", " 1\n");
+  }
+
+  @Test
+  void countsTheRefusalsOnAllNodes() {
+    sample.setFlag("a", NodeState.REFUSAL_COUNT, "2");
+    sample.setFlag("b", NodeState.REFUSAL_COUNT, "1");
+    assertValues("drover_gate_refusals_total", " 3.0\n");
   }
 
   @Test

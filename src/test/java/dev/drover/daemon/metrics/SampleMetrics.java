@@ -99,6 +99,12 @@ final class SampleMetrics implements AutoCloseable {
     state = draft.toState();
   }
 
+  void setFlag(String node, String name, String value) {
+    StatusDraft draft = new StatusDraft(state);
+    draft.node(node).flags().put(name, value);
+    state = draft.toState();
+  }
+
   void loseNode(String node) {
     StatusDraft draft = new StatusDraft(state);
     draft.node(node).markLost();

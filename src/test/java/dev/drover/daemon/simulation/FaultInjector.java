@@ -326,6 +326,8 @@ final class FaultInjector {
   }
 
   private void moveByHand(String service, SimulatedMachine target) {
+    // The cluster cannot tell a stop by hand from a failure.
+    cluster.failedServices.add(service);
     cluster
         .machines()
         .forEach(each -> each.services.adopt(service, SimulatedServices.State.STOPPED));

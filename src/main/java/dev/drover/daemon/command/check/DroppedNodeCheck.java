@@ -26,10 +26,14 @@ public final class DroppedNodeCheck {
     Set<String> dropped = nodeNames(present.configuration());
     dropped.removeAll(nodeNames(configuration));
     for (NodeState node : present.status().nodes()) {
-      if (dropped.contains(node.name()) && !node.activeResources().isEmpty()) {
+      Set<String> active =
+          dropped.contains(node.name())
+              ? node.activeOrClaimedResources(present.configuration())
+              : Set.of();
+      if (!active.isEmpty()) {
         throw new IllegalArgumentException(
             "the node `%s` is missing under `nodes`, but %s may be active there%nhint: keep the node, or remove it with `drover cluster node remove %1$s DIR`"
-                .formatted(node.name(), String.join(", ", node.activeResources())));
+                .formatted(node.name(), String.join(", ", active)));
       }
       if (dropped.contains(node.name())
           && PacemakerState.RUNNING.text().equals(node.flags().get(PacemakerState.FLAG))

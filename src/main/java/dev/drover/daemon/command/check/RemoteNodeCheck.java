@@ -60,7 +60,7 @@ public final class RemoteNodeCheck {
       // A worker node may become a remote node while its services run.
       if (!isKept
           && (presentNodes.kinds().containsKey(name) || nodes.machines().containsKey(name))) {
-        requireIdle(node);
+        requireIdle(node, present);
       }
     }
   }
@@ -129,8 +129,8 @@ public final class RemoteNodeCheck {
   }
 
   /** The rules would lose sight of the resources on a node whose connection is replaced. */
-  private static void requireIdle(NodeState node) {
-    Set<String> active = node.activeResources();
+  private static void requireIdle(NodeState node, ClusterState present) {
+    Set<String> active = node.activeOrClaimedResources(present.configuration());
     if (!active.isEmpty()) {
       throw new IllegalArgumentException(
           "the connection of `%s` cannot be removed or replaced while %s may be active there%nhint: run `drover node standby %1$s` and `drover cluster wait` first"

@@ -1,0 +1,278 @@
+package dev.drover.controller;
+
+import dev.drover.controller.gate.ActivationLimits;
+import dev.drover.controller.gate.ClaimRecorder;
+import dev.drover.controller.gate.SafetyGate;
+import dev.drover.controller.gate.SafetyGate.Holder;
+import dev.drover.controller.protocol.NodeReport;
+import dev.drover.controller.state.NodeDraft;
+import dev.drover.controller.state.StatusDraft;
+import dev.drover.controller.transition.OperationHistoryWriter;
+import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
+import dev.drover.controller.transition.PlannedOperation;
+import dev.drover.controller.transition.RecordedResourceNames;
+import dev.drover.model.Role;
+import dev.drover.model.plan.Action;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.status.Claim;
+import dev.drover.model.status.Claim.Evidence;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
+import dev.drover.model.status.NotificationRound.Instance;
+import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.status.OperationResult;
+import dev.drover.model.status.Refusal;
+import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Applies the {@link SafetyGate} to transitions, reports its refusals, and shows claims to the
+ * rules. If the rules take a claimed service for stopped, its history is written again. They then
+ * keep it, stop it, or fence its node.
+ */
+final class ClaimEnforcer {
+  /** Rules that disregard a history get it again after this time. */
+  private static final Duration RESTORE_INTERVAL = Duration.ofMinutes(1);
+
+  private final WorkingState current;
+  private final OperationTracker operationTracker;
+  private final Map<Instance, Instant> restoreTimes = new HashMap<>();
+
+  /** What was refused since the last {@link #reset}. */
+  private final Map<Instance, Refusal> refusals = new LinkedHashMap<>();
+
+  /** The claims behind these refusals. */
+  private final Map<Instance, Claim> obstacles = new LinkedHashMap<>();
+
+  private ActivationLimits limits;
+
+  ClaimEnforcer(WorkingState current, OperationTracker operationTracker) {
+    this.current = current;
+    this.operationTracker = operationTracker;
+    limits = new ActivationLimits(current.state().configuration());
+    ClusterState inherited = current.state();
+    current.edit(status -> ClaimRecorder.adopt(status, inherited));
+  }
+
+  /** Reads the limits again, after the configuration has changed. */
+  void configurationChanged() {
+    ActivationLimits before = limits;
+    ClusterState state = current.state();
+    limits = new ActivationLimits(state.configuration());
+    current.edit(status -> ClaimRecorder.configurationChanged(status, state, before, limits));
+  }
+
+  /** Whether the gate lets an operation start. */
+  boolean permits(PlannedOperation operation, Decision decision, Instant now) {
+    List<Holder> holders =
+        SafetyGate.findHolders(operation, current.state(), decision.assessment(), limits, now);
+    if (holders.isEmpty()) {
+      return true;
+    }
+    String resource = operation.entry().resource();
+    refusals.put(
+        operation.instance(),
+        new Refusal(
+            resource,
+            operation.entry().task(),
+            holders.stream().map(Holder::node).distinct().toList()));
+    for (Holder holder : holders) {
+      Claim claim = holder.claim();
+      if (claim != null) {
+        obstacles.put(new Instance(claim.resource(), holder.node()), claim);
+      }
+    }
+    return false;
+  }
+
+  /** Whether the machine of a guest node may run on a node that is lost, and not fenced yet. */
+  boolean mayRunOnLostNode(String guest, Decision decision, Instant now) {
+    String machine =
+        decision.assessment().findNode(guest).map(NodeAssessment::container).orElse(null);
+    return machine != null
+        && current.state().status().nodes().stream()
+            .filter(NodeState::wasLost)
+            .anyMatch(
+                node -> {
+                  Claim claim = Claim.find(node.flags(), machine);
+                  return claim != null
+                      && !SafetyGate.isWaived(node, claim, decision.assessment(), limits, now);
+                });
+  }
+
+  /** Updates the claim of an operation whose result is in the history. */
+  void operationEnded(
+      StatusDraft status, PlannedOperation operation, OperationResult result, Instant now) {
+    ClaimRecorder.operationEnded(
+        status.node(operation.node(), operation.remoteNode()),
+        operation,
+        result,
+        operationTracker.isActivating(operation.instance()),
+        limits,
+        now);
+  }
+
+  /** Whether an operation was refused since the last {@link #reset}. */
+  boolean hasRefused() {
+    return !refusals.isEmpty();
+  }
+
+  /** Shows the rules the services that are known to be active; returns whether any was missing. */
+  boolean restoreKnownClaims(Decision decision, Instant now) {
+    Map<Instance, Claim> known = new LinkedHashMap<>();
+    for (NodeState node : current.state().status().nodes()) {
+      for (Claim claim : Claim.of(node.flags(), limits::isConfigured)) {
+        if (claim.evidence() != Evidence.UNVERIFIED) {
+          known.put(new Instance(claim.resource(), node.name()), claim);
+        }
+      }
+    }
+    return restore(known, decision, false, now);
+  }
+
+  /** Shows the rules the claims behind refusals; returns whether any was missing. */
+  boolean restoreObstacles(Decision decision, Instant now) {
+    boolean isRestored = restore(obstacles, decision, true, now);
+    obstacles.clear();
+    return isRestored;
+  }
+
+  private boolean restore(
+      Map<Instance, Claim> claims, Decision decision, boolean isObstacle, Instant now) {
+    if (claims.isEmpty()) {
+      return false;
+    }
+    restoreTimes
+        .values()
+        .removeIf(time -> Duration.between(time, now).abs().compareTo(RESTORE_INTERVAL) >= 0);
+    RecordedResourceNames names = new RecordedResourceNames(decision.assessment());
+    Set<Instance> handled = new HashSet<>();
+    names
+        .activeInstances()
+        .forEach(
+            (instance, id) -> {
+              Claim claim = claims.get(instance);
+              Role role = Objects.requireNonNull(names.assessment(id)).roles().get(instance.node());
+              if (!isObstacle || claim == null || !claim.isPromoted() || role == Role.PROMOTED) {
+                handled.add(instance);
+              }
+            });
+    operationTracker.assignments().forEach(each -> handled.add(each.operation().instance()));
+    for (Action action : decision.transition().executedActions()) {
+      // A stop or probe that follows a refused start would never release its claim.
+      if ((!isObstacle || !operationTracker.isEmpty())
+          && (action.task() == Task.STOP || action.isProbe())) {
+        handled.add(names.instanceOf(action));
+      }
+    }
+    ClusterState before = current.state();
+    claims.forEach(
+        (instance, claim) -> {
+          NodeState node = NodeStateUpdates.findNode(before, instance.node());
+          if (node != null
+              && !handled.contains(instance)
+              && !handled.contains(new Instance(claim.primitive(), instance.node()))
+              && !operationTracker.isActivating(instance)
+              && isForgotten(node, claim, decision, now)) {
+            restoreTimes.put(instance, now);
+            current.edit(status -> writeHistory(status.node(node.name()), node, claim, now));
+            current.addEvent(
+                EventLine.problem(
+                    "%s on %s: counts as active again (nothing has shown that it is stopped)"
+                        .formatted(claim.resource(), node.name())));
+          }
+        });
+    return current.state() != before;
+  }
+
+  private boolean isForgotten(NodeState node, Claim claim, Decision decision, Instant now) {
+    ResourceHistory history = node.findHistory(claim.resource()).orElse(null);
+    boolean isFenced =
+        decision.transition().executedActions().stream()
+            .anyMatch(action -> action.task() == Task.FENCE && node.name().equals(action.node()));
+    return !isFenced
+        && !SafetyGate.isWaived(node, claim, decision.assessment(), limits, now)
+        && (history == null
+            || !history.mayBeActive()
+            || !restoreTimes.containsKey(new Instance(claim.resource(), node.name())));
+  }
+
+  private static void writeHistory(NodeDraft node, NodeState before, Claim claim, Instant now) {
+    // A failure would expire, and only matters where a stop can follow.
+    boolean needsStop = claim.evidence() != Evidence.RUNNING && before.belongsToCluster();
+    String reason =
+        claim.evidence() == Evidence.FAILED
+            ? "it has not been stopped since an earlier failure"
+            : NodeReport.INTERRUPTED;
+    OperationHistoryWriter.recordResult(
+        node,
+        HistoryEntry.simple(
+            claim.resource(),
+            claim.resource(),
+            claim.agent(),
+            claim.isPromoted() ? Task.PROMOTE : Task.START,
+            0,
+            OcfExitCode.OK),
+        needsStop
+            ? new OperationResult(OperationResult.ERROR, OcfExitCode.GENERIC_ERROR, reason)
+            : OperationResult.exited(OcfExitCode.OK),
+        claim.digest().isEmpty() ? Map.of() : Map.of("op-digest", claim.digest()),
+        now);
+    claim.addTo(node.flags());
+    if (before.wentOffline()) {
+      node.flags().put(NodeState.LEFT_RUNNING, "1");
+    }
+  }
+
+  /** Forgets the refusals so far, because the gate is about to be asked again. */
+  void reset() {
+    refusals.clear();
+    obstacles.clear();
+  }
+
+  /** Records the refusals in the state, and reports those that are new. */
+  void reportRefusals() {
+    for (NodeState node : current.state().status().nodes()) {
+      Map<String, Refusal> onNode = new TreeMap<>();
+      refusals.forEach(
+          (instance, refusal) -> {
+            if (instance.node().equals(node.name())) {
+              onNode.put(refusal.resource(), refusal);
+            }
+          });
+      List<Refusal> earlier = Refusal.of(node);
+      List<Refusal> present = List.copyOf(onNode.values());
+      if (present.equals(earlier)) {
+        continue;
+      }
+      List<Refusal> added = present.stream().filter(each -> !earlier.contains(each)).toList();
+      added.forEach(refusal -> current.addEvent(EventLine.operationRefused(node.name(), refusal)));
+      current.edit(
+          status -> {
+            Map<String, String> flags = status.node(node.name()).flags();
+            flags.compute(
+                NodeState.REFUSALS,
+                (flag, old) -> present.isEmpty() ? null : Refusal.toFlag(present));
+            flags.put(
+                NodeState.REFUSAL_COUNT,
+                Integer.toString(node.failureCount(NodeState.REFUSAL_COUNT) + added.size()));
+          });
+    }
+  }
+
+  /** Marks the claims as current, before the state is replicated. */
+  void seal() {
+    current.set(ClaimRecorder.seal(current.state(), limits));
+  }
+}

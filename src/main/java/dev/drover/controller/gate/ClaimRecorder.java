@@ -1,0 +1,313 @@
+package dev.drover.controller.gate;
+
+import dev.drover.controller.protocol.NodeReport;
+import dev.drover.controller.state.NodeDraft;
+import dev.drover.controller.state.StatusDraft;
+import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
+import dev.drover.controller.transition.PlannedOperation;
+import dev.drover.model.AgentId;
+import dev.drover.model.status.Claim;
+import dev.drover.model.status.Claim.Evidence;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
+import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.status.OperationRecord;
+import dev.drover.model.status.OperationResult;
+import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sets and releases {@link Claim}s as operations begin and end. Apart from their results, only the
+ * knowledge that a machine was off releases a claim: see {@link Claim#releaseAll}.
+ */
+public final class ClaimRecorder {
+  private ClaimRecorder() {}
+
+  /** Returns what an operation claims; null for a fencing device or a connection. */
+  public static @Nullable Claim claimOf(PlannedOperation operation) {
+    HistoryEntry entry = operation.entry();
+    String digest = operation.digests().getOrDefault("op-digest", "");
+    return isService(entry.agent())
+        ? new Claim(
+            entry.resource(),
+            entry.task() == Task.PROMOTE,
+            Evidence.UNVERIFIED,
+            Objects.requireNonNull(entry.agent()),
+            digest)
+        : null;
+  }
+
+  private static boolean isService(@Nullable AgentId agent) {
+    return agent != null && !agent.isFenceDevice() && !agent.isRemoteConnection();
+  }
+
+  /** Returns the node on which an operation activates its service; null if it does not. */
+  public static @Nullable String activatedNode(PlannedOperation operation) {
+    return switch (operation.entry().task().known()) {
+      case START, PROMOTE, MIGRATE_FROM -> operation.node();
+      case MIGRATE_TO -> operation.entry().target();
+      default -> null;
+    };
+  }
+
+  /** Claims a node for an operation that may activate the service there, or find it active. */
+  public static void operationStarted(StatusDraft status, PlannedOperation operation) {
+    HistoryEntry entry = operation.entry();
+    boolean isProbe = entry.task() == Task.MONITOR && entry.intervalMs() == 0;
+    String node = isProbe ? operation.node() : activatedNode(operation);
+    Claim claim = claimOf(operation);
+    if (node == null || claim == null) {
+      return;
+    }
+    Map<String, String> flags = status.node(node, operation.remoteNode()).flags();
+    Claim earlier = Claim.find(flags, claim.resource());
+    if (earlier == null) {
+      claim.addTo(flags);
+    } else if (claim.isPromoted()) {
+      earlier.with(true, earlier.evidence()).addTo(flags);
+    }
+  }
+
+  /**
+   * Updates the claim of an operation that has ended, after its history.
+   *
+   * @param isActivating whether a later operation may activate the service on that node
+   */
+  public static void operationEnded(
+      NodeDraft node,
+      PlannedOperation operation,
+      OperationResult result,
+      boolean isActivating,
+      ActivationLimits limits,
+      Instant now) {
+    HistoryEntry entry = operation.entry();
+    TaskName task = entry.task();
+    Claim claim = claimOf(operation);
+    if (claim == null
+        || result.status() == OperationResult.CANCELLED
+        || !(task == Task.MONITOR || task.isStopOrDemote() || activatedNode(operation) != null)
+        // Until a live migration has ended, its target cannot tell whether the service arrives.
+        || node.migrationSource(entry.historyName()) != null) {
+      return;
+    }
+    Map<String, String> flags = node.flags();
+    boolean succeeded =
+        result.isAsExpected(task, OcfExitCode.OK)
+            || (task.isStopOrDemote() && limits.ignoresFailure(claim.primitive(), task, now));
+    Claim earlier = Claim.find(flags, claim.resource());
+    Claim next = update(earlier, claim, entry, result, succeeded);
+    if (isActivating && earlier != null) {
+      next = next == null ? earlier : next.with(earlier.isPromoted(), next.evidence());
+    }
+    if (task == Task.MONITOR && entry.intervalMs() == 0) {
+      // The probe of a renamed resource also settles the claim of its former name.
+      Claim.of(flags, other -> !limits.isConfigured(other)).stream()
+          .filter(other -> !other.digest().isEmpty() && SafetyGate.isRenamed(other, claim, flags))
+          .filter(other -> !node.historyNames().contains(other.resource()))
+          .forEach(other -> Claim.release(flags, other.resource()));
+    }
+    // Older histories record an instance of an anonymous clone with a number.
+    Claim.release(flags, entry.historyName());
+    Claim.release(flags, claim.resource());
+    if (next != null) {
+      next.addTo(flags);
+    }
+  }
+
+  /** Updates a claim after a simulated monitor, which has no assignment. */
+  public static void monitorEnded(NodeDraft node, HistoryEntry entry, OperationResult result) {
+    Claim earlier = Claim.find(node.flags(), entry.historyName());
+    if (earlier != null) {
+      boolean succeeded = result.isAsExpected(Task.MONITOR, OcfExitCode.OK);
+      Claim.release(node.flags(), earlier.resource());
+      Optional.ofNullable(update(earlier, earlier, entry, result, succeeded))
+          .ifPresent(next -> next.addTo(node.flags()));
+    }
+  }
+
+  /** Returns the claim after a result; null if the service is not active. */
+  private static @Nullable Claim update(
+      @Nullable Claim earlier,
+      Claim claim,
+      HistoryEntry entry,
+      OperationResult result,
+      boolean succeeded) {
+    TaskName task = entry.task();
+    int exitCode =
+        result.status() == OperationResult.DONE
+            ? OcfExitCode.withoutDegraded(task, result.exitCode())
+            : OcfExitCode.GENERIC_ERROR;
+    boolean isObservation = task == Task.MONITOR || entry.expectedRc() == OcfExitCode.NOT_RUNNING;
+    if ((task == Task.STOP && succeeded)
+        || (isObservation && exitCode == OcfExitCode.NOT_RUNNING)) {
+      return null;
+    }
+    boolean couldNotRun =
+        result.status() == OperationResult.NOT_INSTALLED
+            || (task == Task.MONITOR
+                && entry.intervalMs() == 0
+                && (exitCode == OcfExitCode.NOT_INSTALLED
+                    || exitCode == OcfExitCode.INVALID_ARGUMENTS));
+    if (couldNotRun && (earlier == null || earlier.evidence() == Evidence.UNVERIFIED)) {
+      return null;
+    }
+    // Only a start changes the agent and the parameters with which the service runs.
+    Claim known = earlier == null || task == Task.START ? claim : earlier;
+    if (succeeded || (task == Task.MONITOR && exitCode == OcfExitCode.PROMOTED)) {
+      return known.with(
+          task == Task.PROMOTE
+              || exitCode == OcfExitCode.PROMOTED
+              || (task == Task.START && earlier != null && earlier.isPromoted()),
+          task == Task.MIGRATE_TO ? Evidence.UNVERIFIED : Evidence.RUNNING);
+    }
+    return known.with(
+        claim.isPromoted()
+            || (earlier != null && earlier.isPromoted())
+            || exitCode == OcfExitCode.PROMOTED
+            || exitCode == OcfExitCode.FAILED_PROMOTED,
+        Evidence.FAILED);
+  }
+
+  /**
+   * Updates the claims of a node whose machine is not known to have kept running.
+   *
+   * @param hasRebooted false if the machine has no boot id that would show it
+   */
+  public static void daemonReplaced(NodeDraft node, boolean hasRebooted) {
+    if (hasRebooted) {
+      Claim.releaseAll(node.flags());
+    }
+    Claim.of(node.flags(), primitive -> true)
+        .forEach(claim -> claim.with(claim.isPromoted(), Evidence.UNVERIFIED).addTo(node.flags()));
+  }
+
+  /** Replaces the claims of each node that a leader of an older release has changed since. */
+  public static void adopt(StatusDraft status, ClusterState state) {
+    for (NodeState node : state.status().nodes()) {
+      if (node.name().isEmpty()) {
+        continue;
+      }
+      Map<String, String> flags = status.node(node.name()).flags();
+      boolean isSealed = isSealed(node);
+      if (!isSealed) {
+        Claim.releaseAll(flags);
+      }
+      for (ResourceHistory history : node.history()) {
+        // An operation that has only begun does not break the seal.
+        boolean hasBegun =
+            history.attributes().containsKey(ResourceHistory.MIGRATION_SOURCE)
+                || history.operations().stream().anyMatch(OperationRecord::awaitsResult);
+        Claim claim = !isSealed || hasBegun ? derive(history) : null;
+        if (claim != null) {
+          Claim earlier = Claim.find(flags, claim.resource());
+          (earlier == null
+                  ? claim
+                  : earlier.with(earlier.isPromoted() || claim.isPromoted(), earlier.evidence()))
+              .addTo(flags);
+        }
+      }
+    }
+  }
+
+  private static @Nullable Claim derive(ResourceHistory history) {
+    OperationRecord latest = history.latestOperation().orElse(null);
+    AgentId agent = history.agent();
+    if (latest == null || agent == null || !isService(agent) || !history.mayBeActive()) {
+      return null;
+    }
+    int exitCode = OcfExitCode.withoutDegraded(latest.operation(), latest.exitCode());
+    boolean isPromoted =
+        history.operations().stream()
+            .filter(record -> record.operation() != Task.NOTIFY && !record.recordsLastFailure())
+            .max(
+                Comparator.comparing(OperationRecord::awaitsResult)
+                    .thenComparingInt(OperationRecord::callId))
+            .filter(
+                record ->
+                    record.operation() == Task.PROMOTE
+                        || OcfExitCode.withoutDegraded(Task.MONITOR, record.exitCode())
+                            == OcfExitCode.PROMOTED)
+            .isPresent();
+    boolean isRunning =
+        latest.status() == OperationResult.DONE
+            && OcfExitCode.isRunning(exitCode)
+            && !history.hasMigratedAway()
+            && !history.attributes().containsKey(ResourceHistory.MIGRATION_SOURCE);
+    String digest =
+        history.operations().stream()
+            .filter(record -> record.intervalMs() == 0 && record.operation() != Task.NOTIFY)
+            .map(record -> record.attributes().getOrDefault("op-digest", ""))
+            .findFirst()
+            .orElse("");
+    return new Claim(
+        history.resource(),
+        isPromoted,
+        isRunning ? Evidence.RUNNING : Evidence.UNVERIFIED,
+        agent,
+        digest.replace(" ", ""));
+  }
+
+  /**
+   * Notes which resources were configured beside a claimed one that has been removed. They cannot
+   * be its new name, even if they have the same agent and parameters.
+   */
+  public static void configurationChanged(
+      StatusDraft status, ClusterState state, ActivationLimits before, ActivationLimits after) {
+    for (NodeState node : state.status().nodes()) {
+      boolean hadRemoved = !Claim.of(node.flags(), name -> !before.isConfigured(name)).isEmpty();
+      boolean hasRemoved = !Claim.of(node.flags(), name -> !after.isConfigured(name)).isEmpty();
+      String earlier = node.flags().get(NodeState.CONFIGURED_AT_REMOVAL);
+      if (hasRemoved || earlier != null) {
+        Set<String> names = before.primitives();
+        names.removeIf(name -> hadRemoved && !SafetyGate.contains(earlier, name));
+        status
+            .node(node.name())
+            .flags()
+            .compute(
+                NodeState.CONFIGURED_AT_REMOVAL,
+                (flag, old) -> hasRemoved ? String.join(" ", names) : null);
+      }
+    }
+  }
+
+  /** Marks the claims as current, and notes what a node that has left with services knew. */
+  public static ClusterState seal(ClusterState state, ActivationLimits limits) {
+    StatusDraft status = null;
+    for (NodeState node : state.status().nodes()) {
+      boolean lacksNames =
+          (node.hasLeftWithRunningResources()
+                  || node.flags().containsKey(NodeState.UNMANAGED_AT_SHUTDOWN))
+              && !node.flags().containsKey(NodeState.CONFIGURED_AT_SHUTDOWN);
+      if (!node.name().isEmpty() && (lacksNames || !isSealed(node))) {
+        status = status == null ? new StatusDraft(state) : status;
+        Map<String, String> flags = status.node(node.name()).flags();
+        flags.put(NodeState.CLAIMS_CURRENT_AT, progressOf(node));
+        if (lacksNames) {
+          flags.put(NodeState.CONFIGURED_AT_SHUTDOWN, String.join(" ", limits.primitives()));
+        }
+      }
+    }
+    return status == null ? state : status.toState();
+  }
+
+  private static boolean isSealed(NodeState node) {
+    return progressOf(node).equals(node.flags().get(NodeState.CLAIMS_CURRENT_AT));
+  }
+
+  /** Returns a text that a leader of any release changes with each result, boot and fencing. */
+  private static String progressOf(NodeState node) {
+    return String.join(
+        "/",
+        node.flags().get(NodeReport.DAEMON_START_ID),
+        node.flags().get(NodeReport.LAST_RECORDED_SERIAL),
+        node.expected());
+  }
+}

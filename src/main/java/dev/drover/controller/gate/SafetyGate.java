@@ -1,0 +1,117 @@
+package dev.drover.controller.gate;
+
+import dev.drover.controller.transition.PlannedOperation;
+import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.status.Claim;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
+import dev.drover.model.task.Task;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Refuses each start, promotion or live migration that could make a service active on more nodes
+ * than configured. It reads claims and the configuration, and no operation history. Conclusions of
+ * the rules matter only where the user has waived fencing or put a node in maintenance.
+ */
+public final class SafetyGate {
+  private SafetyGate() {}
+
+  /**
+   * A node on which the service may be active.
+   *
+   * @param claim null if the resource was configured after the node had left with running services
+   */
+  public record Holder(String node, @Nullable Claim claim) {}
+
+  /** Returns the nodes that keep an operation from starting; empty if it may start. */
+  public static List<Holder> findHolders(
+      PlannedOperation operation,
+      ClusterState state,
+      ClusterAssessment assessment,
+      ActivationLimits limits,
+      Instant now) {
+    Claim wanted = ClaimRecorder.claimOf(operation);
+    String target = ClaimRecorder.activatedNode(operation);
+    if (wanted == null || target == null || operation.entry().task() == Task.MIGRATE_FROM) {
+      return List.of();
+    }
+    List<Holder> holders = new ArrayList<>();
+    boolean isInstanceTaken = false;
+    for (NodeState node : state.status().nodes()) {
+      boolean isInvolved = node.name().equals(target) || node.name().equals(operation.node());
+      for (Holder holder : holdersOn(node, wanted, limits)) {
+        Claim claim = holder.claim();
+        boolean isSameInstance = claim != null && claim.resource().equals(wanted.resource());
+        boolean isOtherInstance =
+            claim != null && !isSameInstance && claim.primitive().equals(wanted.primitive());
+        if ((!isInvolved || isOtherInstance) && !isWaived(node, wanted, assessment, limits, now)) {
+          holders.add(holder);
+          // Each numbered instance of a unique clone runs once.
+          isInstanceTaken |= isSameInstance && !wanted.resource().equals(wanted.primitive());
+        }
+      }
+    }
+    return !holders.isEmpty()
+            && (isInstanceTaken
+                || holders.size() >= limits.maximum(wanted.primitive(), wanted.isPromoted(), now))
+        ? holders
+        : List.of();
+  }
+
+  private static List<Holder> holdersOn(NodeState node, Claim wanted, ActivationLimits limits) {
+    List<Holder> holders = new ArrayList<>();
+    String primitive = wanted.primitive();
+    for (Claim claim :
+        Claim.of(node.flags(), name -> name.equals(primitive) || !limits.isConfigured(name))) {
+      boolean isSameService =
+          claim.primitive().equals(primitive) || isRenamed(claim, wanted, node.flags());
+      if (isSameService && (claim.isPromoted() || !wanted.isPromoted())) {
+        holders.add(new Holder(node.name(), claim));
+      }
+    }
+    Map<String, String> flags = node.flags();
+    String configured = flags.get(NodeState.CONFIGURED_AT_SHUTDOWN);
+    if (!holders.isEmpty() || configured == null) {
+      return holders;
+    }
+    if (!contains(configured, primitive) && !limits.isBundlePart(primitive)) {
+      return node.hasLeftWithRunningResources()
+          ? List.of(new Holder(node.name(), null))
+          : List.of();
+    }
+    // People may have started it there. A node that is still in maintenance is left to them.
+    return contains(flags.get(NodeState.UNMANAGED_AT_SHUTDOWN), wanted.primitive())
+            && !contains(flags.get(NodeState.UNMANAGED_RESOURCES), wanted.primitive())
+        ? List.of(new Holder(node.name(), wanted))
+        : List.of();
+  }
+
+  /** Whether the claim of a removed resource may be for the same service as another one. */
+  static boolean isRenamed(Claim removed, Claim other, Map<String, String> flags) {
+    return removed.isSameService(other)
+        && !contains(flags.get(NodeState.CONFIGURED_AT_REMOVAL), other.primitive());
+  }
+
+  static boolean contains(@Nullable String names, String primitive) {
+    return names != null && (names.equals("*") || List.of(names.split(" ")).contains(primitive));
+  }
+
+  /** Whether a claim on a node does not count, because nothing will ever release it. */
+  public static boolean isWaived(
+      NodeState node,
+      Claim claim,
+      ClusterAssessment assessment,
+      ActivationLimits limits,
+      Instant now) {
+    NodeAssessment assessed = assessment.findNode(node.name()).orElse(null);
+    return assessed == null
+        || ((!assessed.online() || assessed.uncleanReason() != null)
+            && !node.hasLeftWithRunningResources()
+            && limits.waivesFencing(claim.primitive(), now));
+  }
+}

@@ -1,0 +1,70 @@
+package dev.drover.daemon.diagnosis;
+
+import dev.drover.format.ShellCommand;
+import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.status.NodeState;
+import dev.drover.model.status.Refusal;
+import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds the operations that the safety gate refuses, and the nodes for which it would. */
+final class SafetyGateProblems {
+  private final List<NodeState> nodes;
+
+  SafetyGateProblems(ClusterObservation observation) {
+    nodes = observation.state().status().nodes();
+  }
+
+  List<ClusterProblem> find() {
+    List<ClusterProblem> problems = new ArrayList<>();
+    for (NodeState node : nodes) {
+      Refusal.of(node).forEach(refusal -> problems.add(describe(node.name(), refusal)));
+      if (node.flags().containsKey(NodeState.UNMANAGED_AT_SHUTDOWN)
+          && !node.flags().containsKey(NodeState.UNMANAGED_RESOURCES)
+          && !node.hasLeftWithRunningResources()) {
+        problems.add(
+            ClusterProblem.warning(
+                node.name(),
+                "%s was shut down while services were not managed, so they may have been started there by hand. It is fenced before one of them starts elsewhere. Start Drover there, or turn it off and confirm that."
+                    .formatted(node.name()),
+                confirmation(node.name())));
+      }
+    }
+    return problems;
+  }
+
+  private ClusterProblem describe(String node, Refusal refusal) {
+    String resource = ResourceHistory.withoutInstanceNumber(refusal.resource());
+    boolean isPromotion = refusal.task() == Task.PROMOTE;
+    String text =
+        "%s is not %s on %s: the safety gate refuses that, because it may be %s on %s."
+            .formatted(
+                resource,
+                isPromotion ? "promoted" : "started",
+                node,
+                isPromotion ? "promoted" : "active",
+                ClusterObservation.join(refusal.holders()));
+    return nodes.stream()
+        .filter(holder -> refusal.holders().contains(holder.name()) && !holder.belongsToCluster())
+        .findFirst()
+        .map(
+            absent ->
+                ClusterProblem.error(
+                    resource,
+                    "%s Start Drover on %s, or turn it off and confirm that."
+                        .formatted(text, absent.name()),
+                    confirmation(absent.name())))
+        .orElseGet(
+            () ->
+                ClusterProblem.error(
+                    resource,
+                    text + " If this lasts, stop it there yourself, and clean it up.",
+                    "drover resource cleanup " + ShellCommand.quote(resource)));
+  }
+
+  private static String confirmation(String node) {
+    return "drover fence confirm --it-is-off " + ShellCommand.quote(node);
+  }
+}

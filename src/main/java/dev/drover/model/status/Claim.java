@@ -1,0 +1,102 @@
+package dev.drover.model.status;
+
+import dev.drover.model.AgentId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * States that a service may be active on a node. Claims are flags of their node, so they outlast
+ * its operation history, and members of older releases replicate them.
+ *
+ * @param resource the name that the agent gets; only instances of unique clones have a number
+ * @param digest the digest of the agent's parameters; empty if it is not known
+ */
+public record Claim(
+    String resource, boolean isPromoted, Evidence evidence, AgentId agent, String digest) {
+  /** The prefix of all flags of the safety gate. */
+  public static final String FLAG_PREFIX = "gate-";
+
+  private static final String PREFIX = FLAG_PREFIX + "claim";
+
+  /** What the latest operation has shown. */
+  public enum Evidence {
+    /** An operation has begun that may start or find the service. */
+    UNVERIFIED,
+    RUNNING,
+    FAILED
+  }
+
+  /** Returns the claims of the matching primitives in the flags of a node. */
+  public static List<Claim> of(Map<String, String> flags, Predicate<String> primitives) {
+    List<Claim> claims = new ArrayList<>();
+    flags.forEach(
+        (flag, value) -> {
+          int dash = flag.startsWith(PREFIX) ? flag.indexOf('-', PREFIX.length()) : -1;
+          if (dash >= 0 && primitives.test(flag.substring(dash + 1))) {
+            String number = flag.substring(PREFIX.length(), dash);
+            claims.add(
+                parse(flag.substring(dash + 1) + (number.isEmpty() ? "" : ":" + number), value));
+          }
+        });
+    return claims;
+  }
+
+  /** Finds the claim of a resource in the flags of a node. */
+  public static @Nullable Claim find(Map<String, String> flags, String resource) {
+    String value = flags.get(flagOf(resource));
+    return value == null ? null : parse(resource, value);
+  }
+
+  /** Removes the claim of a resource from the flags of a node. */
+  public static void release(Map<String, String> flags, String resource) {
+    flags.remove(flagOf(resource));
+  }
+
+  /** Removes all claims from the flags of a node. */
+  public static void releaseAll(Map<String, String> flags) {
+    flags.keySet().removeIf(flag -> flag.startsWith(PREFIX));
+    flags.remove(NodeState.CONFIGURED_AT_REMOVAL);
+    flags.remove(NodeState.UNMANAGED_AT_SHUTDOWN);
+    flags.remove(NodeState.CONFIGURED_AT_SHUTDOWN);
+  }
+
+  /** Writes this claim to the flags of a node. */
+  public void addTo(Map<String, String> flags) {
+    flags.put(flagOf(resource), isPromoted + " " + evidence + " " + digest + " " + agent);
+  }
+
+  /** Returns the name of the configured primitive. */
+  public String primitive() {
+    return ResourceHistory.withoutInstanceNumber(resource);
+  }
+
+  /** Returns a copy with another role and other evidence. */
+  public Claim with(boolean promoted, Evidence newEvidence) {
+    return new Claim(resource, promoted, newEvidence, agent, digest);
+  }
+
+  /** Whether another claim has the same agent and parameters, as after a rename. */
+  public boolean isSameService(Claim other) {
+    return agent.equals(other.agent) && (digest.isEmpty() || digest.equals(other.digest));
+  }
+
+  private static Claim parse(String resource, String value) {
+    String[] words = value.split(" ", 4);
+    return new Claim(
+        resource,
+        Boolean.parseBoolean(words[0]),
+        Evidence.valueOf(words[1]),
+        AgentId.parse(words[3]),
+        words[2]);
+  }
+
+  /** Avoids a colon, because older releases export flags as XML attributes. */
+  private static String flagOf(String resource) {
+    String primitive = ResourceHistory.withoutInstanceNumber(resource);
+    String number = primitive.equals(resource) ? "" : resource.substring(primitive.length() + 1);
+    return PREFIX + number + "-" + primitive;
+  }
+}

@@ -1,0 +1,32 @@
+package dev.drover.model.status;
+
+import dev.drover.model.task.TaskName;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * An operation that the safety gate keeps from starting.
+ *
+ * @param holders the nodes on which the resource may be active
+ */
+public record Refusal(String resource, TaskName task, List<String> holders) {
+  /** Returns the operations that are refused on a node. */
+  public static List<Refusal> of(NodeState node) {
+    return Stream.ofNullable(node.flags().get(NodeState.REFUSALS))
+        .flatMap(text -> Stream.of(text.split(";")))
+        .map(refusal -> List.of(refusal.split(" ")))
+        .map(
+            words ->
+                new Refusal(
+                    words.get(0), TaskName.of(words.get(1)), words.subList(2, words.size())))
+        .toList();
+  }
+
+  /** Returns the value of the flag {@link NodeState#REFUSALS}. */
+  public static String toFlag(List<Refusal> refusals) {
+    return refusals.stream()
+        .map(each -> each.resource + " " + each.task + " " + String.join(" ", each.holders))
+        .collect(Collectors.joining(";"));
+  }
+}

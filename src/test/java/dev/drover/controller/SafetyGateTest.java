@@ -1,0 +1,271 @@
+package dev.drover.controller;
+
+import static dev.drover.controller.ControllerFixture.NOW;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.drover.controller.protocol.LeaderToken;
+import dev.drover.controller.protocol.NodeReport;
+import dev.drover.controller.state.StatusDraft;
+import dev.drover.controller.transition.FencingEffects;
+import dev.drover.controller.transition.ResourceCleanup;
+import dev.drover.daemon.command.check.DroppedNodeCheck;
+import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.status.Claim;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
+import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.status.OperationResult;
+import dev.drover.model.status.Refusal;
+import dev.drover.model.task.Task;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the safety gate, mostly with rules that know nothing of what runs on the node a. */
+class SafetyGateTest {
+  private static final String WEB = "{primitive: web, agent: \"systemd:web\"}";
+  private static final String REFUSED = " refused by the safety gate ";
+
+  private ControllerFixture fixture;
+
+  private static ClusterState cluster(String options, String resource) throws Exception {
+    return ClusterFileReader.read(
+        """
+        options: {%s}
+        nodes: [a, b]
+        resources:
+          - %s
+          - {primitive: power, agent: "stonith:fence_x", parameters: {pcmk_host_list: "a,b"}}
+        """
+            .formatted(options, resource),
+        "cluster.yaml");
+  }
+
+  private static String promotable(String options) {
+    return "{clone: db-clone, options: {promotable: true, %s}, of: {primitive: db, agent: \"ocf:x:db\"}}"
+        .formatted(options);
+  }
+
+  /** Starts the cluster with the resource on a. */
+  private void start(String options, String resource) throws Exception {
+    fixture = new ControllerFixture(cluster(options, resource), new LeaderToken(1, 1, 0));
+    report("a", "first", "boot-1");
+    report("b", "first", "boot-1");
+    setPromotionScore("a");
+    fixture.controller.start(NOW);
+    fixture.finishOperations();
+  }
+
+  private void report(String node, String daemon, String boot) {
+    fixture.controller.nodeReported(
+        new NodeReport(node, daemon, List.of(), List.of(), boot, null, null), NOW);
+  }
+
+  private void setPromotionScore(String node) {
+    fixture.controller.changeStatus(
+        status -> status.node(node).attributes().put("master-db", "10"), "score", NOW);
+  }
+
+  /** From now on, the rules take the node a for cleanly shut down. */
+  private void blindRules() {
+    blindRulesWithoutFinishing();
+    fixture.finishOperations();
+  }
+
+  private void blindRulesWithoutFinishing() {
+    fixture.controller.rulesChanged(
+        (state, now) -> {
+          StatusDraft draft = new StatusDraft(state);
+          FencingEffects.markDown(draft.node("a"));
+          return ControllerFixture.SCHEDULER.decideWithAgentCalls(draft.toState(), now);
+        },
+        NOW);
+  }
+
+  private NodeState node(String name) {
+    return NodeStateUpdates.findNode(fixture.controller.state(), name);
+  }
+
+  private void cleanUp() {
+    fixture.controller.changeStatus(
+        ResourceCleanup.of(fixture.controller.state(), Set.of("web"), null), "cleanup", NOW);
+  }
+
+  private void assertStartIsRefused() {
+    assertThat(fixture.events)
+        .containsOnlyOnce("web on b: start" + REFUSED + "(it may be active on a)")
+        .noneMatch(event -> event.startsWith("web on b: start requested"));
+    assertThat(Refusal.of(node("b"))).containsExactly(new Refusal("web", Task.START, List.of("a")));
+  }
+
+  private void assertStartedOnB(String resource) {
+    fixture.finishOperations();
+    assertThat(fixture.events).contains(resource + " on b: start succeeded");
+    assertThat(Refusal.of(node("b"))).isEmpty();
+  }
+
+  @Test
+  void startWaitsUntilTheOtherNodeIsConfirmedOff() throws Exception {
+    start("", WEB);
+    blindRules();
+    cleanUp();
+    fixture.finishOperations();
+    fixture.controller.replan(NOW.plusSeconds(3600));
+    assertThat(fixture.events).noneMatch(event -> event.startsWith("web on b: start requested"));
+
+    fixture.controller.nodeConfirmedOff(
+        "a", status -> FencingEffects.markDown(status.node("a")), EventLine.info("off"), true, NOW);
+
+    assertStartedOnB("web");
+  }
+
+  @Test
+  void rebootEndsAClaimAndARestartOfTheDaemonDoesNot() throws Exception {
+    start("", WEB);
+    blindRules();
+    report("a", "second", "boot-1");
+    assertStartIsRefused();
+
+    report("a", "third", "boot-2");
+
+    assertStartedOnB("web");
+  }
+
+  @Test
+  void claimOutlastsItsLeader() throws Exception {
+    start("", WEB);
+    cleanUp();
+    fixture = new ControllerFixture(fixture.replicatedState, new LeaderToken(1, 2, 0));
+    blindRules();
+
+    fixture.controller.start(NOW);
+    fixture.finishOperations();
+
+    assertStartIsRefused();
+  }
+
+  @Test
+  void claimsAreDerivedFromTheStateOfAnOlderLeader() throws Exception {
+    start("", WEB);
+    StatusDraft older = new StatusDraft(fixture.replicatedState);
+    older.node("a").flags().keySet().removeIf(flag -> flag.startsWith(Claim.FLAG_PREFIX));
+    fixture = new ControllerFixture(older.toState(), new LeaderToken(1, 2, 0));
+    fixture.controller.start(NOW);
+
+    blindRules();
+
+    assertStartIsRefused();
+  }
+
+  @Test
+  void claimOfANodeThatAnOlderLeaderHasFencedIsVoid() throws Exception {
+    start("", WEB);
+    StatusDraft older = new StatusDraft(fixture.replicatedState);
+    older.node("a").markShutDown(Set.of());
+    fixture = new ControllerFixture(older.toState(), new LeaderToken(1, 2, 0));
+
+    fixture.controller.start(NOW);
+
+    assertStartedOnB("web");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"promoted-max: 1, false", "promoted-max: 2, true"})
+  void promotionsAreLimited(String option, boolean isPromoted) throws Exception {
+    start("", promotable(option));
+    blindRules();
+
+    setPromotionScore("b");
+
+    assertThat(fixture.pendingOperationNames().contains("promote db b")).isEqualTo(isPromoted);
+    assertThat(Refusal.of(node("b")).isEmpty()).isEqualTo(isPromoted);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"clone-max: 1", "'clone-max: 1, globally-unique: true'"})
+  void instancesAreLimited(String options) throws Exception {
+    start("", promotable(options));
+
+    blindRules();
+
+    assertThat(Refusal.of(node("b"))).extracting(Refusal::task).containsExactly(Task.START);
+  }
+
+  @Test
+  void failedDemotionKeepsThePromotedRole() throws Exception {
+    start("", promotable("notify: false"));
+    fixture.plannedResults.put("demote db a", OperationResult.exited(OcfExitCode.GENERIC_ERROR));
+    fixture.controller.changeStatus(
+        status -> status.node("a").attributes().remove("master-db"), "score", NOW);
+    fixture.finishOperationsExcept("stop db a");
+    blindRulesWithoutFinishing();
+
+    setPromotionScore("b");
+    assertThat(fixture.pendingOperationNames()).doesNotContain("promote db b");
+
+    fixture.finishOperations();
+    assertThat(fixture.events).contains("db on b: promote succeeded");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"fencing-enabled: false, fencing", "fencing-enabled: true, quorum"})
+  void userCanWaiveFencing(String option, String requires) throws Exception {
+    start(
+        option,
+        "{primitive: web, agent: \"systemd:web\", options: {requires: %s}}".formatted(requires));
+
+    fixture.controller.nodeLost("a", NOW);
+
+    assertStartedOnB("web");
+  }
+
+  @Test
+  void renamedServiceStartsElsewhereOnlyAfterItsStop() throws Exception {
+    start("enable-startup-probes: false", "{primitive: old, agent: \"systemd:web\"}");
+    Configuration renamed = cluster("enable-startup-probes: false", WEB).configuration();
+    fixture.controller.batch(
+        List.of(
+            () -> fixture.controller.configurationChanged(renamed, NOW),
+            () ->
+                fixture.controller.changeStatus(
+                    status -> status.node("a").attributes().put("standby", "true"), "", NOW)),
+        NOW);
+    assertThat(fixture.pendingOperationNames())
+        .contains("stop old a")
+        .doesNotContain("start web b");
+
+    assertStartedOnB("web");
+  }
+
+  @Test
+  void failureThatACleanupHasErasedIsFollowedByAStop() throws Exception {
+    start(
+        "enable-startup-probes: false",
+        "{primitive: web, agent: \"systemd:web\", operations: [{operation: monitor, interval: 10s, on-fail: block}]}");
+    fixture.sendResult(
+        true,
+        fixture.lastAssignment("monitor web a"),
+        OperationResult.exited(OcfExitCode.GENERIC_ERROR));
+    fixture.finishOperations();
+
+    cleanUp();
+
+    assertThat(fixture.pendingOperationNames()).containsExactly("stop web a");
+  }
+
+  @Test
+  void nodeCannotBeDroppedBetweenACleanupAndItsProbe() throws Exception {
+    start("", WEB);
+    cleanUp();
+    ClusterState state = fixture.controller.state();
+    Configuration withoutA =
+        state.configuration().withNodes(state.configuration().nodes().subList(1, 2));
+
+    assertThatThrownBy(() -> DroppedNodeCheck.check(withoutA, state))
+        .hasMessageContaining("`a` is missing under `nodes`, but web may be active there");
+  }
+}
