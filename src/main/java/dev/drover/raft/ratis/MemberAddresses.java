@@ -1,16 +1,21 @@
 package dev.drover.raft.ratis;
 
+import dev.drover.format.DaemonThreads;
 import dev.drover.raft.RaftMember;
+import dev.drover.transport.peer.Address;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The addresses of one member, one for each link, and which one to try first.
@@ -22,34 +27,49 @@ import org.jspecify.annotations.Nullable;
 public final class MemberAddresses {
   private static final Map<String, MemberAddresses> BY_TARGET = new ConcurrentHashMap<>();
 
-  private final List<SocketAddress> addresses;
+  /** Has at most one thread for each link. */
+  private static final Executor LOOKUPS =
+      Executors.newCachedThreadPool(DaemonThreads.named("raft-lookup"));
+
+  private final List<Link> links;
 
   private final AtomicInteger preferredIndex = new AtomicInteger();
 
-  private MemberAddresses(List<SocketAddress> addresses) {
-    this.addresses = List.copyOf(addresses);
+  private MemberAddresses(List<Link> links) {
+    this.links = links;
   }
 
   /**
-   * Registers the addresses of a member. Host names are resolved only now.
+   * Registers the addresses of a member, and waits for the first lookup of each.
    *
    * @param additionalHosts hosts other than the member's own
+   * @param resolver returns the address of a host and port, which is unresolved if there is none
    */
-  static void register(RaftMember member, List<String> additionalHosts) {
-    Set<SocketAddress> all = new LinkedHashSet<>();
-    all.add(new InetSocketAddress(member.host(), member.port()));
-    additionalHosts.forEach(host -> all.add(new InetSocketAddress(host, member.port())));
+  static void register(
+      RaftMember member,
+      List<String> additionalHosts,
+      BiFunction<String, Integer, InetSocketAddress> resolver) {
+    List<String> hosts =
+        Stream.concat(Stream.of(member.host()), additionalHosts.stream()).distinct().toList();
     String target = RatisConversions.toPeer(member).getAddress();
     MemberAddresses before = BY_TARGET.get(target);
-    if (before == null || !before.addresses.equals(List.copyOf(all))) {
-      BY_TARGET.put(target, new MemberAddresses(new ArrayList<>(all)));
+    if (hosts.size() == 1 && Address.isIp(member.host())) {
+      BY_TARGET.remove(target);
+    } else if (before == null
+        || !before.links.stream().map(link -> link.host).toList().equals(hosts)) {
+      List<Link> links = hosts.stream().map(host -> new Link(member, host, resolver)).toList();
+      links.forEach(Link::lookUp);
+      BY_TARGET.put(target, new MemberAddresses(links));
     }
   }
 
-  /** Finds the addresses by the one that Ratis knows. Returns null if the member has no others. */
+  /** Finds the addresses by the one that Ratis knows. Returns null for a single IP address. */
   public static @Nullable MemberAddresses of(String target) {
-    MemberAddresses memberAddresses = BY_TARGET.get(target);
-    return memberAddresses == null || memberAddresses.addresses.size() < 2 ? null : memberAddresses;
+    return BY_TARGET.get(target);
+  }
+
+  boolean hasSeveralLinks() {
+    return links.size() > 1;
   }
 
   /** Returns the index of the address to try first. */
@@ -57,9 +77,16 @@ public final class MemberAddresses {
     return preferredIndex.get();
   }
 
-  /** Returns the address at an index. Indexes after the last one start again with the first. */
+  /**
+   * Returns the last known address at an index, and looks it up again for the next attempt. Never
+   * blocks. Indexes after the last one start again with the first.
+   */
   SocketAddress get(int index) {
-    return addresses.get(Math.floorMod(index, addresses.size()));
+    Link link = links.get(Math.floorMod(index, links.size()));
+    if (link.isLookingUp.compareAndSet(false, true)) {
+      LOOKUPS.execute(link::lookUp);
+    }
+    return link.address;
   }
 
   /** Makes an address that has answered the first to try. */
@@ -70,5 +97,37 @@ public final class MemberAddresses {
   /** Makes the next address the first to try, because the current one does not respond. */
   public void preferNext() {
     preferredIndex.incrementAndGet();
+  }
+
+  /** One host of a member. It keeps its last address while its name cannot be resolved. */
+  private static final class Link {
+    private final RaftMember member;
+    private final String host;
+    private final BiFunction<String, Integer, InetSocketAddress> resolver;
+    private final AtomicBoolean isLookingUp = new AtomicBoolean();
+    private final AtomicBoolean isFailing = new AtomicBoolean();
+    private volatile InetSocketAddress address;
+
+    Link(RaftMember member, String host, BiFunction<String, Integer, InetSocketAddress> resolver) {
+      this.member = member;
+      this.host = host;
+      this.resolver = resolver;
+      this.address = InetSocketAddress.createUnresolved(host, member.port());
+    }
+
+    void lookUp() {
+      InetSocketAddress found = resolver.apply(host, member.port());
+      if (!found.isUnresolved()) {
+        address = found;
+      }
+      if (!isFailing.getAndSet(found.isUnresolved()) && found.isUnresolved()) {
+        LoggerFactory.getLogger("drover")
+            .warn(
+                "replication to {}: the host name `{}` cannot be resolved, retrying; hint: check DNS, or add it to /etc/hosts",
+                member.name(),
+                host);
+      }
+      isLookingUp.set(false);
+    }
   }
 }

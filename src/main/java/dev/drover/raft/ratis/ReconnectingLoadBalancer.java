@@ -8,6 +8,7 @@ import org.apache.ratis.thirdparty.io.grpc.EquivalentAddressGroup;
 import org.apache.ratis.thirdparty.io.grpc.LoadBalancer;
 import org.apache.ratis.thirdparty.io.grpc.LoadBalancerProvider;
 import org.apache.ratis.thirdparty.io.grpc.LoadBalancerRegistry;
+import org.apache.ratis.thirdparty.io.grpc.NameResolverRegistry;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.SynchronizationContext.ScheduledHandle;
 import org.apache.ratis.thirdparty.io.grpc.util.ForwardingLoadBalancerHelper;
@@ -172,7 +173,7 @@ public final class ReconnectingLoadBalancer extends LoadBalancer {
           if (scheduledReconnect == null) {
             scheduleReconnect(
                 retryInterval.multipliedBy(
-                    memberAddresses == null
+                    memberAddresses == null || !memberAddresses.hasSeveralLinks()
                         ? CONNECT_TIMEOUT_FACTOR
                         : MULTI_LINK_CONNECT_TIMEOUT_FACTOR));
           }
@@ -208,7 +209,7 @@ public final class ReconnectingLoadBalancer extends LoadBalancer {
       this.defaultProvider = defaultProvider;
     }
 
-    /** Replaces the default load balancer in all channels that are created from now on. */
+    /** Replaces the default load balancer and name resolver in all channels from now on. */
     static synchronized void register() {
       LoadBalancerRegistry registry = LoadBalancerRegistry.getDefaultRegistry();
       @Nullable LoadBalancerProvider defaultProvider = registry.getProvider(POLICY);
@@ -217,6 +218,7 @@ public final class ReconnectingLoadBalancer extends LoadBalancer {
       }
       if (!(defaultProvider instanceof ReconnectingProvider)) {
         registry.register(new ReconnectingProvider(defaultProvider));
+        NameResolverRegistry.getDefaultRegistry().register(new MemberNameResolverProvider());
       }
     }
 

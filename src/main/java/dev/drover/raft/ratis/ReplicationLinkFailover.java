@@ -63,7 +63,9 @@ final class ReplicationLinkFailover implements AutoCloseable {
   private void switchLink(RaftMember member) {
     MemberAddresses memberAddresses =
         MemberAddresses.of(RatisConversions.toPeer(member).getAddress());
-    if (memberAddresses == null || !retryBackoff.tryStartAttempt(member, System.nanoTime())) {
+    if (memberAddresses == null
+        || !memberAddresses.hasSeveralLinks()
+        || !retryBackoff.tryStartAttempt(member, System.nanoTime())) {
       return;
     }
     memberAddresses.preferNext();

@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
@@ -22,6 +23,8 @@ import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReconnectingLoadBalancerTest {
   /** With the default delays of gRPC, this number of attempts would take at least 21 s. */
@@ -61,13 +64,45 @@ class ReconnectingLoadBalancerTest {
     InetAddress second = InetAddress.getByName("127.0.1.1");
     try (ServerSocket unresponsive = new ServerSocket(0, 9, InetAddress.getByName("127.0.0.1"))) {
       int port = unresponsive.getLocalPort();
-      MemberAddresses.register(new RaftMember("b", "127.0.0.1", port, false), List.of("127.0.1.1"));
+      MemberAddresses.register(
+          new RaftMember("b", "127.0.0.1", port, false),
+          List.of("127.0.1.1"),
+          InetSocketAddress::new);
       Server server = NettyServerBuilder.forAddress(new InetSocketAddress(second, port)).build();
       server.start();
       ManagedChannel channel =
           NettyChannelBuilder.forTarget("127.0.0.1:" + port).usePlaintext().build();
       ChangeSignal change = new ChangeSignal();
       change.await("an answer", () -> requestVote(channel) == Status.Code.UNIMPLEMENTED);
+      channel.shutdownNow();
+      server.shutdownNow();
+    }
+  }
+
+  /** Only the last host is ever found, and only after the first attempt has failed. */
+  @ParameterizedTest
+  @ValueSource(strings = {"b_hb.invalid", "b-0.invalid b-1.invalid"})
+  void connectsOnceAHostNameIsFound(String names) throws Exception {
+    ReconnectingProvider.register();
+    Server server =
+        NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0)).build().start();
+    List<String> hosts = List.of(names.split(" ", -1));
+    AtomicBoolean isKnown = new AtomicBoolean();
+    MemberAddresses.register(
+        new RaftMember("b", hosts.get(0), server.getPort(), false),
+        hosts.subList(1, hosts.size()),
+        (host, port) ->
+            isKnown.get() && names.endsWith(host)
+                ? new InetSocketAddress("127.0.0.1", port)
+                : InetSocketAddress.createUnresolved(host, port));
+    ManagedChannel channel =
+        NettyChannelBuilder.forTarget(hosts.get(0) + ":" + server.getPort()).usePlaintext().build();
+    try {
+      assertEquals(Status.Code.UNAVAILABLE, requestVote(channel));
+      isKnown.set(true);
+      new ChangeSignal()
+          .await("an answer", () -> requestVote(channel) == Status.Code.UNIMPLEMENTED);
+    } finally {
       channel.shutdownNow();
       server.shutdownNow();
     }
