@@ -24,6 +24,9 @@ import java.util.stream.Stream;
  * loop only.
  */
 final class NodeChangeCheck {
+  /** The protocol version since which a host name may contain underscores. */
+  private static final int UNDERSCORE_VERSION = 3;
+
   private final CommandDependencies dependencies;
   private final NodeListUpdater updater;
 
@@ -165,20 +168,26 @@ final class NodeChangeCheck {
               .formatted(unlisted.get()));
     }
     NodeProtocolVersions versions = dependencies.messaging().protocolVersions();
+    Member voter = command.arriving() == null ? null : command.arriving().voter();
+    boolean hasUnderscore =
+        voter != null && allAddresses(voter).anyMatch(address -> address.host().contains("_"));
+    int version = hasUnderscore ? UNDERSCORE_VERSION : NodeProtocolVersions.NODE_LIST_VERSION;
     List<String> older =
         list.names().stream()
             .filter(
                 node ->
                     updater.isConnected(node)
-                        ? !versions.isUnderstoodBy(node, NodeProtocolVersions.NODE_LIST_VERSION)
-                        : versions.hasReportedOlder(node, NodeProtocolVersions.NODE_LIST_VERSION)
+                        ? !versions.isUnderstoodBy(node, version)
+                        : versions.hasReportedOlder(node, version)
                             && !node.equals(command.leaving())
                             && !command.isForced())
             .toList();
     if (!older.isEmpty()) {
       return Optional.of(
-          "%s runs an older release that cannot change nodes, or has not reported its release yet%nhint: upgrade all nodes first"
-              .formatted(String.join(", ", older)));
+          "%s runs an older release that cannot %s, or has not reported its release yet%nhint: upgrade all nodes first"
+              .formatted(
+                  String.join(", ", older),
+                  hasUnderscore ? "read a host name with `_`" : "change nodes"));
     }
     List<String> offline =
         list.names().stream()

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /**
  * A host and port. Names are not resolved here.
  *
- * @param host a DNS name, or an IP address without brackets
+ * @param host a host name, which may contain underscores, or an IP address without brackets
  * @param port 1 to 65535
  */
 public record Address(String host, int port) {
@@ -17,7 +17,7 @@ public record Address(String host, int port) {
   private static final Pattern BRACKETED = Pattern.compile("\\[([^\\[\\]]+)](?::(\\d{1,5}))?");
   private static final Pattern PLAIN = Pattern.compile("([^\\[\\]:]+)(?::(\\d{1,5}))?");
 
-  private static final String NAME = "[A-Za-z0-9]([A-Za-z0-9.-]{0,252})";
+  private static final String NAME = "[A-Za-z0-9]([A-Za-z0-9._-]{0,252})";
   private static final String BYTE = "(25[0-5]|2[0-4]\\d|1?\\d?\\d)";
   private static final String IPV4 = BYTE + "(\\." + BYTE + "){3}";
 

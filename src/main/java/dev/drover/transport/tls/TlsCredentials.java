@@ -12,6 +12,7 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.BiPredicate;
 import javax.net.ssl.KeyManagerFactory;
@@ -34,6 +35,9 @@ public final class TlsCredentials {
 
   /** Certificates are valid from this long before their creation, because a clock may be behind. */
   public static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
+
+  /** The type of an alternative name that is a host name (RFC 5280). */
+  private static final Integer DNS_NAME = 2;
 
   private final SiteConfiguration.TlsFiles files;
   private final X509ExtendedKeyManager keyManager;
@@ -212,8 +216,28 @@ public final class TlsCredentials {
     public void checkServerTrusted(
         X509Certificate[] chain, String authenticationType, SSLEngine engine)
         throws CertificateException {
-      current.checkServerTrusted(chain, authenticationType, engine);
+      String host = String.valueOf(engine.getPeerHost());
+      if (host.contains("_")) {
+        // The JDK rejects every such name. gRPC cannot parse it, and leaves the port attached.
+        current.checkServerTrusted(chain, authenticationType);
+        checkHostName(chain[0], host.split(":", 2)[0]);
+      } else {
+        current.checkServerTrusted(chain, authenticationType, engine);
+      }
       checkNotRevoked(chain[0]);
+    }
+
+    private static void checkHostName(X509Certificate certificate, String host)
+        throws CertificateException {
+      Collection<List<?>> names = certificate.getSubjectAlternativeNames();
+      if (names == null
+          || names.stream()
+              .noneMatch(
+                  name ->
+                      name.get(0).equals(DNS_NAME)
+                          && host.equalsIgnoreCase((String) name.get(1)))) {
+        throw new CertificateException("the certificate is not valid for `" + host + "`");
+      }
     }
 
     @Override

@@ -21,11 +21,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.security.Signature;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,6 +81,26 @@ class TlsCredentialsTest {
     assertTrue(failure.getMessage().contains(reason), failure.getMessage());
     assertEquals(firstCertificate, credentials.certificate());
     assertSame(version, credentials.version());
+  }
+
+  @Test
+  void verifiesAHostNameWithAnUnderscore() throws Exception {
+    checkServer(authority, "bob_hb");
+    checkServer(authority, "BOB_hb:7801");
+    assertThrows(CertificateException.class, () -> checkServer(authority, "carol_hb"));
+    Credential foreign = issuer.createAuthority("shop", Duration.ofDays(2));
+    assertThrows(CertificateException.class, () -> checkServer(foreign, "bob_hb"));
+  }
+
+  private void checkServer(Credential issuingAuthority, String host) throws Exception {
+    PeerIdentity bob = new PeerIdentity("shop", PeerRole.MEMBER, "bob");
+    Credential server = issuer.issue(issuingAuthority, bob, List.of("bob_hb"), Duration.ofDays(1));
+    credentials
+        .trustManager()
+        .checkServerTrusted(
+            new X509Certificate[] {server.certificate()},
+            "UNKNOWN",
+            SSLContext.getDefault().createSSLEngine(host, 7800));
   }
 
   @Test
