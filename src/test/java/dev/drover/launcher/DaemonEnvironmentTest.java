@@ -72,13 +72,16 @@ class DaemonEnvironmentTest {
       try (LocalProgramRunner runner = new LocalProgramRunner(ProcessLimits.defaults(1))) {
         runner.start(
             new Program(
-                List.of("/usr/bin/printenv", "OCF_RESKEY_password"),
+                System.getenv("AGENT") == null
+                    ? List.of("/usr/bin/printenv", "OCF_RESKEY_password")
+                    : List.of("/bin/sh", "-c", System.getenv("AGENT")),
                 Map.of("PATH", Program.PATH, "OCF_RESKEY_password", PARAMETER),
                 "",
                 Duration.ofMinutes(1)),
             ended::complete);
         ProgramResult result = ended.join();
         String line = "exit " + result.exitCode() + ": " + result.output();
+        line += result.endKind() == ProgramResult.EndKind.EXITED ? result.errorOutput() : "";
         System.out.write(line.getBytes(StandardCharsets.UTF_8));
         System.out.flush();
       }
@@ -177,6 +180,19 @@ class DaemonEnvironmentTest {
     assertThat(launch("UPDATE=\"$1\" JAVA_HOME=\"$1/link\" \"$1/drover\" daemon"))
         .startsWith(folder + "/link/bin/java\n")
         .contains("/java/bin/java` was removed", "systemctl restart drover");
+  }
+
+  @Test
+  void agentsInheritProxiesAndListedVariablesButDoNotRevealPasswords() throws Exception {
+    String variables =
+        "https_proxy=http://ha:hunter2@192.0.2.1 ALL_PROXY=ha:sesame@192.0.2.1 REGION=north OTHER=1"
+            + " API_TOKEN=abcdef OCF_RESKEY_password=site"
+            + " DROVER_AGENT_VARIABLES='REGION, API_TOKEN OCF_RESKEY_password UNSET'";
+    String agent =
+        "echo $https_proxy $REGION $OTHER $OCF_RESKEY_password; echo $https_proxy $ALL_PROXY $API_TOKEN >&2";
+    assertEquals(
+        "exit 0: http://ha:hunter2@192.0.2.1 north päss\nhttp://ha:***@192.0.2.1 ha:***@192.0.2.1 ***",
+        launch(variables + " AGENT='" + agent + "' \"$1/drover\" daemon"));
   }
 
   @Test

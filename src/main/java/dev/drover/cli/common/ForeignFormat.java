@@ -50,6 +50,6 @@ public enum ForeignFormat {
 
   private static String suggestInit(String text, String name) throws InputException {
     return "to create a cluster of the same nodes, run `%s`%nhint: to take over a running cluster, run `drover migrate prepare cib.xml %s`"
-        .formatted(CorosyncCluster.read(text, name).initCommand(), ShellCommand.quote(name));
+        .formatted(CorosyncCluster.read(text, name, 0).initCommand(), ShellCommand.quote(name));
   }
 }

@@ -10,6 +10,7 @@ import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.ResourceConfig.GuestNodeConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.Voters;
+import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.PeerRole;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -54,6 +55,15 @@ record MigratedNodes(Map<String, Node> nodes, List<String> differences) {
       String name = findName(node, members, file);
       if (all.nodes.containsKey(name)) {
         throw new InputException(file, "the node `" + name + "` twice", "each node once", null);
+      }
+      for (String host : node.hosts()) {
+        if (!addressed.contains(name) && Address.parse(host, 1).isEmpty()) {
+          throw new InputException(
+              file,
+              "the address `%s` of %s".formatted(host, name),
+              "a host name or an IP address",
+              "give the node another one with `--address`");
+        }
       }
       all.add(name, String.join(",", node.hosts()), node.votes() > 0);
     }

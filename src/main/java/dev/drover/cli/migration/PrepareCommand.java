@@ -12,6 +12,7 @@ import dev.drover.format.corosync.CorosyncCluster;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlTreeReader;
+import dev.drover.model.NodeKind;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.Finding;
@@ -115,10 +116,12 @@ final class PrepareCommand implements Callable<Integer> {
     PacemakerExport export =
         PacemakerExport.read(cibFile, warning -> Diagnostics.warning(err, warning));
     String source = corosyncFile.toString();
+    Configuration configuration = export.state().configuration();
     CorosyncCluster corosync =
         CorosyncCluster.read(
-            YamlTreeReader.load(corosyncFile, new ProblemCollector(source)), source);
-    Configuration configuration = export.state().configuration();
+            YamlTreeReader.load(corosyncFile, new ProblemCollector(source)),
+            source,
+            configuration.nodes().stream().filter(node -> node.kind() == NodeKind.MEMBER).count());
     MigratedNodes nodes = MigratedNodes.of(corosync, source, configuration, addresses.keySet());
     String name =
         clusterName != null
@@ -161,6 +164,11 @@ final class PrepareCommand implements Callable<Integer> {
                     .map(
                         ticket ->
                             "booth: tickets keep their state, but only `drover ticket` changes it"))
+            .toList());
+    printList(
+        "Not carried over from this machine",
+        PacemakerVariables.FILES.stream()
+            .flatMap(file -> PacemakerVariables.describe(file).stream())
             .toList());
     printList(
         "Not in the cluster file, but carried over by `drover migrate import`", listState(export));

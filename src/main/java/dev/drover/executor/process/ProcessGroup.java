@@ -11,7 +11,9 @@ import java.util.concurrent.TimeUnit;
 
 /** Starts a program in its own session, and sends signals to all its processes. */
 public final class ProcessGroup {
-  private static final String START_FAILURE = "setsid: failed to execute";
+  /** The rest of the message is translated if a program's variables ask for that. */
+  private static final String START_FAILURE = "setsid: ";
+
   private static final long SIGNAL_TIMEOUT_SECONDS = 5;
 
   /**
@@ -32,6 +34,7 @@ public final class ProcessGroup {
     command.addAll(program.command());
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().clear();
+    builder.environment().putAll(SiteVariables.OF_THIS_PROCESS.values());
     builder.environment().putAll(program.environment());
     // A daemon must not keep a file system busy.
     builder.directory(new File("/"));

@@ -69,7 +69,8 @@ final class ProcessWaiter {
     if (ProcessGroup.hasFailedToStart(exitCode, errors.text())) {
       return new ProgramResult(EndKind.NOT_STARTED, -1, "", errors.text().strip(), duration);
     }
-    return new ProgramResult(endKind, exitCode, output.text(), errors.text(), duration);
+    String errorOutput = SiteVariables.OF_THIS_PROCESS.mask(errors.text());
+    return new ProgramResult(endKind, exitCode, output.text(), errorOutput, duration);
   }
 
   private void waitForExit() throws InterruptedException {

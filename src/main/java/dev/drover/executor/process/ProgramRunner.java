@@ -27,7 +27,7 @@ public interface ProgramRunner {
    * A command with its environment, input and timeout.
    *
    * @param command the absolute path and the arguments, without secrets
-   * @param environment all variables of the program; nothing is inherited
+   * @param environment the variables of the program; it inherits only the {@link SiteVariables}
    * @param input the standard input
    * @param timeout after this time, all processes of the program are terminated
    */

@@ -3,6 +3,7 @@ package dev.drover.format.corosync;
 import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -48,8 +49,13 @@ public record CorosyncCluster(
     }
   }
 
-  /** Reads the text of a file. */
-  public static CorosyncCluster read(String text, String file) throws InputException {
+  /**
+   * Reads the text of a file.
+   *
+   * @param knownMembers the number of members if the file does not list them; 0 if it is unknown
+   */
+  public static CorosyncCluster read(String text, String file, long knownMembers)
+      throws InputException {
     CorosyncSection root = CorosyncSection.parse(text, file);
     if (root.all("totem").isEmpty()) {
       throw new InputException(file, "no section `totem`", "a corosync.conf", null);
@@ -60,9 +66,11 @@ public record CorosyncCluster(
       nodes.add(readNode(node, totem, file));
     }
     List<String> differences = new ArrayList<>();
-    long voters = nodes.stream().filter(node -> node.votes > 0).count();
+    long voters =
+        nodes.isEmpty() ? knownMembers : nodes.stream().filter(node -> node.votes > 0).count();
     String witnessHost = readDevice(root.child("quorum"), voters, differences);
-    describeVotes(root.child("quorum"), nodes, voters == 2 && witnessHost.isEmpty(), differences);
+    describeVotes(root.child("quorum"), nodes, voters, !witnessHost.isEmpty(), differences);
+    describeRings(totem, nodes, differences);
     if (!totem.get("token").isEmpty()) {
       differences.add(
           "`token: %s`: Drover suspects a node after 1 s; if your network needs longer, raise `heartbeat` in each site.yaml"
@@ -77,6 +85,23 @@ public record CorosyncCluster(
       differences.add("`nozzle`: this network device disappears when Corosync stops");
     }
     return new CorosyncCluster(totem.get("cluster_name"), nodes, witnessHost, differences);
+  }
+
+  /** Names the rings for which the node list has no addresses. */
+  private static void describeRings(
+      CorosyncSection totem, List<Node> nodes, List<String> differences) {
+    List<String> networks =
+        totem.all("interface").stream()
+            .map(ring -> ring.get("bindnetaddr"))
+            .filter(network -> !network.isEmpty())
+            .toList();
+    if (networks.size() > nodes.stream().mapToInt(node -> node.hosts.size()).min().orElse(0)) {
+      differences.add(
+          "`bindnetaddr: %s`: links need the address of each node in these networks; give them with `--address NAME=%s`"
+              .formatted(
+                  String.join("`, `bindnetaddr: ", networks),
+                  String.join(",", Collections.nCopies(networks.size(), "HOST"))));
+    }
   }
 
   private static Node readNode(CorosyncSection node, CorosyncSection totem, String file)
@@ -142,7 +167,12 @@ public record CorosyncCluster(
   }
 
   private static void describeVotes(
-      CorosyncSection quorum, List<Node> nodes, boolean isPair, List<String> differences) {
+      CorosyncSection quorum,
+      List<Node> nodes,
+      long voters,
+      boolean hasWitness,
+      List<String> differences) {
+    boolean isPair = voters == 2 && !hasWitness;
     new TreeMap<>(QUORUM_OPTIONS)
         .forEach(
             (option, instead) -> {
@@ -159,9 +189,7 @@ public record CorosyncCluster(
           "`wait_for_all: 0`: a member of a pair that boots alone waits for the other one, or for `drover fence confirm`");
     }
     String expected = quorum.get("expected_votes");
-    if (!expected.isEmpty()
-        && !nodes.isEmpty()
-        && !expected.equals(Integer.toString(nodes.size()))) {
+    if (!expected.isEmpty() && !expected.equals(Long.toString(voters))) {
       differences.add(
           "`expected_votes: %s`: each member and witness has one vote".formatted(expected));
     }

@@ -20,7 +20,8 @@ import java.util.regex.Pattern;
 record CorosyncSection(
     String name, int line, Map<String, String> values, List<CorosyncSection> children) {
   private static final int MAX_DEPTH = 10;
-  private static final Pattern START = Pattern.compile("([\\w.-]++)\\s*+\\{");
+  private static final Pattern START = Pattern.compile("([\\w.-]++)\\s*+\\{\\s*+(#.*)?");
+  private static final Pattern END = Pattern.compile("}\\s*+(#.*)?");
   private static final Pattern VALUE = Pattern.compile("([\\w.-]++)\\s*+:\\s*+(.*)");
 
   private CorosyncSection(String name, int line) {
@@ -41,7 +42,7 @@ record CorosyncSection(
         open.addLast(section);
       } else if (value.matches()) {
         open.getLast().values.put(value.group(1), value.group(2));
-      } else if (line.equals("}") && open.size() > 1) {
+      } else if (END.matcher(line).matches() && open.size() > 1) {
         open.removeLast();
       } else if (!line.isEmpty() && !line.startsWith("#")) {
         throw new InputException(

@@ -123,11 +123,16 @@ public final class Secrets {
 
   /** Masks the known secrets in a text, and whatever else looks like a secret. */
   public String maskText(String text) {
+    return replaceParts(maskKnown(text), false, secret -> MASK);
+  }
+
+  /** Masks only the known secrets in a text. */
+  public String maskKnown(String text) {
     String masked = text;
     for (String secret : values) {
       masked = masked.replace(secret, MASK);
     }
-    return replaceParts(masked, false, secret -> MASK);
+    return masked;
   }
 
   /** Returns whether the whole value of a setting with this name is secret. */

@@ -9,6 +9,7 @@ import dev.drover.transport.peer.SiteFileWriter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -109,6 +110,9 @@ class MigrateCommandTest {
         "'' | device {;net {;host: q;};} | 0 | an odd number of members needs no witness",
         "'' | };nozzle {;name: n | 0 | `nozzle`: this network device",
         "'' | };totem {;interface {;knet_link_priority: 2;} | 0 | links have no priority",
+        "node { # second;name: b;ring0_addr: b_hb;} # end | '' | 0 | b: member at b_hb",
+        "node {;name: b;ring0_addr: b/1;} | '' | 65 | corosync.conf: found the address `b/1` of b",
+        "'' | };totem {;interface {;bindnetaddr: 192.0.2.0;};interface {;bindnetaddr: 192.0.2.128;} | 0 | `--address NAME=HOST,HOST`",
         "'' | '' | 0 | b is in the CIB, but not in corosync.conf",
         "node {;ring0_addr: 10.0.0.3;} | '' | 65 | expected a node of the CIB: a, b",
         "node {;name: b;} | '' | 65 | corosync.conf:10:1: found a `node` without an address",
@@ -120,6 +124,39 @@ class MigrateCommandTest {
     assertThat(prepare(PAIR, NODE_A + node, quorum, "--dry-run"))
         .startsWith(exitCode + "\n")
         .contains(expected);
+  }
+
+  @Test
+  void withoutANodeListNamesTheRingsAndCountsTheMembersOfTheCib() throws IOException {
+    String rings =
+        "};totem {;interface {;bindnetaddr: 192.0.2.0;};interface {;bindnetaddr: 192.0.2.128;}";
+    assertThat(
+            prepare(
+                PAIR, "", "two_node: 1;wait_for_all: 0;expected_votes: 5;" + rings, "--dry-run"))
+        .contains(
+            "`bindnetaddr: 192.0.2.0`, `bindnetaddr: 192.0.2.128`",
+            "`wait_for_all: 0`: a member of a pair",
+            "`expected_votes: 5`");
+    assertThat(prepare(CIB, "", "expected_votes: 1;device {;net {;host: q;};}", "--dry-run"))
+        .contains("an odd number of members needs no witness")
+        .doesNotContain("expected_votes");
+  }
+
+  @Test
+  void namesTheVariablesOfPacemakersServiceWithoutTheirValues() throws IOException {
+    Path file = folder.resolve("pacemaker");
+    assertThat(PacemakerVariables.describe(file)).isEmpty();
+    Files.writeString(file, "PCMK_debug=no\n# OLD=1\nVALGRIND_OPTS=\"--a=b\"\n");
+    assertThat(PacemakerVariables.describe(file)).isEmpty();
+    Files.writeString(
+        file,
+        "# f\u00fcr Azure\nhttps_proxy=http://ha:hunter2@192.0.2.1\nexport AWS_PROFILE=ha\n",
+        StandardCharsets.ISO_8859_1);
+    assertThat(PacemakerVariables.describe(file))
+        .singleElement()
+        .asString()
+        .contains(folder + "/drover", "DROVER_AGENT_VARIABLES=\"https_proxy AWS_PROFILE\"")
+        .doesNotContain("hunter2");
   }
 
   @Test
