@@ -169,8 +169,8 @@ final class DeviceAttemptRunner {
                       action,
                       request.node(),
                       request.timeout(),
-                      this::startUnlessCancelled,
-                      () -> !isUnwanted || !action.isFencing())
+                      () -> permitCall(action),
+                      () -> !(isUnwanted && action.isFencing()) && permitCall(action))
                   .thenApply(result -> recordResult(device, action, result, startTime));
             });
   }
@@ -243,13 +243,17 @@ final class DeviceAttemptRunner {
     return !isCancelled;
   }
 
-  /** Returns whether no device was called, because the request was outdated. */
+  /** Returns whether a call of a device was refused, because the request was outdated. */
   synchronized boolean wasOutdated() {
     return wasOutdated;
   }
 
-  private synchronized boolean startUnlessCancelled() {
-    if (isWaiting() && isOutdated.getAsBoolean()) {
+  /**
+   * Decides just before each call of a device whether it is made. A node that this request has
+   * turned off is turned on again even if the request is outdated.
+   */
+  private synchronized boolean permitCall(FenceAgentAction action) {
+    if (!isCancelled && (action.isFencing() || !hasStarted) && isOutdated.getAsBoolean()) {
       wasOutdated = true;
       isCancelled = true;
     }

@@ -115,7 +115,7 @@ public final class FencingExecutor {
   /**
    * Carries out a request like {@link #fence(FencingRequest)}, unless it is outdated by then.
    *
-   * @param isOutdated asked just before the first device is called, on any thread
+   * @param isOutdated asked just before each call of a device, on any thread
    */
   public CompletableFuture<FencingResult> fence(
       FencingRequest request, BooleanSupplier isOutdated) {

@@ -67,6 +67,25 @@ class FencingRequestsTest {
   }
 
   @Test
+  void requestThatBecomesOutdatedIsNotRepeatedOnAnyDevice() {
+    setup.addPowerSwitch("a");
+    setup.addPowerSwitch("b");
+    setup.fenceAgents.setAnswers("fence_a reboot", FakeFenceAgents.FAILURE);
+    setup.fenceAgents.setAnswers("fence_b reboot", FakeFenceAgents.successAfter(10));
+
+    CompletableFuture<FencingResult> result =
+        setup
+            .createExecutor()
+            .fence(
+                FencingTestSetup.createRequest(FenceAgentAction.REBOOT),
+                () -> !setup.fenceAgents.calls().isEmpty());
+    setup.timer.advanceOneHour();
+
+    assertEquals(FencingExecutor.OUTDATED, result.join().reason());
+    assertEquals(1, setup.fenceAgents.calls().size());
+  }
+
+  @Test
   void cancelledResultDoesNotAffectOtherCallers() {
     setup.addPowerSwitch("a");
     setup.fenceAgents.setAnswers("fence_a reboot", FakeFenceAgents.successAfter(10));

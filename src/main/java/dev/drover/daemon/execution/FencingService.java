@@ -4,7 +4,6 @@ import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeContext;
-import dev.drover.daemon.core.StallAwareTimer;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.process.SystemTimer;
@@ -66,7 +65,7 @@ public final class FencingService implements AutoCloseable {
   private final InstantSource clock;
   private final DaemonLogger daemonLogger;
   private final InstantSource monotonicClock;
-  private final PauseDetector pauses;
+  private final FencingPermit permit;
 
   public FencingService(FenceAgent agents, NodeContext context) {
     Machine machine = context.machine();
@@ -74,9 +73,21 @@ public final class FencingService implements AutoCloseable {
     this.timer = machine.newTimer("fence-timer");
     this.daemonLogger = context.logger();
     this.monotonicClock = machine.monotonicClock();
-    this.pauses = new PauseDetector(monotonicClock);
+    this.permit = new FencingPermit(monotonicClock);
     history = new FencingHistory(MAX_HISTORY, clock);
-    TaskTimer waits = new StallAwareTimer(context.loop(), monotonicClock);
+    // Delays end on the event loop, after the cancellations that have arrived before.
+    TaskTimer waits =
+        new TaskTimer() {
+          @Override
+          public Duration now() {
+            return timer.now();
+          }
+
+          @Override
+          public void schedule(Duration delay, Runnable task) {
+            context.loop().schedule(delay, task);
+          }
+        };
     runner =
         new DeviceRunner(
             agents, new FenceAgentMetadataCache(agents, AgentMetadataReader::read), waits);
@@ -137,14 +148,14 @@ public final class FencingService implements AutoCloseable {
 
   /** Notices whether this daemon was paused since the last call. Must be called every second. */
   public void checkForPause() {
-    pauses.tick();
+    permit.tick();
   }
 
   /** Fences a node with the devices that are configured for it. */
   public void startFencing(
       FencingAssignment assignment, ClusterState state, String requester, ResultListener listener) {
     Instant arrival = monotonicClock.instant();
-    if (pauses.rejects(assignment.target(), arrival)) {
+    if (permit.rejects(assignment.target(), arrival)) {
       listener.fencingFinished(FencingResult.Certainty.FAILED, FencingExecutor.OUTDATED);
       return;
     }
@@ -163,7 +174,7 @@ public final class FencingService implements AutoCloseable {
             excludedDevices(assignment));
     var unused =
         fencingExecutor
-            .fence(request, () -> pauses.rejects(assignment.target(), arrival))
+            .fence(request, () -> permit.rejects(assignment.target(), arrival))
             .thenAccept(
                 result ->
                     listener.fencingFinished(

@@ -14,7 +14,6 @@ import dev.drover.controller.protocol.OperationReport;
 import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeEventLoop;
-import dev.drover.daemon.core.StallAwareTimer;
 import dev.drover.daemon.membership.NodeLossConfirmation;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.watchdog.LeaseClock;
@@ -202,8 +201,7 @@ public final class ActiveLeader
 
   @Override
   public void scheduleTimeout(Duration timeout, Consumer<Instant> task) {
-    new StallAwareTimer(dependencies.loop(), dependencies.monotonicClock())
-        .schedule(timeout, () -> runUnlessClosed(task));
+    schedule(timeout, now -> schedule(dependencies.lossConfirmation().timeToCatchUp(), task));
   }
 
   private void runUnlessClosed(Consumer<Instant> task) {

@@ -81,6 +81,13 @@ public final class NodeLossConfirmation {
     return now;
   }
 
+  /** Returns how long nodes may still need to connect again after a pause of this member. */
+  public Duration timeToCatchUp() {
+    Instant now = nowAfterAnyPause();
+    Instant caughtUp = resumedAt.plus(LINK_SETUP_TIME);
+    return now.isBefore(caughtUp) ? Duration.between(now, caughtUp) : Duration.ZERO;
+  }
+
   /** Handles that heartbeats of a node arrive. */
   public void nodeReachable(String node) {
     firstReachable.putIfAbsent(node, clock.instant());
@@ -108,10 +115,10 @@ public final class NodeLossConfirmation {
 
   /** Returns whether an unreachable node is lost for the majority as well. */
   public boolean confirmsLossOf(String node) {
-    Instant now = nowAfterAnyPause();
-    if (now.isBefore(resumedAt.plus(LINK_SETUP_TIME))) {
+    if (!timeToCatchUp().isZero()) {
       return false;
     }
+    Instant now = clock.instant();
     Duration unreachableTime =
         Duration.between(unreachableSince.getOrDefault(node, startedAt), now);
     Instant first = firstReachable.get(node);

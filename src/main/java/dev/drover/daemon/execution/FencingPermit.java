@@ -8,10 +8,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects that this daemon was paused between a fencing request and the call of its device. The
- * node may have returned meanwhile, and the cancellation may be lost. Thread-safe.
+ * Decides just before each call of a fencing device whether its request is still current. If this
+ * daemon was paused since the request, the node may have returned, and the cancellation may be
+ * lost. The request then fails, and is decided again. Thread-safe.
  */
-final class PauseDetector {
+final class FencingPermit {
 
   private static final Duration MAX_PAUSE = Duration.ofSeconds(4);
 
@@ -31,7 +32,7 @@ final class PauseDetector {
   private @Nullable Instant lastTick;
   private Instant caughtUp = Instant.MIN;
 
-  PauseDetector(InstantSource monotonicClock) {
+  FencingPermit(InstantSource monotonicClock) {
     this.monotonicClock = monotonicClock;
   }
 
