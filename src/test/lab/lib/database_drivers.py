@@ -62,6 +62,14 @@ class Mariadb(Sql):
         return not self.query("SELECT @@read_only")[0][0]
 
 
+class Galera(Mariadb):
+    def is_writable(self):
+        return self.query("SHOW STATUS LIKE 'wsrep_ready'")[0][1] == "ON"
+
+    def node(self):
+        return self.query("SELECT @@hostname")[0][0]
+
+
 class Redis:
     def __init__(self, host):
         self.connection = limit(socket.create_connection((host, 6379), NETWORK_TIMEOUT_MS / 1000))
@@ -94,7 +102,7 @@ class Redis:
         return self.command("ROLE")[0] == "master"
 
 
-DRIVERS = {"postgresql": Postgresql, "mariadb": Mariadb, "redis": Redis}
+DRIVERS = {"postgresql": Postgresql, "mariadb": Mariadb, "galera": Galera, "redis": Redis}
 
 
 def close(server):

@@ -73,6 +73,15 @@ def early_addresses(calls, since):
                 yield f"the address started on {start.node} before a promotion there had ended"
 
 
+def disorderly_promotions(calls, since):
+    """Yields a problem for each promotion of an ordered clone that failed, or began during another one."""
+    promotions = [call for call in calls if call.begin >= since and (call.resource, call.action) == ("db", "promote")]
+    for earlier, later in itertools.combinations(promotions, 2):
+        if later.begin < earlier.end:
+            yield f"{later.node} was promoted during the promotion of {earlier.node}"
+    yield from (f"the promotion of {call.node} failed" for call in promotions if call.failed)
+
+
 def missing_notifications(calls, since):
     """Yields a problem for each healthy instance that was not notified before or after an operation."""
     step = [call for call in calls if call.begin >= since and call.resource == "db"]

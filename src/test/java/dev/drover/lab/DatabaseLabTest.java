@@ -29,11 +29,12 @@ class DatabaseLabTest {
     Result result = runOnce("sqlite");
     assertEquals(64, result.exitCode(), result.output());
     assertTrue(
-        result.output().contains("no database `sqlite`; there are: mariadb "), result.output());
+        result.output().contains("no database `sqlite`; there are: galera mariadb "),
+        result.output());
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"postgresql", "postgresql-sync", "redis", "mariadb"})
+  @ValueSource(strings = {"postgresql", "postgresql-sync", "redis", "mariadb", "galera"})
   @Timeout(20 * 60)
   void passesAllSteps(String database) throws Exception {
     assumeTrue(System.getProperty("drover.lab") != null, "not requested with -Ddrover.lab");
