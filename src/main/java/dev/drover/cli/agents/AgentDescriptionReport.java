@@ -51,7 +51,7 @@ final class AgentDescriptionReport {
     Stream<Parameter> own =
         agent.metadata().parameters().stream()
             .filter(parameter -> !parameter.is(Flag.DEPRECATED))
-            .filter(parameter -> !isSetByCluster(agent, parameter))
+            .flatMap(parameter -> asConfigurable(agent, parameter))
             .sorted(
                 Comparator.comparing((Parameter parameter) -> !parameter.mustBeSet())
                     .thenComparing(Parameter::name));
@@ -64,9 +64,23 @@ final class AgentDescriptionReport {
         : own.toList();
   }
 
-  private static boolean isSetByCluster(NamedMetadata agent, Parameter parameter) {
-    return agent.agent().isFenceDevice()
-        && FenceAgentMetadata.CLUSTER_PARAMETERS.contains(parameter.name());
+  /** Omits a parameter that only the cluster sets. One that it fills in is never required. */
+  private static Stream<Parameter> asConfigurable(NamedMetadata agent, Parameter parameter) {
+    if (!agent.agent().isFenceDevice()
+        || !FenceAgentMetadata.CLUSTER_PARAMETERS.contains(parameter.name())) {
+      return Stream.of(parameter);
+    }
+    return FenceAgentMetadata.TARGET_PARAMETERS.contains(parameter.name())
+        ? Stream.of(
+            new Parameter(
+                parameter.name(),
+                Set.of(),
+                parameter.type(),
+                null,
+                parameter.replacedName(),
+                parameter.values(),
+                parameter.description() + "\nBy default, the device's name for the node to fence."))
+        : Stream.empty();
   }
 
   private static Parameter parameter(OptionDefinition option) {

@@ -13,7 +13,7 @@ public record FenceAgentMetadata(AgentMetadata declared) {
   public static final Set<String> CLUSTER_PARAMETERS = Set.of("action", "nodename", "plug", "port");
 
   /** The parameters that identify the node, in the order in which Pacemaker prefers them. */
-  private static final List<String> TARGET_PARAMETERS = List.of("plug", "port");
+  public static final List<String> TARGET_PARAMETERS = List.of("plug", "port");
 
   /** Checks whether the agent declares a parameter. */
   private boolean hasParameter(String parameter) {

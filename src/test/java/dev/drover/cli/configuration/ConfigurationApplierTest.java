@@ -175,5 +175,7 @@ class ConfigurationApplierTest {
         drover("resource", "describe", "lamp", options));
     String device = drover("stonith", "describe", "fence_ring", options, "--output-as=json");
     assertTrue(device.contains("\"name\" : \"pcmk_host_list\""), device);
+    assertTrue(device.contains("\"name\" : \"port\""), device);
+    assertTrue(!device.contains("\"name\" : \"action\""), device);
   }
 }
