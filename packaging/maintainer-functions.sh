@@ -59,6 +59,17 @@ stop_service() {
   fi
 }
 
+# the daemon removes its links when it exits, but not when it is killed
+remove_tool_links() {
+  for link in /usr/sbin/*; do
+    if [ -L "$link" ]; then
+      case $(readlink "$link") in
+        */agents/bin/drover-tool) rm -f "$link" ;;
+      esac
+    fi
+  done
+}
+
 remove_cache() {
   rm -rf /var/cache/drover
 }

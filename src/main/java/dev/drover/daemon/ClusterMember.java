@@ -6,6 +6,7 @@ import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.protocol.OperationReport;
 import dev.drover.controller.state.LogEntry;
+import dev.drover.daemon.command.AgentToolHandler;
 import dev.drover.daemon.command.ClusterObserver.UndecidedObservation;
 import dev.drover.daemon.command.socket.CommandSocketServer;
 import dev.drover.daemon.core.DecisionWarmUp;
@@ -42,6 +43,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -145,6 +147,7 @@ public final class ClusterMember
               parts.nodeListExchange.readLog();
               parts.fencingMessages.leaderChanged(null);
               parts.leadershipManager.leadershipGained(term);
+              repeatToolRequests(node -> true);
             });
   }
 
@@ -159,7 +162,12 @@ public final class ClusterMember
             () -> {
               parts.fencingMessages.leaderChanged(leader);
               parts.leadershipManager.leaderChanged(leader);
+              repeatToolRequests(node -> !node.equals(leader));
             });
+  }
+
+  private void repeatToolRequests(Predicate<String> sentTo) {
+    parts.messaging.pendingRequests().abandon(AgentToolHandler.VERB, sentTo);
   }
 
   @Override
@@ -381,6 +389,7 @@ public final class ClusterMember
     parts.nodeListExchange.sendTo(peer);
     announceLeadership(peer);
     parts.nodeWorker.disconnected(peer.name());
+    repeatToolRequests(peer.name()::equals);
     if (!isConnected) {
       parts.messaging.pendingRequests().disconnected(peer.name());
     }

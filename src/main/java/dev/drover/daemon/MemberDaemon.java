@@ -71,7 +71,10 @@ public final class MemberDaemon implements Daemon {
         parts.register(
             environment.serveAgentTools(
                 new AgentToolForwarder(
-                    context, member::toolRequestReceived, member::answerToolWithoutLeader)));
+                    context,
+                    member::toolRequestReceived,
+                    member::answerToolWithoutLeader,
+                    member.nodeWorker()::failResource)));
       }
     } catch (IOException | RuntimeException e) {
       close();

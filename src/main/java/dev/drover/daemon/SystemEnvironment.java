@@ -11,6 +11,7 @@ import dev.drover.daemon.core.LocalMachine;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeDirectory;
 import dev.drover.daemon.core.NodeEventLoop;
+import dev.drover.daemon.core.SystemdRestartCheck;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.execution.InstalledAgentInventory;
 import dev.drover.daemon.execution.MachineExecutor;
@@ -23,6 +24,7 @@ import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.local.AutostartFinder;
 import dev.drover.executor.local.PacemakerDetector;
 import dev.drover.executor.tools.AgentTools;
+import dev.drover.executor.tools.SystemToolLinks;
 import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.fencing.KernelWatchdog.DeviceOpener;
 import dev.drover.fencing.KernelWatchdog.WatchdogProperties;
@@ -145,7 +147,16 @@ public class SystemEnvironment implements DaemonEnvironment {
 
   @Override
   public AutoCloseable serveAgentTools(ToolRequestFolder.RequestHandler handler) {
-    return new AgentTools(site.dataFolder()).serve(handler, logger::warn);
+    AgentTools tools = new AgentTools(site.dataFolder());
+    AutoCloseable server = tools.serve(handler, logger::warn);
+    // A machine has only one such daemon. Others, as in a demo, must not change the system.
+    if (site.dataFolder().equals(SiteConfiguration.DEFAULT_DATA_FOLDER)
+        || System.getenv(SystemdRestartCheck.UNIT_VARIABLE) != null) {
+      parts.register(
+          new SystemToolLinks(
+              SystemToolLinks.FOLDER, tools.programFolder(), machine.newThread("tool-links")));
+    }
+    return server;
   }
 
   @Override

@@ -162,7 +162,9 @@ public final class WorkerDaemon implements Daemon {
     runtime.parts.register(
         MonitoringServer.start(context, environment::condition, this::health, null));
     runtime.parts.register(
-        environment.serveAgentTools(new AgentToolForwarder(context, this::sendToolRequest, null)));
+        environment.serveAgentTools(
+            new AgentToolForwarder(
+                context, this::sendToolRequest, null, nodeWorker::failResource)));
   }
 
   private boolean hasShutDown() {
@@ -231,6 +233,7 @@ public final class WorkerDaemon implements Daemon {
     @Override
     public void disconnected(PeerIdentity peer, boolean isClosedByPeer) {
       nodeWorker.disconnected(peer.name());
+      pendingRequests.abandon(AgentToolHandler.VERB, peer.name()::equals);
     }
 
     @Override
@@ -240,6 +243,7 @@ public final class WorkerDaemon implements Daemon {
         logRejected(from, message);
       }
       latestLeaderFile.update(nodeWorker.latestLeaderToken());
+      pendingRequests.abandon(AgentToolHandler.VERB, other -> !other.equals(nodeWorker.leader()));
     }
 
     private void logRejected(PeerIdentity from, ClusterMessage message) {

@@ -1,6 +1,7 @@
 package dev.drover.executor;
 
 import dev.drover.executor.tools.AgentTools;
+import dev.drover.executor.tools.SystemToolLinks;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -45,11 +46,24 @@ public final class PacemakerToolCheck {
   Optional<String> findStartProblem(AgentCall call, Path file) {
     List<String> calls = findUnsupportedCalls(file);
     return calls.isEmpty()
-        ? Optional.empty()
+        ? findFixedPathProblem(call, file)
         : Optional.of(
             "`%s` calls Pacemaker's %s in a way that Drover does not support; hint: run the service as a systemd unit instead"
                 .formatted(
                     call.agent(), calls.stream().collect(Collectors.joining("`, `", "`", "`"))));
+  }
+
+  /** Such an agent would ignore the errors of Pacemaker's tool, and seem to work. */
+  private Optional<String> findFixedPathProblem(AgentCall call, Path file) {
+    String text = read(file);
+    return SystemToolLinks.findMissing(SystemToolLinks.FOLDER, toolFolder).stream()
+        .filter(tool -> text.contains(tool.toString()))
+        .filter(tool -> Pattern.compile("(?m)^(?!\\s*#).*" + tool + "\\b").matcher(text).find())
+        .findFirst()
+        .map(
+            tool ->
+                "`%s` calls `%s`, which is not Drover's tool; hint: remove Pacemaker's packages, and make sure that `%s` is writable"
+                    .formatted(call.agent(), tool, SystemToolLinks.FOLDER));
   }
 
   /** Returns the tools of Pacemaker whose calls keep an agent from starting a resource. */

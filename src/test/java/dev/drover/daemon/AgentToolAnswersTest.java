@@ -33,29 +33,42 @@ class AgentToolAnswersTest {
           of: {primitive: dummy, agent: "ocf:heartbeat:Dummy", operations: {monitor: 10s}}
         - clone: state
           options: {promotable: true}
-          of: {primitive: stateful, agent: "ocf:heartbeat:Dummy"}
+          of:
+            primitive: stateful
+            agent: ocf:heartbeat:Dummy
+            operations: [{operation: monitor, interval: 10s, role: Promoted}]
       """;
 
   private static final String AGENT =
       """
       #!/bin/sh
       state="%1$s/$OCF_RESOURCE_INSTANCE.$OCF_RESKEY_CRM_meta_on_node"
+      if rm "$state.pause.$1" 2>/dev/null; then
+        touch "$state.paused"
+        while [ -e "$state.paused" ]; do sleep 0.02; done
+      fi
       case "$1" in
-        start) touch "$state"; crm_master -l reboot -r stateful -v 5 ;;
-        stop) rm -f "$state" ;;
-        monitor) [ -e "$state" ] || exit 7 ;;
+        start) touch "$state"; [ "$OCF_RESOURCE_INSTANCE" != stateful ] || crm_master -l reboot -v 5 ;;
+        stop) rm -f "$state"; crm_master -l reboot -D ;;
+        promote) touch "$state.promoted" ;;
+        demote) rm -f "$state.promoted" ;;
+        monitor) [ -e "$state" ] || exit 7; [ ! -e "$state.promoted" ] || exit 8 ;;
       esac
       """;
 
-  private record Call(String command, List<String> answer) {}
+  /** A command and its answer, during an operation of {@code stateful} unless that is empty. */
+  private record Call(String operation, String command, List<String> answer) {}
 
   @TempDir Path folder;
 
   private static List<Call> readCalls() throws IOException {
     List<Call> calls = new ArrayList<>();
+    String operation = "";
     for (String line : Files.readAllLines(CALLS)) {
-      if (line.startsWith("$ ")) {
-        calls.add(new Call(line.substring(2), new ArrayList<>()));
+      if (line.startsWith("@ ")) {
+        operation = line.substring(2);
+      } else if (line.startsWith("$ ")) {
+        calls.add(new Call(operation, line.substring(2), new ArrayList<>()));
       } else if (line.startsWith("% ")) {
         calls.get(calls.size() - 1).answer().clear();
       } else if (!line.isEmpty() && !line.startsWith("#")) {
@@ -67,12 +80,16 @@ class AgentToolAnswersTest {
 
   /** Returns the output lines that are not empty, and the exit code unless it is 0. */
   private List<String> run(String node, String command) throws Exception {
+    return run(node, "dummy", command);
+  }
+
+  private List<String> run(String node, String resource, String command) throws Exception {
     ProcessBuilder builder =
         new ProcessBuilder("timeout", "60", "sh", "-c", command)
             .redirectError(ProcessBuilder.Redirect.DISCARD);
     Path tools = folder.resolve("data-" + node).resolve("agents/bin");
     builder.environment().put("PATH", tools + ":/usr/bin:/bin");
-    builder.environment().put("OCF_RESOURCE_INSTANCE", "dummy");
+    builder.environment().put("OCF_RESOURCE_INSTANCE", resource);
     Process process = builder.start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     int exitCode = process.waitFor();
@@ -92,15 +109,50 @@ class AgentToolAnswersTest {
       List<Call> calls = readCalls();
       assertTrue(calls.size() > 100, "the list is complete");
       List<String> differences = new ArrayList<>();
+      String operation = "";
       for (Call call : calls) {
-        List<String> answer = run("node1", call.command());
+        if (!call.operation().equals(operation)) {
+          operation = call.operation();
+          proceedTo(operation, cluster);
+        }
+        List<String> answer =
+            run("node1", operation.isEmpty() ? "dummy" : "stateful", call.command());
         if (!answer.equals(call.answer())) {
           differences.add(
-              "%s: expected %s, found %s".formatted(call.command(), call.answer(), answer));
+              "%s $ %s: expected %s, found %s"
+                  .formatted(operation, call.command(), call.answer(), answer));
         }
       }
       assertEquals("", String.join("\n", differences));
     }
+  }
+
+  /** Ends the paused operation of {@code stateful} on node1, and pauses the next one. */
+  private void proceedTo(String operation, TestCluster cluster) throws Exception {
+    Path paused = folder.resolve("stateful.node1.paused");
+    if (operation.equals("demote")) {
+      run("node1", "crm_attribute -N node2 -n standby -v on");
+      cluster.waitUntil(
+          "only node1 has an instance, which is promoted",
+          () ->
+              Files.exists(folder.resolve("stateful.node1.promoted"))
+                  && !Files.exists(folder.resolve("stateful.node2"))
+                  && cluster.isIdle());
+    }
+    if (operation.equals("monitor")) {
+      // The cluster's state does not show later monitors, so none needs to be awaited.
+      Files.delete(paused);
+      cluster.waitUntil("the first monitor has ended", cluster::isIdle);
+      return;
+    }
+    Files.createFile(folder.resolve("stateful.node1.pause." + operation.replace("first ", "")));
+    Files.deleteIfExists(paused);
+    switch (operation) {
+      case "demote" -> run("node1", "crm_attribute -N node1 -n standby -v on");
+      case "start" -> run("node1", "crm_attribute -N node1 -n standby -v off");
+      default -> {}
+    }
+    cluster.waitUntil(operation + " is in progress", () -> Files.exists(paused));
   }
 
   /** PAF repeats a change until it reads the new value, also while it monitors or stops. */

@@ -8,6 +8,7 @@ import dev.drover.executor.process.TestPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,12 +67,26 @@ class PacemakerToolCheckTest {
     assertEquals(0, run("stop", command).operationResult().exitCode());
   }
 
+  @Test
+  void rejectsStartOfAgentWhoseFixedPathIsNotDroversTool() throws Exception {
+    AgentResult rejected = run("start", "ATTRDUP=/usr/sbin/attrd_updater");
+    assertEquals(5, rejected.operationResult().exitCode());
+    assertTrue(
+        rejected
+            .operationResult()
+            .reason()
+            .contains("calls `/usr/sbin/attrd_updater`, which is not"));
+    assertTrue(!hasRun());
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
         "# stonith_admin -H would tell",
         "The same can be done with pcs or stonith_admin. See there.",
         "crm_attribute -n x -v 1",
+        "# formerly /usr/sbin/crm_attribute",
+        "${HA_SBIN_DIR:-/usr/sbin}/attrd_updater -n x -U 1",
         "\tlocal others=$(cibadmin -Q --xpath \"//node_state\" | grep name)",
         "cibadmin -Q | grep -E 'a|b'",
         "crm_mon_no_validation -1 $XMLOPT | grep -q x"

@@ -75,8 +75,8 @@ final class PacemakerDependencies {
     } else if (type.equals("storage-mon") || type.equals("powervs-move-ip")) {
       add(
           agent + " calls Pacemaker's tools by fixed paths",
-          "that fails without Pacemaker",
-          "use another agent");
+          "Drover refuses to start it while Pacemaker's tools are installed",
+          "remove Pacemaker's packages after the migration");
     } else if (type.equals("ClusterMon")
         && parameters
             .getOrDefault("extra_options", "")

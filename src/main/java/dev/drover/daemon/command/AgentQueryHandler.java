@@ -163,7 +163,7 @@ final class AgentQueryHandler {
     respondWithAssessment(
         request,
         assessment ->
-            request.state().status().nodes().stream()
+            RunningOperationView.of(request.state()).status().nodes().stream()
                 .filter(node -> node.name().equals(command.node()))
                 .map(node -> PacemakerStatusReport.operations(node, assessment))
                 .collect(Collectors.joining()));

@@ -11,11 +11,12 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards requests of the agents' command-line tools to the leader, and retries while no member
- * leads.
+ * leads. A request is also repeated when a link to the leader ends, or the leader changes.
  *
  * <p>Agents must be able to monitor and stop their services without a leader. So if none is elected
  * soon, a member answers queries itself. A change of its own attributes fails at once then, because
@@ -47,7 +48,9 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
   private final DaemonLogger daemonLogger;
   private final LeaderClient leader;
   private final @Nullable LeaderClient ownState;
+  private final Predicate<String> failResource;
   private final Duration electionTime;
+  private final ToolChangeOrder.Sequence changeSequence;
 
   /** The latest unfinished change of each attribute. On the event loop only. */
   private final Map<Attribute, PendingToolRequest> pendingChanges = new HashMap<>();
@@ -57,21 +60,31 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
 
   private boolean isLeaderless;
 
-  private record Attribute(@Nullable String scope, @Nullable String node, @Nullable String name) {}
+  private record Attribute(
+      @Nullable String scope,
+      @Nullable String node,
+      @Nullable String resource,
+      @Nullable String name) {}
 
   /**
    * Creates a forwarder.
    *
    * @param ownState answers queries from this node's replicated state; null if there is none
+   * @param failResource reports a failure of a resource on this node; false if it is not monitored
    */
   public AgentToolForwarder(
-      NodeContext context, LeaderClient leader, @Nullable LeaderClient ownState) {
+      NodeContext context,
+      LeaderClient leader,
+      @Nullable LeaderClient ownState,
+      Predicate<String> failResource) {
     this.node = context.node();
     this.loop = context.loop();
     this.daemonLogger = context.logger();
     this.leader = leader;
     this.ownState = ownState;
+    this.failResource = failResource;
     this.electionTime = context.site().electionTimeout().max().multipliedBy(2);
+    this.changeSequence = new ToolChangeOrder.Sequence(context.machine().random());
   }
 
   @Override
@@ -82,7 +95,19 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
     }
     Map<String, String> all = new HashMap<>(arguments);
     all.putIfAbsent("node", node);
-    loop.execute(() -> new PendingToolRequest(all, respond).start());
+    loop.execute(
+        "fail".equals(all.get("do"))
+            ? () -> respond.accept(fail(all.getOrDefault("resource", ""), all.get("node")))
+            : () -> new PendingToolRequest(all, respond).start());
+  }
+
+  private AgentToolResponse fail(String resource, @Nullable String onNode) {
+    return node.equals(onNode) && failResource.test(resource)
+        ? new AgentToolResponse(AgentToolResponse.OK, "")
+        : new AgentToolResponse(
+            AgentToolResponse.NO_SUCH,
+            "found `%s` on %s, expected a resource with a recurring monitor on this node, %s"
+                .formatted(resource, onNode, node));
   }
 
   /**
@@ -115,7 +140,11 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
     }
 
     private Attribute attribute() {
-      return new Attribute(arguments.get("scope"), arguments.get("node"), arguments.get("name"));
+      return new Attribute(
+          arguments.get("scope"),
+          arguments.get("node"),
+          arguments.get("resource"),
+          arguments.get("name"));
     }
 
     private boolean isChange() {
@@ -162,7 +191,8 @@ public final class AgentToolForwarder implements ToolRequestFolder.RequestHandle
             new AgentToolResponse(
                 AgentToolResponse.UNAVAILABLE, "another value was requested meanwhile"));
       } else if (!isFinished) {
-        leader.send(arguments, this::responseReceived);
+        leader.send(
+            isChange() ? changeSequence.number(arguments) : arguments, this::responseReceived);
       }
     }
 

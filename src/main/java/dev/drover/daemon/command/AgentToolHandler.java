@@ -42,6 +42,7 @@ public final class AgentToolHandler {
   private final Map<String, Handler<CommandArguments>> handlers = new HashMap<>();
   private final Map<String, BiConsumer<CommandArguments, AgentQuery>> queryHandlers =
       new HashMap<>();
+  private final ToolChangeOrder changeOrder = new ToolChangeOrder();
   private final AgentAttributeHandler attributes;
   private final ReplicatedState replicatedState;
   private final ReachableNodes reachableNodes;
@@ -102,6 +103,8 @@ public final class AgentToolHandler {
     Handler<CommandArguments> handler = handlers.get(kind);
     if (handler == null) {
       request.respond().accept(CommandRouter.unknown(kind));
+    } else if (!changeOrder.accept(request.requestedBy(), arguments)) {
+      request.respond().accept(CommandResponse.unavailable("a later request has arrived first"));
     } else {
       handler.handle(arguments, request);
     }

@@ -265,6 +265,10 @@ public final class CommandRouter {
       respondOnceLeading(command.requester(), respond, 0);
     } else if (confirmation != null) {
       respond.accept(confirmation);
+    } else if (command.command().equals(AgentToolHandler.VERB)
+        && !command.requester().equals(context.node())) {
+      // The sender repeats it. A forwarded copy could arrive after its later changes.
+      respond.accept(CommandResponse.unavailable("`" + context.node() + "` is not the leader"));
     } else if (leader != null && !leader.equals(context.node())) {
       forward(leader, command, respond);
     } else if (command.command().equals(ShowStatus.VERB)) {

@@ -45,7 +45,7 @@ final class RecentDecision {
         && isYounger(made, MAX_AGE_OF_SAME_STATE)) {
       return made.decision;
     }
-    Decision decision = planner.plan(state, clock.instant()).decision();
+    Decision decision = planner.plan(RunningOperationView.of(state), clock.instant()).decision();
     last = new Made(state, planner, decision, monotonicClock.instant());
     return decision;
   }

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class SystemdRestartCheck {
   /** The unit file sets this variable to the unit's name. */
-  static final String UNIT_VARIABLE = "DROVER_SYSTEMD_UNIT";
+  public static final String UNIT_VARIABLE = "DROVER_SYSTEMD_UNIT";
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 

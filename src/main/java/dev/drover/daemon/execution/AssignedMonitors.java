@@ -244,6 +244,20 @@ final class AssignedMonitors {
     }
   }
 
+  /** Lets a running monitor of a resource report a failure. Returns false if there is none. */
+  boolean fail(String resource, AgentResult failure) {
+    for (AssignedMonitor monitor : monitorsOf(resource)) {
+      if (monitor.recurring != null && monitor.hasResult) {
+        monitor.stop();
+        resultChanged(monitor, monitor.runCount, failure);
+        // A new run reports its result even if the agent's answer has not changed.
+        start(monitor);
+        return true;
+      }
+    }
+    return false;
+  }
+
   private void resultChanged(AssignedMonitor monitor, int runCount, AgentResult agentResult) {
     if (monitor.runCount != runCount) {
       return;

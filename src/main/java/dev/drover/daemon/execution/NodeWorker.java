@@ -255,6 +255,11 @@ public final class NodeWorker implements AutoCloseable {
     return isShutdownRequested;
   }
 
+  /** Reports a failure of a resource. Returns false if no recurring monitor watches it here. */
+  public boolean failResource(String resource) {
+    return executor.failResource(resource);
+  }
+
   /** Returns the latest leader token that this node has seen. */
   public LeaderToken latestLeaderToken() {
     return executor.latestLeaderToken();

@@ -13,6 +13,7 @@ import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -266,6 +267,13 @@ public final class OperationExecutor {
     return entry.task() == Task.DEMOTE
         && result.isAsExpected(entry.task(), OcfExitCode.NOT_RUNNING)
         && startRecords.isCleanlyStopped(entry.resource());
+  }
+
+  boolean failResource(String resource) {
+    return monitors.fail(
+        resource,
+        AgentResult.completed(
+            OcfExitCode.GENERIC_ERROR, "reported by `crm_resource --fail`", Duration.ZERO));
   }
 
   private void runMonitorsNow(String resource) {

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Tracks requests sent to other nodes until a response, a timeout or a disconnect. On the event
@@ -16,7 +17,7 @@ import java.util.function.Consumer;
 public final class PendingRequests {
   private static final int MAX_PENDING = 1000;
 
-  private record PendingRequest(String node, Consumer<CommandResponse> respond) {}
+  private record PendingRequest(String node, String verb, Consumer<CommandResponse> respond) {}
 
   private final NodeEventLoop loop;
   private final MessageSender messageSender;
@@ -49,7 +50,7 @@ public final class PendingRequests {
       return;
     }
     long number = ++lastNumber;
-    pending.put(number, new PendingRequest(node, response));
+    pending.put(number, new PendingRequest(node, request.command(), response));
     loop.schedule(
         timeout, () -> fail(number, "did not respond; it may have carried out the command"));
     if (!messageSender.send(
@@ -73,14 +74,21 @@ public final class PendingRequests {
 
   /** Handles that the last connection to a node has ended: its requests fail. */
   public void disconnected(String node) {
+    failAll(request -> request.node.equals(node), "disconnected before it responded");
+  }
+
+  /** Fails the requests with a verb to some nodes, so that their sender can repeat them at once. */
+  public void abandon(String verb, Predicate<String> nodes) {
+    failAll(request -> request.verb.equals(verb) && nodes.test(request.node), "did not respond");
+  }
+
+  private void failAll(Predicate<PendingRequest> matches, String problem) {
     List<Long> unanswered =
         pending.entrySet().stream()
-            .filter(entry -> entry.getValue().node.equals(node))
+            .filter(entry -> matches.test(entry.getValue()))
             .map(Map.Entry::getKey)
             .toList();
-    unanswered.forEach(
-        number ->
-            fail(number, "disconnected before it responded; it may have carried out the command"));
+    unanswered.forEach(number -> fail(number, problem + "; it may have carried out the command"));
   }
 
   /** Handles a response. It is ignored unless it comes from the node that got the request. */

@@ -9,6 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Installs replacements for {@code crm_attribute} and other Pacemaker tools that agents call. */
 public final class AgentTools {
@@ -16,7 +17,9 @@ public final class AgentTools {
   public static final Path STATE_FOLDER = Path.of("/run/resource-agents");
 
   private static final List<String> SOURCED_FILES = List.of("ask", "attribute");
-  private static final List<String> PROGRAMS =
+
+  /** The tools that are also offered in {@code /usr/sbin}. */
+  static final List<String> TOOLS =
       List.of(
           "attrd_updater",
           "cibadmin",
@@ -25,8 +28,10 @@ public final class AgentTools {
           "crm_mon",
           "crm_node",
           "crm_resource",
-          "crm_simulate",
-          "pacemakerd");
+          "crm_simulate");
+
+  private static final List<String> PROGRAMS =
+      Stream.concat(TOOLS.stream(), Stream.of("pacemakerd", SystemToolLinks.DISPATCHER)).toList();
 
   /** Pacemaker tools without a replacement. They only report an error. */
   public static final List<String> UNSUPPORTED_PROGRAMS =

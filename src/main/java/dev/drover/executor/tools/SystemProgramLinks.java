@@ -20,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  * other programs in {@code /usr/sbin}.
  */
 public final class SystemProgramLinks {
-  /** The directory of programs for administrators. */
-  private static final Path SYSTEM_PROGRAMS = Path.of("/usr/sbin");
-
   /** Ten times the size of the largest common agents. */
   private static final int MAX_AGENT_BYTES = 1024 * 1024;
 
@@ -40,7 +37,7 @@ public final class SystemProgramLinks {
    * @param toolFolder the directory of the agents' tools, which take precedence
    */
   public SystemProgramLinks(Path toolFolder) {
-    this(SYSTEM_PROGRAMS, toolFolder);
+    this(SystemToolLinks.FOLDER, toolFolder);
   }
 
   SystemProgramLinks(Path systemPrograms, Path toolFolder) {

@@ -13,6 +13,7 @@ import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.ResourceAssessment.BundleAssessment;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ReportedClusterStatus;
+import dev.drover.model.task.Task;
 import java.io.StringWriter;
 import java.util.HashMap;
 import java.util.List;
@@ -271,6 +272,9 @@ public final class PacemakerStatusXml {
   }
 
   private XmlElement primitive(ResourceAssessment resource, boolean isUnique) {
+    // Agents must not take an instance whose promotion is in progress for a promoted one.
+    String pending = resource.pendingOperation();
+    boolean isMonitoring = resource.pending() != null && resource.pending().task() == Task.MONITOR;
     XmlElement element =
         XmlElement.of(
             "resource",
@@ -279,7 +283,7 @@ public final class PacemakerStatusXml {
             "resource_agent",
             resource.agent(),
             "role",
-            resource.role().label(),
+            pending == null || isMonitoring ? resource.role().label() : pending,
             "target_role",
             targetRole(resource),
             "active",
@@ -297,7 +301,7 @@ public final class PacemakerStatusXml {
             "nodes_running_on",
             resource.activeOn().size(),
             "pending",
-            resource.pendingOperation(),
+            isMonitoring ? pending : null,
             "locked_to",
             resource.lockedTo());
     for (String node : resource.activeOn()) {

@@ -130,6 +130,6 @@ class AgentToolForwarderTest {
       AgentToolForwarder.LeaderClient leader) {
     NodeContext context = new NodeContext(site, loop, new LocalMachine(), logger);
     return new AgentTools(site.dataFolder())
-        .serve(new AgentToolForwarder(context, leader, null), logger::warn);
+        .serve(new AgentToolForwarder(context, leader, null, resource -> false), logger::warn);
   }
 }

@@ -81,6 +81,7 @@ class AgentToolsTest {
           crm_attribute -p web -D | do=delete name=master-web scope=transient
           crm_attribute --promotion=web:0 -v 1 | do=set name=master-web:0 scope=transient value=1
           crm_attribute --promotion -D -N n2 | do=delete name=master-db node=n2 scope=transient
+          crm_resource --fail -r web -N n1 | do=fail node=n1 resource=web
           crm_master -l reboot -v 100 | do=set name=master-db scope=transient value=100
           crm_master -Q -l reboot -v 5 | do=set name=master-db scope=transient value=5
           crm_master -v 5 | do=set name=master-db scope=permanent value=5
@@ -214,7 +215,7 @@ class AgentToolsTest {
           attrd_updater -n x | found no action, expected -U, -D or -Q
           crm_node -R n1 | found the option `-R`, expected -n, -i, -l, -p or -q
           crm_resource -r db -p target-role -v Stopped | found no `-z`, expected a utilization attribute
-          crm_resource -r db -C | found the option `-C`, expected -W, -B, -o, --meta with -g, or -z with -g, -p or -d
+          crm_resource -r db -C | found the option `-C`, expected -W, -B, -F, -o, --meta with -g, or -z with -g, -p or -d
           crm_mon -1 --output-as=html | no page is given: expected `--output-to FILE`
           crm_mon -d -p /x | found `-d` without a page, expected `--output-as=html`
           crm_simulate -x file | found the option `-x`, expected -L
