@@ -40,6 +40,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -67,6 +68,9 @@ public final class ClusterMember
   private final CompletableFuture<String> replicationFailure = new CompletableFuture<>();
   private boolean isClosed;
 
+  /** Whether the disk has kept this member from opening its log. */
+  private boolean isWithoutLog;
+
   /** Creates a member that has not started. */
   ClusterMember(NodeRuntime runtime, PlannerLoader plannerLoader) {
     this.runtime = runtime;
@@ -88,9 +92,15 @@ public final class ClusterMember
 
   private void nodesChanged() {
     if (!isClosed) {
-      parts.logStatusExchange.openLogIfDecided();
+      openLogIfDecided();
       parts.failover.nodesChanged();
       parts.nodeListUpdater.proceed();
+    }
+  }
+
+  private void openLogIfDecided() {
+    if (!isClosed && parts.disk.isWritable()) {
+      parts.logStatusExchange.openLogIfDecided();
     }
   }
 
@@ -176,9 +186,35 @@ public final class ClusterMember
         .loop()
         .execute(
             () -> {
-              context.logger().warn("replication failed: " + reason);
-              replicationFailed(reason);
+              context
+                  .logger()
+                  .warn(
+                      "replication failed: %s; the daemon restarts as soon as it can write"
+                          .formatted(reason));
+              // Until the disk works, a new process would fail too. This one can still run
+              // resources.
+              context.machine().newThread("replication").execute(this::closeFailedLog);
+              context
+                  .loop()
+                  .whenComplete(
+                      parts.disk.awaitWritable().thenCompose(writable -> awaitIdle()),
+                      idle -> replicationFailed(reason));
             });
+  }
+
+  private void closeFailedLog() {
+    try {
+      Objects.requireNonNull(replica()).close();
+    } catch (IOException | RuntimeException e) {
+      context.logger().warn("the log cannot be closed: " + e.getMessage());
+    }
+  }
+
+  private CompletableFuture<Void> awaitIdle() {
+    return context
+        .loop()
+        .waitUntil(
+            () -> !parts.nodeWorker.isChangingResources() && !parts.fencingMessages.isFencing());
   }
 
   private void registerMessageHandlers() {
@@ -193,7 +229,13 @@ public final class ClusterMember
             parts.messaging.pendingRequests().responseReceived(from.name(), message));
     messageHandlers.register(
         ClusterMessage.LogStatus.class,
-        (from, connection, message) -> logStatusReceived(from.name(), message));
+        (from, connection, message) -> logStatusReceived(from, message));
+    messageHandlers.register(
+        ClusterMessage.MemberHealth.class,
+        (from, connection, message) -> parts.health.healthReceived(from, message));
+    messageHandlers.register(
+        ClusterMessage.VoteMessage.class,
+        (from, connection, message) -> parts.voteHandover.messageReceived(from.name(), message));
     messageHandlers.register(
         ClusterMessage.LeaderAnnouncement.class,
         (from, connection, message) -> leaderAnnounced(from.name(), message));
@@ -216,11 +258,18 @@ public final class ClusterMember
         type, (from, connection, message) -> parts.nodeWorker.handleMessage(from.name(), message));
   }
 
-  private void logStatusReceived(String from, ClusterMessage.LogStatus status) {
+  private void logStatusReceived(PeerIdentity peer, ClusterMessage.LogStatus status) {
+    String from = peer.name();
+    parts.health.sendTo(from);
+    // The status may make this member write to its disk, or restart. It is repeated.
+    if (!parts.disk.isWritable()
+        || parts.voteHandover.postponesRestart(parts.nodeWorker.isChangingResources())) {
+      return;
+    }
     if (status.asksToJoin() && parts.leadershipManager.isLeaderElected()) {
       parts.blockedLog.joinRequested(from);
     }
-    if (parts.logStatusExchange.statusReceived(from, status)) {
+    if (parts.logStatusExchange.statusReceived(from, status) && !parts.faultyNodes.isFaulty(peer)) {
       parts.memberAdmission.statusReceived(from, status);
     }
   }
@@ -251,6 +300,14 @@ public final class ClusterMember
       return; // received just before the removal
     }
     parts.messaging.protocolVersions().recordVersion(from.name(), message);
+    if (message instanceof ClusterMessage.NodeReportMessage report) {
+      if (from.role() == PeerRole.WORKER) {
+        parts.faultyNodes.daemonSeen(from, report.report().daemonStartId(), false);
+      }
+      if (parts.faultyNodes.isFaulty(from)) {
+        return; // It would cancel the fencing.
+      }
+    }
     String rejectionReason = MessageAuthorization.rejectionReason(from, message);
     if (rejectionReason == null && from.role() == PeerRole.WORKER) {
       sendAlertsAbout(message);
@@ -327,7 +384,8 @@ public final class ClusterMember
     parts.membership.voters().useHeartbeats(reachableTime);
     parts.membership.lossConfirmation().tick();
     parts.failureDetector.watchHeartbeats(timeSinceHeartbeat);
-    parts.logStatusExchange.openLogIfDecided();
+    parts.health.start();
+    context.loop().whenComplete(parts.disk.awaitWritable(), writable -> openLogIfDecided());
     context.loop().repeat(CHECK_INTERVAL, parts.logStatusExchange::resendUntilFollowing);
     context.loop().repeat(CHECK_INTERVAL, this::checkLeadership);
     context
@@ -344,6 +402,13 @@ public final class ClusterMember
     parts.membership.lossConfirmation().tick();
     parts.leadershipManager.checkBlockedLog(parts.blockedLog.isBlocked());
     parts.leadershipManager.checkLeaderWithoutVote(parts.membership.reachableNodes());
+    parts.health.check();
+    if (!isWithoutLog && replica() == null && parts.disk.problem() != null) {
+      // No log will say so, and this member must work for the leader that announces itself.
+      isWithoutLog = true;
+      parts.leadershipManager.leaderChanged(null);
+    }
+    parts.voteHandover.check();
     parts.failover.check();
     parts.nodeListExchange.readLog();
     parts.nodeListUpdater.proceed();
@@ -391,11 +456,13 @@ public final class ClusterMember
     parts.nodeWorker.disconnected(peer.name());
     repeatToolRequests(peer.name()::equals);
     if (!isConnected) {
+      parts.faultyNodes.disconnected(peer);
       parts.messaging.pendingRequests().disconnected(peer.name());
     }
   }
 
-  private void announceLeadership(PeerIdentity peer) {
+  /** Asks a node for its report if this member leads. */
+  void announceLeadership(PeerIdentity peer) {
     ActiveLeader activeLeader = activeLeader();
     if (activeLeader != null
         && (peer.role() == PeerRole.MEMBER || peer.role() == PeerRole.WORKER)) {
@@ -404,6 +471,11 @@ public final class ClusterMember
   }
 
   /** Handles that heartbeats of a node arrive, or do not arrive any more. */
+  void heartbeatsChanged(PeerIdentity peer, boolean isUp) {
+    parts.faultyNodes.heartbeatsChanged(peer, isUp);
+  }
+
+  /** Handles that a node sends heartbeats and can work, or that this has ended. */
   void reachabilityChanged(PeerIdentity peer, boolean isReachable) {
     if (peer.role().isOperator() || isClosed) {
       return;
@@ -502,6 +574,7 @@ public final class ClusterMember
    * @return completes once no resource runs here any more
    */
   CompletableFuture<Void> shutDownGracefully() {
+    context.loop().execute(parts.health::announceExit);
     context.loop().execute(parts.failover::shutdownRequested);
     context.loop().execute(parts.leaderLossHandler::shutdownRequested);
     return parts.nodeWorker.requestShutdown();
@@ -514,17 +587,11 @@ public final class ClusterMember
    * @return completes when another member leads and no agent changes a resource or fences a node
    */
   CompletableFuture<Void> prepareRestart() {
+    context.loop().execute(parts.health::announceExit);
     return CompletableFuture.supplyAsync(
             parts.leadershipTransfer::transferBeforeRestart, context.loop())
         .thenCompose(transferred -> transferred)
-        .thenCompose(
-            transferred ->
-                context
-                    .loop()
-                    .waitUntil(
-                        () ->
-                            !parts.nodeWorker.isChangingResources()
-                                && !parts.fencingMessages.isFencing()));
+        .thenCompose(transferred -> awaitIdle());
   }
 
   /** Completes when an operator wants this node to leave the cluster. */
@@ -580,6 +647,7 @@ public final class ClusterMember
   @Override
   public void close() throws IOException {
     isClosed = true;
+    parts.health.close();
     parts.failureDetector.close();
     parts.nodeWorker.close();
     parts.alerts.close();

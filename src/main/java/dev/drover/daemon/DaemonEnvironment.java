@@ -17,6 +17,7 @@ import dev.drover.raft.engine.RaftEngine;
 import dev.drover.transport.Admission;
 import dev.drover.transport.Connector;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +69,12 @@ public interface DaemonEnvironment extends AutoCloseable {
 
   /** Measures the certificate and the disk of this node. Called on any thread. */
   NodeCondition condition();
+
+  /** Writes to the data directory on another thread, and completes when that is synced. */
+  CompletableFuture<Void> probeDisk();
+
+  /** Returns a directory that needs no disk, and keeps its files until the machine boots. */
+  Path runtimeFolder();
 
   /** Returns whether unused decisions make the first real ones faster. */
   boolean needsWarmUp();

@@ -61,7 +61,7 @@ public final class MemberDaemon implements Daemon {
                 context,
                 environment.connector(),
                 member.nodeConnections(),
-                member::reachabilityChanged));
+                member::heartbeatsChanged));
     // The event loop ends before any part is closed that its tasks may use.
     parts.<AutoCloseable>register(() -> context.loop().runLastAndClose(this::closeMember));
     try {

@@ -19,7 +19,10 @@ import dev.drover.daemon.leader.LeadershipTransfer;
 import dev.drover.daemon.leader.MemberAdmission;
 import dev.drover.daemon.leader.NodeListUpdater;
 import dev.drover.daemon.membership.BlockedLogDetector;
+import dev.drover.daemon.membership.DiskMonitor;
 import dev.drover.daemon.membership.FailureDetector;
+import dev.drover.daemon.membership.FaultyNodes;
+import dev.drover.daemon.membership.HealthExchange;
 import dev.drover.daemon.membership.LogStatusExchange;
 import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.membership.NodeListExchange;
@@ -28,6 +31,8 @@ import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.messaging.Messaging;
 import dev.drover.daemon.noquorum.LeaderLossHandler;
 import dev.drover.daemon.noquorum.TwoMemberFailover;
+import dev.drover.daemon.noquorum.VoteHandover;
+import dev.drover.daemon.noquorum.VotePromise;
 import dev.drover.daemon.recording.DecisionRecorder;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.daemon.rules.ClusterRules.RulesTrialMarker;
@@ -36,6 +41,7 @@ import dev.drover.daemon.watchdog.WatchdogLeaseRequester;
 import dev.drover.raft.replica.LogStore;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Creates the parts of a member or witness, and connects them. A part gets only parts that were
@@ -49,6 +55,10 @@ final class MemberParts {
   final ClusterRules rules;
   final Messaging messaging;
   final Membership membership;
+  final DiskMonitor disk;
+  final FaultyNodes faultyNodes;
+  final HealthExchange health;
+  final VoteHandover voteHandover;
   final FailureDetector failureDetector;
   final NodeWorker nodeWorker;
   final WatchdogLeaseRequester leaseRequester;
@@ -85,14 +95,25 @@ final class MemberParts {
     messaging = Messaging.create(context, member, RESPONSE_TIMEOUT);
     MessageSender sender = messaging.sender();
 
+    disk = new DiskMonitor(site.dataFolder(), environment::probeDisk);
+    VotePromise promise =
+        new VotePromise(environment.runtimeFolder(), site.dataFolder(), context.logger());
     membership =
         Membership.create(
             context,
             new LogStore(
                 environment.raftEngine(),
                 StartupLogSelection.replicaDependencies(
-                    context::site, replicatedState, member, context.machine().bootId())));
+                    context::site, replicatedState, member, context.machine().bootId()),
+                identity ->
+                    promise.isGivenFor(identity)
+                        ? Optional.of(
+                            "it has given up its vote, so the other member may have continued alone")
+                        : Optional.ofNullable(disk.problem())
+                            .map(problem -> problem.describe("it"))));
     StartupLogSelection log = membership.log();
+    faultyNodes = new FaultyNodes(context, member::reachabilityChanged, member::announceLeadership);
+    health = new HealthExchange(context, membership, messaging, disk, faultyNodes);
     failureDetector =
         new FailureDetector(
             context::site,
@@ -100,6 +121,7 @@ final class MemberParts {
             context.monotonicClock(),
             environment.hostProbe(),
             context.logger(),
+            faultyNodes::isFaulty,
             member::nodeLost);
 
     nodeWorker = runtime.createWorker(sender, member::operationEnded);
@@ -161,7 +183,17 @@ final class MemberParts {
             nodeWorker::isShutdownRequested,
             failover::isSwitchingOff,
             member::replicationFailed);
-    memberAdmission = new MemberAdmission(context, log, sender, leadershipManager, failover);
+    memberAdmission =
+        new MemberAdmission(
+            context,
+            log,
+            sender,
+            leadershipManager,
+            failover,
+            name -> health.problemOf(name) != null);
+    voteHandover =
+        new VoteHandover(
+            context, membership, health, promise, failover, member, sender, logStatusExchange);
 
     nodeListUpdater =
         new NodeListUpdater(context, replicatedState, log, messaging, leadershipManager);
@@ -176,6 +208,7 @@ final class MemberParts {
             leadershipManager,
             failover,
             nodeListUpdater,
+            health,
             new CommandDependencies.LocalNode(
                 runtime.agentQuestions, fencing, runtime.stopRequests, environment::condition));
     observer = new ClusterObserver(commands);

@@ -7,6 +7,7 @@ import dev.drover.daemon.core.Closer;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.DataDirectoryLock;
 import dev.drover.daemon.core.DataFolderPermissions;
+import dev.drover.daemon.core.DiskProbe;
 import dev.drover.daemon.core.LocalMachine;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeDirectory;
@@ -44,6 +45,7 @@ import dev.drover.transport.tls.TlsCredentials;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +59,7 @@ public class SystemEnvironment implements DaemonEnvironment {
   private final Connector connector;
   private final HostProbe hostProbe;
   private final MachineExecutor executor;
+  private final DiskProbe diskProbe;
   private volatile ConnectionLimits limits = ConnectionLimits.defaults();
 
   /**
@@ -74,6 +77,7 @@ public class SystemEnvironment implements DaemonEnvironment {
     this.machine = machine;
     this.logger = logger;
     this.parts = new Closer(logger);
+    this.diskProbe = new DiskProbe(site.dataFolder(), machine.newThread("disk"));
     try {
       ReservedPorts ports =
           parts.register(
@@ -193,6 +197,16 @@ public class SystemEnvironment implements DaemonEnvironment {
   @Override
   public NodeCondition condition() {
     return NodeCondition.measure(credentials, site.dataFolder());
+  }
+
+  @Override
+  public CompletableFuture<Void> probeDisk() {
+    return diskProbe.run();
+  }
+
+  @Override
+  public Path runtimeFolder() {
+    return Path.of("/run/drover");
   }
 
   @Override

@@ -78,7 +78,7 @@ class LogRecoveryTest {
   }
 
   @Test
-  void memberOfTwoWithDamagedLogIsFencedAndReturns() throws Exception {
+  void memberOfTwoWithDamagedLogGivesUpItsVoteAndReturns() throws Exception {
     try (TestCluster cluster =
         startWithWeb(
             new TestCluster(folder, "a", "b"), TestScripts.TWO_NODE_CONFIGURATION, "a", "b")) {
@@ -87,10 +87,11 @@ class LogRecoveryTest {
       // If the member returned earlier, the other one would still lead and send it the whole log.
       cluster.waitUntil("the cluster has no leader", () -> cluster.leader().isEmpty());
       cluster.start("b");
-      cluster.waitUntil("b is fenced", () -> cluster.fencedNodes().equals(List.of("b")));
-      assertTrue(cluster.isLogged("`b` has lost its log and cannot vote"), cluster::log);
+      cluster.waitUntil("b restarts", () -> cluster.isLogged("`a` has a later log"));
+      assertTrue(
+          cluster.isLogged("a continues without the vote of b: it has lost its log"), cluster::log);
+      assertEquals(List.of(), cluster.fencedNodes());
       cluster.powerOff("b");
-      cluster.waitUntil("the other member continues", () -> cluster.isLogged("a continues alone"));
       cluster.start("b");
       cluster.waitUntil("it is a member again", () -> cluster.isLogged("b is a member"));
       assertTrue(cluster.isRunning("web", "a"), cluster::log);

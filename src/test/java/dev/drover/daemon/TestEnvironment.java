@@ -58,6 +58,11 @@ public final class TestEnvironment extends SystemEnvironment {
     this.simulatedAgents = simulatedAgents;
   }
 
+  @Override
+  public Path runtimeFolder() {
+    return site.dataFolder().resolveSibling("run");
+  }
+
   /** Starts a member in this environment. */
   MemberDaemon startMember(DaemonLogger logger) throws IOException {
     return new MemberDaemon(

@@ -1,15 +1,24 @@
 package dev.drover.virtual;
 
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The threads of one process, which can be paused and killed together. */
 public final class VirtualProcess {
   private final VirtualTime time;
   private final Map<String, List<VirtualThread>> threads = new LinkedHashMap<>();
+  private final Set<VirtualThread> blockedThreads = new HashSet<>();
+
+  /** The thread whose task runs now; null if it belongs to another process. */
+  @Nullable VirtualThread runningThread;
+
   private boolean isAlive = true;
   private boolean isPaused;
   private @Nullable String pausedThread;
@@ -36,6 +45,31 @@ public final class VirtualProcess {
   /** Whether the process is alive, and no thread stands still. */
   public boolean isResponsive() {
     return isAlive && !isPaused && pausedThread == null;
+  }
+
+  /** Whether a thread with this name waits for a disk or the like. */
+  public boolean isBlocked(String thread) {
+    return threads.getOrDefault(thread, List.of()).stream().anyMatch(blockedThreads::contains);
+  }
+
+  boolean isBlocked(VirtualThread thread) {
+    return blockedThreads.contains(thread);
+  }
+
+  /** Lets the running thread of this process start no further task while a condition holds. */
+  public void blockRunningThread(BooleanSupplier condition) {
+    if (runningThread != null && blockedThreads.add(runningThread)) {
+      unblockUnless(condition, runningThread);
+    }
+  }
+
+  private void unblockUnless(BooleanSupplier condition, VirtualThread thread) {
+    if (isAlive && condition.getAsBoolean()) {
+      time.after(Duration.ofMillis(100), () -> unblockUnless(condition, thread));
+    } else {
+      blockedThreads.remove(thread);
+      thread.wakeUp();
+    }
   }
 
   boolean isPaused(String thread) {

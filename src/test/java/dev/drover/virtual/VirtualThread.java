@@ -44,7 +44,7 @@ public final class VirtualThread extends AbstractExecutorService
   /** Runs a task at once, unless this thread has other tasks or stands still. */
   public void executeNow(Runnable task) {
     if (readyTasks.isEmpty() && mayRun() && !isShutDown) {
-      task.run();
+      runTask(task);
     } else {
       execute(task);
     }
@@ -56,7 +56,14 @@ public final class VirtualThread extends AbstractExecutorService
   }
 
   private boolean mayRun() {
-    return process.isAlive() && !process.isPaused(name);
+    return process.isAlive() && !process.isPaused(name) && !process.isBlocked(this);
+  }
+
+  private void runTask(Runnable task) {
+    VirtualThread caller = process.runningThread;
+    process.runningThread = this;
+    task.run();
+    process.runningThread = caller;
   }
 
   void wakeUp() {
@@ -69,7 +76,7 @@ public final class VirtualThread extends AbstractExecutorService
   private void runNext() {
     isAwake = false;
     if (mayRun() && !readyTasks.isEmpty()) {
-      readyTasks.remove().run();
+      runTask(readyTasks.remove());
       wakeUp();
     }
   }

@@ -255,4 +255,37 @@ public sealed interface ClusterMessage {
    * list of nodes. It is sent only after the first change, which all nodes must understand.
    */
   record NodeListMessage(NodeList nodes) implements ClusterMessage {}
+
+  /**
+   * From a member or witness to the others: answers a {@link LogStatus}, and is repeated each
+   * second while its disk has a problem.
+   *
+   * @param daemonId another one for each process
+   * @param isExitPlanned whether the process is about to exit on purpose
+   * @param isBlocked whether the member can do no work because of its disk, and must be fenced
+   */
+  record MemberHealth(
+      String daemonId, boolean isExitPlanned, @Nullable DiskProblem diskProblem, boolean isBlocked)
+      implements ClusterMessage {}
+
+  /**
+   * Between the members of a pair: hands over a vote, so that one of them can continue alone.
+   *
+   * @param logId the log in which both have a vote
+   * @param number chosen by the requester, and repeated in the further steps
+   */
+  record VoteMessage(Step step, String logId, long number) implements ClusterMessage {
+    /** The steps of a handover. */
+    public enum Step {
+      REQUEST,
+      /** The sender will not continue alone with this log. */
+      GRANT,
+      /** The requester will never use the grant. */
+      RELEASE
+    }
+
+    public VoteMessage with(Step next) {
+      return new VoteMessage(next, logId, number);
+    }
+  }
 }

@@ -50,9 +50,10 @@ public final class MessageCodec {
   /**
    * The version of this program. Version 0 is the first release, which does not report its version.
    * Since version 2, a move or ban can be limited to a role, and a cluster file can ask for the
-   * power status during a fencing delay, and the list of nodes can be replicated.
+   * power status during a fencing delay, and the list of nodes can be replicated. Since version 3,
+   * members report their health.
    */
-  public static final int VERSION = 2;
+  public static final int VERSION = 3;
 
   /** The type with number 1 comes first; new types are added at the end. */
   private static final List<Class<? extends ClusterMessage>> MESSAGE_TYPES =
@@ -73,7 +74,9 @@ public final class MessageCodec {
           ClusterMessage.LeaseRequest.class,
           ClusterMessage.FencedNotice.class,
           ClusterMessage.FencingCancellation.class,
-          ClusterMessage.NodeListMessage.class);
+          ClusterMessage.NodeListMessage.class,
+          ClusterMessage.MemberHealth.class,
+          ClusterMessage.VoteMessage.class);
 
   private static final List<Class<? extends LogEntry>> ENTRY_TYPES =
       List.of(

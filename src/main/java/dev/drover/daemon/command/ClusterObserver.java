@@ -11,6 +11,7 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.diagnosis.ClusterObservation;
 import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
+import dev.drover.daemon.diagnosis.HealthProblems;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.diagnosis.ReplicationState;
 import dev.drover.daemon.diagnosis.StoredRulesProblems;
@@ -34,7 +35,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -121,7 +121,9 @@ public final class ClusterObserver {
     String rulesProblem = dependencies.rules().problem();
     Map<String, String> storedRules = replicatedState.current().snapshot().rules();
     ReplicationState replication = replication(activeLeader != null);
-    Optional<ClusterProblem> nodeChange = dependencies.nodeListUpdater().describeChange();
+    List<ClusterProblem> otherProblems = new ArrayList<>();
+    dependencies.nodeListUpdater().describeChange().ifPresent(otherProblems::add);
+    otherProblems.addAll(HealthProblems.find(context.site(), dependencies.health()));
     return decision -> {
       Map<String, NodeCondition> nodeConditions = new HashMap<>(otherConditions);
       nodeConditions.put(context.node(), conditions.own());
@@ -139,7 +141,7 @@ public final class ClusterObserver {
           nodeConditions,
           autostartedServices,
           rulesProblem,
-          Stream.concat(nodeChange.stream(), storedRulesProblems.find(storedRules).stream())
+          Stream.concat(otherProblems.stream(), storedRulesProblems.find(storedRules).stream())
               .toList());
     };
   }
@@ -178,6 +180,7 @@ public final class ClusterObserver {
                         .reachableTime(voter)
                         .compareTo(MAX_REPLICATION_SILENCE.multipliedBy(2))
                     > 0)
+        .filter(voter -> dependencies.health().problemOf(voter) == null)
         .filter(voter -> !replica.hasResponded(voter, MAX_REPLICATION_SILENCE))
         .toList();
   }

@@ -8,6 +8,7 @@ import dev.drover.daemon.execution.FencingService;
 import dev.drover.daemon.execution.StopRequestHandler;
 import dev.drover.daemon.leader.LeadershipManager;
 import dev.drover.daemon.leader.NodeListUpdater;
+import dev.drover.daemon.membership.HealthExchange;
 import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.messaging.Messaging;
 import dev.drover.daemon.noquorum.TwoMemberFailover;
@@ -24,6 +25,7 @@ public record CommandDependencies(
     LeadershipManager leadershipManager,
     TwoMemberFailover failover,
     NodeListUpdater nodeListUpdater,
+    HealthExchange health,
     LocalNode localNode) {
 
   /** The parts that know this node's agents, devices, process and disk. */

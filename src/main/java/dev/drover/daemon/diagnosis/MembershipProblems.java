@@ -8,6 +8,7 @@ import dev.drover.format.report.ClusterStatusData.LinkState;
 import dev.drover.model.status.ClusterMemory.Fencing;
 import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.NodeState;
+import dev.drover.transport.peer.Address;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -83,10 +84,17 @@ final class MembershipProblems {
       if (observation.otherNodes().stream().anyMatch(other -> isMissing(other, node))) {
         continue; // reported as missing
       }
+      Address address = observation.replication().addresses().get(node);
       problems.add(
           ClusterProblem.warning(
               node,
-              "%s currently has no vote: it regains it when its daemon rejoins.".formatted(node),
+              "%s currently has no vote: it regains it when its daemon rejoins.%s"
+                  .formatted(
+                      node,
+                      address == null
+                          ? ""
+                          : " If its disk works and this persists, check whether a firewall blocks %s."
+                              .formatted(address)),
               ShellCommand.onNode(node, "systemctl restart drover")));
     }
   }
@@ -212,7 +220,7 @@ final class MembershipProblems {
   private void addDiskProblem(String node, NodeCondition condition) {
     if (condition.freeBytes() < LITTLE_SPACE) {
       String text =
-          "%s has only %d MB left for its data: its daemon exits when the disk is full."
+          "%s has only %d MB left for its data: it cannot store the cluster state when the disk is full."
               .formatted(node, condition.freeBytes() / MEGABYTE);
       String command =
           ShellCommand.onNode(node, "df -h " + ShellCommand.quote(condition.dataFolder()));

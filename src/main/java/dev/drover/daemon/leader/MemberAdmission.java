@@ -12,6 +12,7 @@ import dev.drover.transport.peer.SiteConfiguration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,14 +25,20 @@ public final class MemberAdmission {
   private final MessageSender messageSender;
   private final LeadershipManager leadershipManager;
   private final TwoMemberFailover failover;
+  private final Predicate<String> hasDiskProblem;
   private final Set<String> membersBeingAdded = new HashSet<>();
+
+  /** The members that did not receive the log at the last attempt. */
+  private final Set<String> membersWithoutLog = new HashSet<>();
 
   public MemberAdmission(
       NodeContext context,
       OpenLog log,
       MessageSender messageSender,
       LeadershipManager leadershipManager,
-      TwoMemberFailover failover) {
+      TwoMemberFailover failover,
+      Predicate<String> hasDiskProblem) {
+    this.hasDiskProblem = hasDiskProblem;
     this.context = context;
     this.log = log;
     this.messageSender = messageSender;
@@ -49,7 +56,7 @@ public final class MemberAdmission {
     if (activeLeader == null || replica == null) {
       return;
     }
-    if (isVoter(replica, status)) {
+    if (isVoter(replica, status) || hasDiskProblem.test(from) || membersWithoutLog.contains(from)) {
       // The member's own copy of the log does not show which member leads.
       activeLeader.announceLeadership(from);
     }
@@ -61,7 +68,10 @@ public final class MemberAdmission {
       context.logger().log(from + " was removed from the members, and is notified again");
       messageSender.send(from, new ClusterMessage.ShutdownConfirmation(from, true));
     }
-    if (status.asksToJoin() && mayVote(from) && membersBeingAdded.add(from)) {
+    if (status.asksToJoin()
+        && !hasDiskProblem.test(from)
+        && mayVote(from)
+        && membersBeingAdded.add(from)) {
       addMember(replica, member.get());
     }
   }
@@ -95,7 +105,9 @@ public final class MemberAdmission {
 
   private void addMember(RaftReplica replica, SiteConfiguration.Member member) {
     String name = member.name();
-    context.logger().log(name + " is being added to the members");
+    if (!membersWithoutLog.contains(name)) {
+      context.logger().log(name + " is being added to the members");
+    }
     var unused =
         replica
             .addMember(StartupLogSelection.raftMember(member))
@@ -106,9 +118,10 @@ public final class MemberAdmission {
   private void additionEnded(String name, @Nullable Throwable problem) {
     membersBeingAdded.remove(name);
     if (problem == null) {
+      membersWithoutLog.remove(name);
       failover.memberAdded();
       context.logger().log(name + " is a member");
-    } else {
+    } else if (membersWithoutLog.add(name)) {
       context.logger().warn(name + " is not a member yet: " + problem.getMessage());
     }
   }

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,7 @@ public final class FailureDetector {
   private final InstantSource monotonicClock;
   private final HostProbe hostProbe;
   private final DaemonLogger daemonLogger;
+  private final Predicate<PeerIdentity> isFaulty;
   private final Consumer<PeerIdentity> onLost;
   private final Duration heartbeatTimeout;
   private final Set<PeerIdentity> reachable = new LinkedHashSet<>();
@@ -67,6 +69,7 @@ public final class FailureDetector {
   /**
    * Creates a detector that knows no node yet.
    *
+   * @param isFaulty whether a node has no time to return, although its machine answers
    * @param onLost receives a node that was reachable and is lost now
    */
   public FailureDetector(
@@ -75,7 +78,9 @@ public final class FailureDetector {
       InstantSource monotonicClock,
       HostProbe hostProbe,
       DaemonLogger daemonLogger,
+      Predicate<PeerIdentity> isFaulty,
       Consumer<PeerIdentity> onLost) {
+    this.isFaulty = isFaulty;
     this.site = site;
     this.loop = loop;
     this.monotonicClock = monotonicClock;
@@ -201,7 +206,7 @@ public final class FailureDetector {
     }
     Duration waited = daemon.hasReplacedHungOne(previous) ? Duration.ZERO : waitedBefore;
     Duration returnTimeout = daemon.returnTimeout(site.get().timeouts());
-    if (waited.compareTo(returnTimeout) >= 0) {
+    if (waited.compareTo(returnTimeout) >= 0 || isFaulty.test(peer)) {
       onLost.accept(peer);
       return;
     }

@@ -162,6 +162,14 @@ public final class StartupLogSelection implements OpenLog {
         && replica.members().stream().anyMatch(member -> member.name().equals(site.get().node()));
   }
 
+  /**
+   * Returns whether this member has no other log than the given one, and does not lead it alone.
+   */
+  public boolean mayGiveUpVoteIn(String logId) throws IOException {
+    return ownLog().map(own -> own.id().toString().equals(logId)).orElse(true)
+        && (replica == null || !replica.isOnlyVoter());
+  }
+
   /** Returns whether this member waits to be added to the cluster. */
   boolean isJoining() {
     return joining && !isMember();
@@ -284,7 +292,9 @@ public final class StartupLogSelection implements OpenLog {
 
   /** Reads what earlier processes stored about the other of two members. */
   private PeerContactSinceBoot storedPeerContact() throws IOException {
-    return store.folder().readContact(store.dependencies().bootId());
+    return ownLog().flatMap(store.obstacle()).isPresent()
+        ? PeerContactSinceBoot.NONE
+        : store.folder().readContact(store.dependencies().bootId());
   }
 
   /**

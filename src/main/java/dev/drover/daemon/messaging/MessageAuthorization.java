@@ -16,6 +16,7 @@ public final class MessageAuthorization {
   private static final Set<Class<? extends ClusterMessage>> WITNESS_MESSAGES =
       Set.of(
           ClusterMessage.LogStatus.class,
+          ClusterMessage.MemberHealth.class,
           ClusterMessage.NodeListMessage.class,
           ClusterMessage.LeaseRequest.class,
           CommandResponse.class);

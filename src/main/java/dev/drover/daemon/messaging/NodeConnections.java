@@ -129,13 +129,15 @@ public final class NodeConnections implements ConnectionListener {
    * @return false if no connection does
    */
   public boolean send(String node, ClusterMessage message) {
-    for (Map.Entry<PeerIdentity, List<Connection>> entry : connections.entrySet()) {
-      if (entry.getKey().name().equals(node)
-          && entry.getValue().stream().anyMatch(connection -> send(connection, message))) {
-        return true;
-      }
-    }
-    return false;
+    return to(node).stream().anyMatch(connection -> send(connection, message));
+  }
+
+  /** Returns the connections to a node, the oldest first. Any thread may send over them. */
+  public List<Connection> to(String node) {
+    return connections.entrySet().stream()
+        .filter(entry -> entry.getKey().name().equals(node))
+        .flatMap(entry -> entry.getValue().stream())
+        .toList();
   }
 
   public static boolean send(Connection connection, ClusterMessage message) {

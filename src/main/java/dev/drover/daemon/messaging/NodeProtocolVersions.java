@@ -15,6 +15,9 @@ public final class NodeProtocolVersions {
   /** The version since which the list of nodes can be replicated. */
   public static final int NODE_LIST_VERSION = 2;
 
+  /** The version since which members report their health, and hand over votes. */
+  public static final int HEALTH_VERSION = 3;
+
   private final String self;
   private final BooleanSupplier isNodeListReplicated;
   private final Map<String, Integer> versions = new HashMap<>();

@@ -8,6 +8,7 @@ import dev.drover.daemon.membership.OpenLog;
 import dev.drover.daemon.recording.Decider;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.model.status.ClusterState;
+import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.PeerRole;
 import java.time.Duration;
 import java.time.Instant;
@@ -173,8 +174,13 @@ public final class LeaderLossHandler {
    */
   private void applyNoQuorumPolicy() {
     boolean hasNoEntry = replicatedState.current().snapshot().index() == 0;
-    if (failover.isTwoMemberCluster() || hasNoEntry || context.site().role() == PeerRole.WITNESS) {
-
+    RaftReplica replica = log.replica();
+    // A log that has failed names no voters.
+    boolean isPair =
+        replica != null && replica.members().isEmpty()
+            ? context.site().members().size() <= 2
+            : failover.isTwoMemberCluster();
+    if (isPair || hasNoEntry || context.site().role() == PeerRole.WITNESS) {
       return;
     }
     ClusterState alone =

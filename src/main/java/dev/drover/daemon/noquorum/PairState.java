@@ -44,6 +44,9 @@ sealed interface PairState {
       Loss loss, TwoMemberFailover.LostMember member, @Nullable LocalController stops)
       implements PairState {}
 
+  /** The other member has given up its vote in this epoch, and this one begins a new log. */
+  record TakingVote(String member, long epoch) implements PairState {}
+
   /** Returns the loss that this member deals with; null if there is none. */
   default @Nullable Loss currentLoss() {
     if (this instanceof Waiting waiting) {

@@ -38,7 +38,10 @@ public final class TwoMemberFailover {
    * The other member is given up after it reported this often that it has no log. It reports once a
    * second, and an election takes far less time.
    */
-  private static final int NO_LOG_REPORT_LIMIT = 5;
+  private static final int NO_LOG_REPORT_LIMIT = 9;
+
+  /** The number of such reports after which it is asked for its vote, which spares the fencing. */
+  private static final int NO_LOG_REPORTS_BEFORE_REQUEST = 4;
 
   /** The limit while this leader adds the other member, which may be slow to receive the log. */
   private static final int NO_LOG_REPORT_LIMIT_WHILE_ADDED = 30;
@@ -66,6 +69,7 @@ public final class TwoMemberFailover {
 
   private boolean isShutdownBlocked;
   private int noLogReports;
+  private boolean isAddingPartner;
   private String lastContactProblem = "";
 
   /**
@@ -174,12 +178,44 @@ public final class TwoMemberFailover {
     }
     boolean isVoterWithoutLog = asksToJoin && isTwoMemberCluster();
     noLogReports = isVoterWithoutLog ? noLogReports + 1 : 0;
+    isAddingPartner = isBeingAdded;
     int limit = isBeingAdded ? NO_LOG_REPORT_LIMIT_WHILE_ADDED : NO_LOG_REPORT_LIMIT;
     if (noLogReports >= limit && state instanceof PairState.Together) {
       context.logger().warn("`%s` has lost its log and cannot vote".formatted(peer));
       giveUp(new PairState.Loss(peer, PairState.Cause.NO_LOG));
     }
     return isVoterWithoutLog;
+  }
+
+  /** Returns whether the other member has reported for a while that it has lost its log. */
+  boolean isPartnerWithoutLog() {
+    return noLogReports >= NO_LOG_REPORTS_BEFORE_REQUEST && !isAddingPartner;
+  }
+
+  /** Returns whether this member may continue alone once the other one has given up its vote. */
+  boolean mayTakeVote() {
+    RaftReplica replica = logSelection.replica();
+    return state instanceof PairState.Together
+        && replica != null
+        && replica.continueAloneProblem().isEmpty();
+  }
+
+  /** Makes this member the only voter, while the other one stays online. */
+  void takeVote(String peer, String reason) {
+    RaftReplica replica = Objects.requireNonNull(logSelection.replica());
+    context
+        .logger()
+        .warn("%s continues without the vote of %s: %s".formatted(context.node(), peer, reason));
+    leadership.stopDeciding();
+    state = new PairState.TakingVote(peer, replica.epoch());
+    switchLog(
+        replica,
+        peer,
+        false,
+        problem -> {
+          context.logger().warn(problem);
+          endFailover(peer);
+        });
   }
 
   /** Handles that the other member has got its vote. Its earlier reports no longer count. */
@@ -203,6 +239,7 @@ public final class TwoMemberFailover {
    */
   public boolean isSwitchingOff(String node) {
     return isContinuingWithout(node)
+        || (state instanceof PairState.TakingVote taking && taking.member().equals(node))
         || (state instanceof PairState.Fencing fencing
             && fencing.loss().member().equals(node)
             && fencing.fencing().isAttemptRunning());
@@ -464,6 +501,21 @@ public final class TwoMemberFailover {
                 replica.epoch(),
                 stops == null ? next -> {} : stops::replayTo),
             stops);
+    switchLog(
+        replica,
+        peer,
+        isLossAccepted,
+        problem -> {
+          endStops(stops, false);
+          keepWaiting(new PairState.Waiting(loss, "", false), problem, false);
+          if (reachableNodes.contains(peer)) {
+            nodeReachable(peer);
+          }
+        });
+  }
+
+  private void switchLog(
+      RaftReplica replica, String peer, boolean isLossAccepted, Consumer<String> onFailure) {
     blockingTasks.execute(
         () -> {
           try {
@@ -472,16 +524,7 @@ public final class TwoMemberFailover {
             context
                 .loop()
                 .execute(
-                    () -> {
-                      endStops(stops, false);
-                      keepWaiting(
-                          new PairState.Waiting(loss, "", false),
-                          "this member cannot continue alone: " + e.getMessage(),
-                          false);
-                      if (reachableNodes.contains(peer)) {
-                        nodeReachable(peer);
-                      }
-                    });
+                    () -> onFailure.accept("this member cannot continue alone: " + e.getMessage()));
           }
         });
   }
@@ -548,6 +591,9 @@ public final class TwoMemberFailover {
    * @return the other member if its loss has led to this epoch; otherwise null
    */
   public @Nullable LostMember finish(long epoch) {
+    if (state instanceof PairState.TakingVote taking && epoch > taking.epoch()) {
+      state = new PairState.Together();
+    }
     if (!(state instanceof PairState.SwitchingLog switching)
         || epoch <= switching.member().epoch()) {
       return null;

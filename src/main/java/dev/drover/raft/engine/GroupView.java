@@ -1,6 +1,7 @@
 package dev.drover.raft.engine;
 
 import dev.drover.raft.EpochAndTerm;
+import dev.drover.raft.LogProgress;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.log.LogIdentity;
 import java.io.IOException;
@@ -56,6 +57,9 @@ public interface GroupView {
    * opened. Before that it does not know which entries are committed.
    */
   boolean hasMajorityContact();
+
+  /** Returns how far this member has written and committed its log; null if it is closed. */
+  @Nullable LogProgress progress();
 
   /** Reads the entries after an index, whether they are committed or not. */
   List<Entry> entriesAfter(long index) throws IOException;

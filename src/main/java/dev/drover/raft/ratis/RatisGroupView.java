@@ -1,6 +1,7 @@
 package dev.drover.raft.ratis;
 
 import dev.drover.raft.EpochAndTerm;
+import dev.drover.raft.LogProgress;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.engine.GroupView;
 import dev.drover.raft.log.LogIdentity;
@@ -135,6 +136,18 @@ public record RatisGroupView(LogIdentity logIdentity, RaftServer.Division divisi
       }
     }
     return entries;
+  }
+
+  @Override
+  public @Nullable LogProgress progress() {
+    try {
+      RaftLog log = division.getRaftLog();
+      long committed = log.getLastCommittedIndex();
+      return new LogProgress(
+          log.getNextIndex() - 1, Math.max(log.getFlushIndex(), committed), committed);
+    } catch (IllegalStateException closedMeanwhile) {
+      return null;
+    }
   }
 
   @Override

@@ -11,9 +11,23 @@ import dev.drover.raft.log.LogIdentity;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
-/** Examines, creates and opens the log of one member. */
-public record LogStore(RaftEngine engine, ReplicaDependencies dependencies) {
+/**
+ * Examines, creates and opens the log of one member.
+ *
+ * @param obstacle says why the member must not continue alone with a log, whatever that contains;
+ *     called on any thread
+ */
+public record LogStore(
+    RaftEngine engine,
+    ReplicaDependencies dependencies,
+    Function<LogIdentity, Optional<String>> obstacle) {
+  /** Creates a store without obstacles. */
+  public LogStore(RaftEngine engine, ReplicaDependencies dependencies) {
+    this(engine, dependencies, log -> Optional.empty());
+  }
+
   /** Returns the directory of the log. */
   public LogFolder folder() {
     return new LogFolder(dependencies.settings().folder());

@@ -4,6 +4,7 @@ import dev.drover.raft.AppendException.NotLeaderAppendException;
 import dev.drover.raft.AppendException.UncertainAppendException;
 import dev.drover.raft.AppendResult;
 import dev.drover.raft.EpochAndTerm;
+import dev.drover.raft.LogProgress;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.RaftSettings;
 import dev.drover.raft.ReplicaDependencies;
@@ -41,6 +42,7 @@ public final class RaftReplica implements AutoCloseable {
 
   private final ReplicaDependencies replicaDependencies;
   private final LogFolder logFolder;
+  private final Function<LogIdentity, Optional<String>> obstacle;
 
   private final LeadershipNotifier leadershipNotifier;
 
@@ -65,6 +67,7 @@ public final class RaftReplica implements AutoCloseable {
   RaftReplica(LogStore store, LogOrigin origin) throws IOException {
     this.replicaDependencies = store.dependencies();
     this.logFolder = store.folder();
+    this.obstacle = store.obstacle();
     this.logIdentity = origin.logIdentity();
     this.leadershipNotifier =
         new LeadershipNotifier(
@@ -299,6 +302,12 @@ public final class RaftReplica implements AutoCloseable {
     return members().equals(List.of(replicaDependencies.self()));
   }
 
+  /** Returns how far this member has written and committed its log; null if it is closed. */
+  public @Nullable LogProgress progress() {
+    GroupView openGroup = group();
+    return openGroup == null ? null : openGroup.progress();
+  }
+
   /** Reads the entries after an index, whether they are committed or not. */
   public List<GroupView.Entry> entriesAfter(long index) throws IOException {
     GroupView openGroup = group();
@@ -315,7 +324,9 @@ public final class RaftReplica implements AutoCloseable {
     GroupView openGroup = group();
     PeerContactSinceBoot contact =
         isShuttingDown ? PeerContactSinceBoot.ENDED_BY_SHUTDOWN : PeerContactSinceBoot.ESTABLISHED;
-    if (openGroup == null || replicaDependencies.bootId().isEmpty()) {
+    if (openGroup == null
+        || replicaDependencies.bootId().isEmpty()
+        || obstacle.apply(logIdentity).isPresent()) {
       return;
     }
     RecordedContact next = new RecordedContact(openGroup.logIdentity(), contact);
@@ -357,7 +368,8 @@ public final class RaftReplica implements AutoCloseable {
     }
     try {
       return ContinueAloneCheck.problem(
-          openGroup, replicaDependencies.self(), hadContact(openGroup));
+              openGroup, replicaDependencies.self(), hadContact(openGroup))
+          .or(() -> obstacle.apply(logIdentity));
     } catch (IOException e) {
       return Optional.of("the log directory cannot be read: " + e.getMessage());
     }

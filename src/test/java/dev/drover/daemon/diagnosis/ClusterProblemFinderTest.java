@@ -375,7 +375,7 @@ class ClusterProblemFinderTest {
     votes = new Votes(3, 3, List.of("c"), List.of("w"));
     assertProblems(
         "WARNING c: c has a vote, but is missing from the site file: add it there, or remove its vote if it is permanently off. $ drover fence confirm --it-is-off c",
-        "WARNING w: w currently has no vote: it regains it when its daemon rejoins. $ ssh w systemctl restart drover");
+        "WARNING w: w currently has no vote: it regains it when its daemon rejoins. If its disk works and this persists, check whether a firewall blocks 10.0.0.3:7801. $ ssh w systemctl restart drover");
   }
 
   @Test
@@ -409,7 +409,7 @@ class ClusterProblemFinderTest {
   void fullDisk() {
     condition("b", Duration.ofDays(100), 400);
     assertProblems(
-        "WARNING b: b has only 400 MB left for its data: its daemon exits when the disk is full. $ ssh b df -h /var/lib/drover");
+        "WARNING b: b has only 400 MB left for its data: it cannot store the cluster state when the disk is full. $ ssh b df -h /var/lib/drover");
   }
 
   @Test

@@ -43,6 +43,7 @@ class FailureDetectorTest {
               InstantSource.fixed(Instant.EPOCH),
               (address, timeout) -> CompletableFuture.completedFuture(HostProbe.Result.REFUSED),
               daemonLogger,
+              peer -> false,
               peer -> losses.countDown());
       loop.execute(() -> detector.heartbeatsChanged(PEER, true));
       loop.execute(() -> detector.heartbeatsChanged(PEER, false));

@@ -27,6 +27,7 @@ import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.virtual.VirtualProcess;
 import dev.drover.virtual.VirtualThread;
 import dev.drover.virtual.VirtualTime;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,6 +36,7 @@ import java.time.InstantSource;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -52,6 +54,7 @@ final class DaemonProcess implements DaemonEnvironment {
   final Instant certificateTime;
   Admission admission = peer -> null;
   boolean isPortOpen;
+  long startMillis = Long.MAX_VALUE;
   @Nullable Consumer<PacemakerState> pacemakerListener;
   @Nullable ConnectionListener acceptor;
   ToolRequestFolder.@Nullable RequestHandler toolHandler;
@@ -64,6 +67,7 @@ final class DaemonProcess implements DaemonEnvironment {
 
   private final SimulatedCluster cluster;
   private final int boot;
+  private final VirtualThread diskThread;
 
   DaemonProcess(SimulatedCluster cluster, SimulatedMachine machine) {
     this.cluster = cluster;
@@ -74,6 +78,12 @@ final class DaemonProcess implements DaemonEnvironment {
             machine.site.nodeList().certifiedSince().getOrDefault(machine.name, 0L));
     this.threads = new VirtualProcess(cluster.time);
     this.networkThread = threads.newThread("network");
+    this.diskThread = threads.newThread("disk");
+  }
+
+  /** Whether the daemon has run for less than 6 s, and the second that it needs to connect. */
+  boolean isYoung() {
+    return cluster.time.millis() - startMillis < 7_000;
   }
 
   /** Whether the machine has not lost power since this process started. */
@@ -229,6 +239,30 @@ final class DaemonProcess implements DaemonEnvironment {
   public NodeCondition condition() {
     return new NodeCondition(
         START.plus(Duration.ofDays(300)), machine.isDiskFull ? 0 : 1L << 33, "/data");
+  }
+
+  @Override
+  public CompletableFuture<Void> probeDisk() {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    diskThread.execute(() -> endProbe(done));
+    return done;
+  }
+
+  private void endProbe(CompletableFuture<Void> done) {
+    if (machine.isDiskHung()) {
+      diskThread.after(Duration.ofMillis(100), () -> endProbe(done));
+    } else if (machine.rejectsWrites()) {
+      done.completeExceptionally(
+          new IOException(
+              machine.isDiskFull ? "No space left on device" : "Read-only file system"));
+    } else {
+      done.complete(null);
+    }
+  }
+
+  @Override
+  public Path runtimeFolder() {
+    return machine.memory.getPath("/run/" + boot);
   }
 
   @Override

@@ -238,13 +238,12 @@ final class SimulatedCluster implements AutoCloseable {
 
     @Override
     public boolean rejectsWrites(String member) {
-      return machine(member).isDiskFull
-          || machine(member).diskFaults.contains(SimulatedMachine.DiskFault.READ_ONLY);
+      return machine(member).rejectsWrites();
     }
 
     @Override
     public boolean isDiskHung(String member) {
-      return machine(member).diskFaults.contains(SimulatedMachine.DiskFault.HUNG);
+      return machine(member).isDiskHung();
     }
 
     @Override

@@ -22,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,12 +43,14 @@ final class SimulatedMachine implements Closeable {
       com.google.common.jimfs.Configuration.unix().toBuilder()
           .setAttributeViews("posix")
           .setBlockSize(1024)
-          .setMaxSize(128 << 10)
           .build();
 
   /** What is wrong with a disk, apart from a lack of space. */
   enum DiskFault {
+    /** Syncs block. */
     HUNG,
+    /** All writes block. */
+    FROZEN,
     READ_ONLY
   }
 
@@ -55,6 +58,9 @@ final class SimulatedMachine implements Closeable {
 
   /** The times after which each new daemon crashes; empty if it does not. */
   final List<Supplier<Duration>> daemonLifetimes = new ArrayList<>();
+
+  /** Holds {@code /run}. */
+  final FileSystem memory = Jimfs.newFileSystem(com.google.common.jimfs.Configuration.unix());
 
   final String name;
   SiteConfiguration site;
@@ -74,6 +80,7 @@ final class SimulatedMachine implements Closeable {
   private final VirtualTime time;
   private final FileSystem disk;
   private boolean isOn;
+  private int crashesInARow;
 
   /** Whether systemd is to run the daemon. */
   private boolean isUnitActive;
@@ -87,9 +94,10 @@ final class SimulatedMachine implements Closeable {
     this.name = name;
     this.disk =
         Jimfs.newFileSystem(
-            cluster.setup.has(Setup.Feature.RECORDINGS)
-                ? DISK.toBuilder().setMaxSize(4 << 20).build()
-                : DISK);
+            DISK.toBuilder()
+                .setMaxSize(cluster.setup.has(Setup.Feature.RECORDINGS) ? 4 << 20 : 128 << 10)
+                .setFileTimeSource(this::diskAccessed)
+                .build());
     this.site = cluster.setup.site(name, disk.getPath("/data"));
     this.identity = site.identity();
     this.services = new SimulatedServices(cluster, this);
@@ -100,6 +108,40 @@ final class SimulatedMachine implements Closeable {
               cluster.log(name, "the watchdog resets this machine");
               reset();
             });
+  }
+
+  boolean isDiskHung() {
+    return diskFaults.contains(DiskFault.HUNG) || diskFaults.contains(DiskFault.FROZEN);
+  }
+
+  /** Whether its daemon is blocked by the disk, or has just crashed for the third time in a row. */
+  boolean cannotWork() {
+    return (process != null && process.threads.isBlocked(DaemonProcess.EVENT_LOOP))
+        || (crashesInARow >= 3 && (process == null || process.isYoung()));
+  }
+
+  boolean rejectsWrites() {
+    return isDiskFull || diskFaults.contains(DiskFault.READ_ONLY);
+  }
+
+  /**
+   * Blocks the thread of the daemon that writes to a hung disk. A thread in virtual time cannot
+   * stop within a task, so it stops after it. The file system asks for the time at each access.
+   */
+  private FileTime diskAccessed() {
+    if (process != null
+        && isDiskHung()
+        && StackWalker.getInstance().walk(frames -> frames.anyMatch(this::blocks))) {
+      process.threads.blockRunningThread(this::isDiskHung);
+    }
+    return FileTime.fromMillis(1_000_000_000_000L + time.millis());
+  }
+
+  private boolean blocks(StackWalker.StackFrame frame) {
+    return frame.getClassName().equals(DurableFiles.class.getName())
+        || (diskFaults.contains(DiskFault.FROZEN)
+            && frame.getClassName().equals(Files.class.getName())
+            && frame.getMethodName().matches("(write|move|delete|create|set).*"));
   }
 
   private boolean isInstalled() {
@@ -144,7 +186,10 @@ final class SimulatedMachine implements Closeable {
 
   /** Whether the daemon has started, and does not stand still. */
   boolean isRunning() {
-    return process != null && process.daemon != null && process.threads.isResponsive();
+    return process != null
+        && process.daemon != null
+        && process.threads.isResponsive()
+        && !process.threads.isBlocked(DaemonProcess.EVENT_LOOP);
   }
 
   /** Returns the running member; empty on a worker node. */
@@ -221,6 +266,15 @@ final class SimulatedMachine implements Closeable {
   }
 
   private void startDaemon(DaemonProcess started) {
+    if (diskFaults.contains(DiskFault.FROZEN)) {
+      started.networkThread.after(RESTART_PAUSE, () -> startDaemon(started));
+      return; // It waits for the lock of its data directory.
+    }
+    if (diskFaults.contains(DiskFault.READ_ONLY)) {
+      killDaemon(); // It cannot lock its data directory.
+      return;
+    }
+    started.startMillis = time.millis();
     DaemonLogger logger = cluster.logger(name);
     cluster.history.daemonStarted(name);
     cluster.fencingCheck.daemonStarted(name);
@@ -270,6 +324,7 @@ final class SimulatedMachine implements Closeable {
   void killDaemon() {
     if (process != null) {
       cluster.log(name, "the daemon ends");
+      crashesInARow = process.isEnding ? 0 : process.isYoung() ? crashesInARow + 1 : 1;
       endProcess();
       startDaemonAfter(RESTART_PAUSE);
     }
@@ -387,6 +442,7 @@ final class SimulatedMachine implements Closeable {
   @Override
   public void close() {
     changeDisk(disk::close);
+    changeDisk(memory::close);
   }
 
   /** Starts, stops or masks Pacemaker on this machine. */

@@ -136,7 +136,10 @@ record Step(
     PROTECT,
     /** Writes the node's {@code status} to the trace. */
     SHOW_STATUS,
-    /** Writes to the node's disk block until the step ends. */
+    /**
+     * Syncs of the node's disk block until the step ends; with the argument {@code all}, all
+     * writes.
+     */
     HANG_DISK,
     /** Writes to the node's disk fail until the step ends. */
     READ_ONLY_DISK,

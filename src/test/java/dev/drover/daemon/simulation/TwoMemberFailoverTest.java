@@ -84,12 +84,12 @@ class TwoMemberFailoverTest {
   }
 
   @Test
-  void memberWhoseAdditionNeverEndsIsFenced() {
+  void memberWhoseAdditionNeverEndsGivesUpItsVote() {
     try (ScriptedCluster cluster = startWithStalledAddition()) {
-      cluster.awaitLog("`n2` has lost its log and cannot vote");
+      cluster.awaitLog("n1 continues without the vote of n2: nothing was committed for 15 s");
       cluster.simulation.raft.stalledVoters.clear();
       cluster.awaitLog("n2 is a member");
-      cluster.assertFenced("n2");
+      cluster.assertFenced();
     }
   }
 

@@ -4,6 +4,7 @@ import dev.drover.daemon.messaging.MissingAddressRetry.Listener;
 import dev.drover.raft.AppendException.NotLeaderAppendException;
 import dev.drover.raft.AppendResult;
 import dev.drover.raft.EpochAndTerm;
+import dev.drover.raft.LogProgress;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.RaftSettings;
 import dev.drover.raft.ReplicaDependencies;
@@ -501,6 +502,11 @@ final class ModelNode implements RaftNode, GroupView {
   @Override
   public boolean hasAllCommittedEntries() {
     return knownCommitIndex <= log.lastIndex();
+  }
+
+  @Override
+  public LogProgress progress() {
+    return new LogProgress(log.lastIndex(), log.syncedIndex, commitIndex);
   }
 
   @Override

@@ -1,0 +1,47 @@
+package dev.drover.daemon.diagnosis;
+
+import dev.drover.controller.protocol.DiskProblem;
+import dev.drover.daemon.membership.HealthExchange;
+import dev.drover.format.ShellCommand;
+import dev.drover.model.status.ClusterProblem;
+import dev.drover.transport.peer.SiteConfiguration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Describes disks that have failed, and daemons that keep restarting. */
+public final class HealthProblems {
+  private HealthProblems() {}
+
+  /** Returns the problems that this member knows. On the event loop only. */
+  public static List<ClusterProblem> find(SiteConfiguration site, HealthExchange health) {
+    List<ClusterProblem> problems = new ArrayList<>();
+    for (SiteConfiguration.Member member : site.members()) {
+      DiskProblem problem = health.problemOf(member.name());
+      if (problem != null) {
+        problems.add(ofDisk(member.name(), problem));
+      }
+    }
+    health.restartingNodes().forEach(node -> problems.add(ofRestarts(node)));
+    return problems;
+  }
+
+  private static ClusterProblem ofDisk(String member, DiskProblem problem) {
+    return ClusterProblem.error(
+        member,
+        "%s. It stores no cluster state, and takes part again when its disk works."
+            .formatted(problem.describe(member)),
+        ShellCommand.onNode(
+            member,
+            problem.error() == null
+                ? "dmesg"
+                : "findmnt -o +AVAIL -T " + ShellCommand.quote(problem.folder())));
+  }
+
+  private static ClusterProblem ofRestarts(String node) {
+    return ClusterProblem.error(
+        node,
+        "The daemon of %s keeps restarting: it has exited at least three times in five minutes."
+            .formatted(node),
+        ShellCommand.onNode(node, "journalctl -u drover"));
+  }
+}

@@ -1,0 +1,98 @@
+package dev.drover.daemon.membership;
+
+import dev.drover.controller.protocol.DiskProblem;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out whether this member can write to its disk. It counts checks instead of reading a clock,
+ * so that a pause of the process is not taken for a disk that hangs. Thread-safe, and never waits
+ * for the disk.
+ */
+public final class DiskMonitor {
+  private static final int PROBE_INTERVAL_SECONDS = 3;
+
+  /** A problem is reported from this age on, so that all know it before anybody acts on it. */
+  private static final int REPORT_SECONDS = 5;
+
+  /** A write that takes less time is slow, but does not hang. */
+  private static final int FAILURE_SECONDS = 10;
+
+  private final String folder;
+  private final Supplier<CompletableFuture<Void>> probe;
+  private CompletableFuture<Void> nextSuccess = new CompletableFuture<>();
+  private boolean isProbing;
+  private boolean hasSucceeded;
+  private @Nullable String error;
+  private int checks;
+  private int secondsWithoutSuccess;
+  private int secondsWithoutLogSync;
+
+  /**
+   * Creates a monitor that has not probed the disk yet.
+   *
+   * @param probe writes to the disk, and completes when the data are synced
+   */
+  public DiskMonitor(Path folder, Supplier<CompletableFuture<Void>> probe) {
+    this.folder = folder.toString();
+    this.probe = probe;
+  }
+
+  /** Advances by one second. */
+  synchronized void check() {
+    if (isProbing || !hasSucceeded) {
+      secondsWithoutSuccess++;
+    }
+    if (++checks % PROBE_INTERVAL_SECONDS == 0) {
+      startProbe();
+    }
+  }
+
+  /** Probes the disk now, and completes on any thread when a probe has succeeded. */
+  public synchronized CompletableFuture<Void> awaitWritable() {
+    CompletableFuture<Void> success = nextSuccess;
+    startProbe();
+    return success;
+  }
+
+  private void startProbe() {
+    if (!isProbing) {
+      isProbing = true;
+      var unused = probe.get().whenComplete((done, failure) -> probeEnded(failure));
+    }
+  }
+
+  private synchronized void probeEnded(@Nullable Throwable failure) {
+    isProbing = false;
+    hasSucceeded = failure == null;
+    error = failure == null ? null : String.valueOf(failure.getMessage());
+    if (hasSucceeded) {
+      secondsWithoutSuccess = 0;
+      CompletableFuture<Void> success = nextSuccess;
+      nextSuccess = new CompletableFuture<>();
+      success.complete(null);
+    }
+  }
+
+  /** Notes for how long the log has waited for a sync. One file may hang while others do not. */
+  synchronized void logWaits(int seconds) {
+    secondsWithoutLogSync = seconds;
+  }
+
+  /**
+   * Returns whether the event loop may write to the disk. False until the first probe has ended.
+   */
+  public synchronized boolean isWritable() {
+    return hasSucceeded && problem() == null;
+  }
+
+  /** Returns the problem of the disk; null if it has none, or only for a moment. */
+  public synchronized @Nullable DiskProblem problem() {
+    int seconds = Math.max(secondsWithoutSuccess, secondsWithoutLogSync);
+    return seconds < REPORT_SECONDS
+        ? null
+        : new DiskProblem(folder, error, seconds >= FAILURE_SECONDS);
+  }
+}

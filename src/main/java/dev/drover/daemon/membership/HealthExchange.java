@@ -1,0 +1,213 @@
+package dev.drover.daemon.membership;
+
+import dev.drover.controller.protocol.ClusterMessage.MemberHealth;
+import dev.drover.controller.protocol.DiskProblem;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.NodeEventLoop;
+import dev.drover.daemon.core.NodeEventLoop.HealthCheck;
+import dev.drover.daemon.messaging.Messaging;
+import dev.drover.daemon.messaging.NodeConnections;
+import dev.drover.daemon.messaging.NodeProtocolVersions;
+import dev.drover.raft.LogProgress;
+import dev.drover.raft.replica.RaftReplica;
+import dev.drover.transport.Connection;
+import dev.drover.transport.peer.PeerIdentity;
+import dev.drover.transport.peer.SiteConfiguration;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells the other members about the problems of this member's disk, and collects theirs. A leader
+ * whose disk has failed transfers its leadership. Both happen on a thread of their own, because a
+ * disk that hangs may block the event loop.
+ */
+public final class HealthExchange implements AutoCloseable {
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final Duration REPORT_LIFETIME = Duration.ofSeconds(3);
+
+  /** The time after which an event loop counts as blocked if the disk has failed. */
+  private static final Duration BLOCKED_LOOP_TIMEOUT = Duration.ofSeconds(5);
+
+  private record Report(MemberHealth health, Instant receivedAt) {}
+
+  /**
+   * What the event loop knew at its last check.
+   *
+   * @param healthyVoters the other voters that are reachable, and report no problem
+   */
+  private record View(
+      List<Connection> recipients, @Nullable RaftReplica replica, Set<String> healthyVoters) {}
+
+  private final NodeContext context;
+  private final Membership membership;
+  private final Messaging messaging;
+  private final DiskMonitor disk;
+  private final FaultyNodes faultyNodes;
+  private final String daemonId;
+  private final NodeEventLoop thread;
+  private final Map<String, Report> reports = new TreeMap<>();
+  private volatile View view = new View(List.of(), null, Set.of());
+  private volatile boolean isExitPlanned;
+  private volatile boolean isVoteStuck;
+  private CompletableFuture<Void> transfer = CompletableFuture.completedFuture(null);
+  private @Nullable LogProgress progress;
+  private int secondsWithoutSync;
+  private int secondsWithoutCommit;
+  private boolean hadProblem;
+
+  /** Creates an exchange that has not started. */
+  public HealthExchange(
+      NodeContext context,
+      Membership membership,
+      Messaging messaging,
+      DiskMonitor disk,
+      FaultyNodes faultyNodes) {
+    this.context = context;
+    this.membership = membership;
+    this.messaging = messaging;
+    this.disk = disk;
+    this.faultyNodes = faultyNodes;
+    this.daemonId = Long.toHexString(context.machine().random().nextLong());
+    this.thread = new NodeEventLoop(context.machine().newThread("health"), context.logger());
+  }
+
+  /** Watches the disk from now on. */
+  public void start() {
+    BooleanSupplier isLoopResponsive =
+        new HealthCheck(context.loop(), context.monotonicClock(), BLOCKED_LOOP_TIMEOUT);
+    thread.repeat(INTERVAL, () -> watchDisk(isLoopResponsive.getAsBoolean()));
+  }
+
+  /** Logs nothing, because the log may be on the same disk. */
+  private void watchDisk(boolean isLoopResponsive) {
+    disk.check();
+    DiskProblem problem = disk.problem();
+    if (problem == null) {
+      return;
+    }
+    boolean isBlocked = problem.hasLasted() && (!isLoopResponsive || isVoteStuck);
+    MemberHealth health = new MemberHealth(daemonId, isExitPlanned, problem, isBlocked);
+    View known = view;
+    known.recipients().forEach(connection -> NodeConnections.send(connection, health));
+    RaftReplica replica = known.replica();
+    // If all disks hang, as with shared storage, no successor could be elected.
+    if (problem.hasLasted()
+        && transfer.isDone()
+        && replica != null
+        && replica.isMajority(known.healthyVoters())) {
+      transfer = replica.transferLeadership(known.healthyVoters());
+    }
+  }
+
+  /** Updates what is known of all members. Called on the event loop once a second. */
+  public void check() {
+    Instant oldest = context.monotonicClock().instant().minus(REPORT_LIFETIME);
+    reports.values().removeIf(report -> report.receivedAt().isBefore(oldest));
+    RaftReplica replica = membership.log().replica();
+    LogProgress before = progress;
+    LogProgress now = replica == null ? null : replica.progress();
+    boolean awaitsSync = before != null && now != null && now.awaitsSameSync(before);
+    boolean awaitsCommit = before != null && now != null && now.awaitsSameCommit(before);
+    secondsWithoutSync = awaitsSync ? secondsWithoutSync + 1 : 0;
+    secondsWithoutCommit = awaitsCommit ? secondsWithoutCommit + 1 : 0;
+    progress = now;
+    disk.logWaits(secondsWithoutSync);
+    view =
+        new View(
+            recipients().flatMap(name -> messaging.connections().to(name).stream()).toList(),
+            replica,
+            membership.voters().names().stream()
+                .filter(name -> !name.equals(context.node()) && problemOf(name) == null)
+                .filter(name -> !membership.voters().reachableTime(name).isZero())
+                .collect(Collectors.toSet()));
+    DiskProblem problem = disk.problem();
+    if (problem != null && !hadProblem) {
+      context.logger().warn(problem.describe(context.node()));
+    } else if (problem == null && hadProblem) {
+      context.logger().log("the disk works again");
+    }
+    hadProblem = problem != null;
+    // If this disk hangs too, the cause may be shared storage, and fencing would not help.
+    faultyNodes.update(
+        name ->
+            problem == null && reports.containsKey(name) && reports.get(name).health().isBlocked());
+  }
+
+  private Stream<String> recipients() {
+    return context.site().members().stream()
+        .map(SiteConfiguration.Member::name)
+        .filter(name -> !name.equals(context.node()) && understandsHealth(name));
+  }
+
+  /** Returns whether a member runs a release that reports its health, and can give up its vote. */
+  public boolean understandsHealth(String member) {
+    return messaging.protocolVersions().isUnderstoodBy(member, NodeProtocolVersions.HEALTH_VERSION);
+  }
+
+  /** Returns whether a member sends heartbeats, and its daemon has finished starting. */
+  public boolean isRunning(String member) {
+    return faultyNodes.hasStarted(member) && !membership.voters().reachableTime(member).isZero();
+  }
+
+  /** Tells another member which daemon runs here, so that it can count the restarts. */
+  public void sendTo(String member) {
+    if (understandsHealth(member) && disk.problem() == null) {
+      messaging.sender().send(member, new MemberHealth(daemonId, isExitPlanned, null, false));
+    }
+  }
+
+  /** Tells the other members that the next exit of this daemon is not a crash. */
+  public void announceExit() {
+    isExitPlanned = true;
+    recipients().forEach(this::sendTo);
+  }
+
+  /** Notes whether this member was asked for its vote, and cannot give it up. */
+  public void setVoteStuck(boolean isStuck) {
+    isVoteStuck = isStuck;
+  }
+
+  /** Handles the report of another member. */
+  public void healthReceived(PeerIdentity from, MemberHealth health) {
+    faultyNodes.daemonSeen(from, health.daemonId(), health.isExitPlanned());
+    DiskProblem problem = health.diskProblem();
+    if (problem != null && problemOf(from.name()) == null) {
+      context.logger().warn(problem.describe(from.name()));
+    }
+    reports.put(from.name(), new Report(health, context.monotonicClock().instant()));
+  }
+
+  /** Returns the problem of a member's disk; null if none is known. */
+  public @Nullable DiskProblem problemOf(String member) {
+    Report report = reports.get(member);
+    return member.equals(context.node())
+        ? disk.problem()
+        : report == null ? null : report.health().diskProblem();
+  }
+
+  /**
+   * Returns for how many seconds entries of this member's log have waited, and none was committed.
+   */
+  public int secondsWithoutCommit() {
+    return secondsWithoutCommit;
+  }
+
+  /** Returns the nodes whose daemons have restarted several times in the last five minutes. */
+  public List<String> restartingNodes() {
+    return faultyNodes.restartingNodes();
+  }
+
+  @Override
+  public void close() {
+    thread.close();
+  }
+}

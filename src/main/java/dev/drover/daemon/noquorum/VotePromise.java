@@ -1,0 +1,63 @@
+package dev.drover.daemon.noquorum;
+
+import dev.drover.controller.protocol.ClusterMessage.VoteMessage;
+import dev.drover.controller.protocol.MessageCodec;
+import dev.drover.daemon.core.DaemonLogger;
+import dev.drover.raft.log.LogIdentity;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores that this member has given up its vote in a log, and so must not continue alone with it.
+ * The file is in memory, because the disk may have failed. It need not survive a reboot: a member
+ * that has had no contact with the other one since its boot does not continue alone either.
+ * Thread-safe.
+ */
+public final class VotePromise {
+  private final Path file;
+  private volatile @Nullable VoteMessage grant;
+
+  /**
+   * Reads the file of a node, in a directory that survives the daemon but not the machine's boot.
+   */
+  public VotePromise(Path runtimeFolder, Path dataFolder, DaemonLogger logger) {
+    byte[] node =
+        dataFolder.toAbsolutePath().normalize().toString().getBytes(StandardCharsets.UTF_8);
+    this.file = runtimeFolder.resolve("vote-" + UUID.nameUUIDFromBytes(node));
+    try {
+      grant =
+          Files.exists(file)
+              ? MessageCodec.fromJson(Files.readAllBytes(file), VoteMessage.class)
+              : null;
+    } catch (IOException e) {
+      // A grant is sent only after its file is complete.
+      logger.warn("`%s` cannot be read: %s".formatted(file, e.getMessage()));
+    }
+  }
+
+  /** Returns the grant that this member has sent for a log; null if it has its vote there. */
+  @Nullable VoteMessage grantIn(String logId) {
+    VoteMessage stored = grant;
+    return stored != null && stored.logId().equals(logId) ? stored : null;
+  }
+
+  /** Returns whether this member has given up its vote in a log. */
+  public boolean isGivenFor(LogIdentity log) {
+    return grantIn(log.id().toString()) != null;
+  }
+
+  void store(VoteMessage next) throws IOException {
+    Files.createDirectories(file.resolveSibling("."));
+    Files.write(file, MessageCodec.toJson(next));
+    grant = next;
+  }
+
+  void delete() throws IOException {
+    Files.deleteIfExists(file);
+    grant = null;
+  }
+}
