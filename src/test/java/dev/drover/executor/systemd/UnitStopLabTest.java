@@ -134,6 +134,7 @@ class UnitStopLabTest {
           start        | Type=notify, ExecStart=sleep 99, ExecStop=kill $MAINPID
           start        | KillMode=none, ExecStart=sh -c 'trap "sleep 1; exit" TERM; while sleep 0.1; do :; done', ExecStop=kill $MAINPID
           start kill   | ExecStart=/run/docker sh -c 'UP; exec sleep 99', ExecStop=DOWN
+          start kill   | ExecStart=/run/docker sh -c 'UP; exec sleep 99', ExecStop=DOWN, Restart=always, RestartSec=0
           start kill   | ExecStart=/run/docker sleep 99, ExecStop=false
           start        | ExecStart=/run/docker sh -c 'trap "exit 143" TERM; sleep 99 & wait', ExecStop=true
           """)
