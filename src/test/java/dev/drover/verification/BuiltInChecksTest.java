@@ -342,6 +342,8 @@ class BuiltInChecksTest {
           reports("stop-timeout-too-short", "web", unit("simple", "web", "", 90_000))
               .fixed()
               .butNot(unit("simple", "web", "", 0)),
+          reports("stop-timeout-too-short", "web", unit("oneshot", "up", "down", 90_000))
+              .butNot(unit("oneshot", "up", "down", 10_000)),
           reports("timeout-too-short", "ip", new AdvisedTimeout("ip", "monitor", 30_000))
               .fixed()
               .butNot(new AdvisedTimeout("ip", "promote", 30_000)),
@@ -388,6 +390,18 @@ class BuiltInChecksTest {
                   unit("oneshot", "/usr/bin/docker compose -f x.yml up -d", "", 0))
               .butNot(unit("simple", "/usr/bin/docker run web", "", 0))
               .butNot(unit("oneshot", "/usr/sbin/nft -f /etc/docker.nft", "", 0)),
+          reports("unit-hides-containers", "web", unit("oneshot", "/opt/up", "docker stop web", 0))
+              .butNot(unit("oneshot", "/opt/up", "/opt/down", 0)),
+          reports(
+                  "unit-stop-unconfirmed",
+                  "web",
+                  new ReportedUnit("web", "a", "simple", true, " up ;", "", 0))
+              .butNot(new ReportedUnit("web", "a", "simple", false, " up ;", "", 0)),
+          reports(
+                  "unit-stop-unconfirmed",
+                  "web",
+                  new ReportedUnit("web", "a", "oneshot", true, " up ;", " down ;", 0, true))
+              .butNot(unit("oneshot", "up", "down", 0)),
           reports(
                   "unit-changes-cluster",
                   "web",

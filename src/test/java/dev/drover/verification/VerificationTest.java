@@ -221,6 +221,10 @@ class VerificationTest {
         Names=web.service alias.service
         LoadState=loaded
 
+        ExecStop={ path=/bin/two ; argv[]=/bin/two ; ignore_errors=yes ; pid=0 }
+        Names=lenient.service
+        LoadState=loaded
+
         Names=gone.service
         LoadState=not-found
         """);
@@ -228,6 +232,8 @@ class VerificationTest {
         .contains(
             new ReportedUnit(
                 "web", "a", "oneshot", true, " /bin/up -d ;", " /bin/one x ; /bin/two ;", 90_000));
+    assertThat(units.describe("lenient.service", "web", "a").map(ReportedUnit::ignoresStopFailures))
+        .contains(true);
     assertThat(units.describe("gone.service", "gone", "a")).isEmpty();
   }
 }

@@ -100,7 +100,12 @@ public final class UnitDefinitions {
                                 part.equals("infinity")
                                     ? 0
                                     : DurationParser.parseMillisOrZero(part))
-                        .sum()));
+                        .sum(),
+                    ignoresFailures(value(values, "ExecStop") + value(values, "ExecStopPost"))));
+  }
+
+  private static boolean ignoresFailures(String commands) {
+    return !commands.isEmpty() && !commands.contains(" ; ignore_errors=no ;");
   }
 
   private static String value(Map<String, List<String>> values, String name) {

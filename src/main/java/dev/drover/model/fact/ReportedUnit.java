@@ -10,6 +10,7 @@ package dev.drover.model.fact;
  * @param startCommands the commands of its start, each after a space; they may contain secrets
  * @param stopCommands the commands of its stop, likewise
  * @param stopTimeoutMs its {@code TimeoutStopSec} in milliseconds; 0 if there is no limit
+ * @param ignoresStopFailures whether it has stop commands, and each has the prefix {@code -}
  */
 public record ReportedUnit(
     String resource,
@@ -18,7 +19,28 @@ public record ReportedUnit(
     boolean remainsAfterExit,
     String startCommands,
     String stopCommands,
-    long stopTimeoutMs) {
+    long stopTimeoutMs,
+    boolean ignoresStopFailures) {
+
+  /** Describes a unit whose stop commands may fail. */
+  public ReportedUnit(
+      String resource,
+      String nodeName,
+      String type,
+      boolean remainsAfterExit,
+      String startCommands,
+      String stopCommands,
+      long stopTimeoutMs) {
+    this(
+        resource,
+        nodeName,
+        type,
+        remainsAfterExit,
+        startCommands,
+        stopCommands,
+        stopTimeoutMs,
+        false);
+  }
 
   /** Leaves out the commands, which may contain secrets. */
   @Override
