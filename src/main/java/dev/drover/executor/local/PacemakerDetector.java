@@ -112,12 +112,20 @@ public final class PacemakerDetector {
     try (InputStream name = Files.newInputStream(process.resolve("comm"))) {
       return DAEMONS.contains(
               new String(name.readNBytes(MAX_NAME_BYTES), StandardCharsets.ISO_8859_1).strip())
+          && !isVersionQuery(process.resolve("cmdline"))
           && Files.readAllLines(process.resolve("status"), StandardCharsets.ISO_8859_1).stream()
               .noneMatch(
                   line -> line.matches("State:\\s+Z.*|NSpid:(\\s+\\d+){2,}|Uid:\\s+[1-9].*"));
     } catch (IOException exited) {
       return false;
     }
+  }
+
+  /** Agents run {@code pacemakerd -$} in each call. A process that exits has no arguments. */
+  private static boolean isVersionQuery(Path commandLine) throws IOException {
+    return Files.exists(commandLine)
+        && Files.readString(commandLine, StandardCharsets.ISO_8859_1)
+            .matches("(?s)|.*\0(-\\$|--version)\0");
   }
 
   /** A mask is a link to /dev/null or an empty file. One below /run ends with the next boot. */

@@ -56,6 +56,15 @@ class PacemakerDetectorTest {
   }
 
   @Test
+  void ignoresTheVersionQueryOfAnAgent() throws IOException {
+    nameProcess(7, "pacemakerd");
+    Files.writeString(file("proc/7/cmdline"), "/bin/sh\0agents/bin/pacemakerd\0-$\0");
+    assertThat(detect()).isEqualTo(PacemakerState.STOPPED);
+    Files.writeString(file("proc/7/cmdline"), "/usr/sbin/pacemakerd\0");
+    assertThat(detect()).isEqualTo(PacemakerState.RUNNING);
+  }
+
+  @Test
   void readsOldProcessesOnlyNowAndThen() throws IOException {
     nameProcess(7, "sh");
     detect(12);
