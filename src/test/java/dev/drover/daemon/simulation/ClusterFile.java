@@ -155,14 +155,14 @@ final class ClusterFile {
         && !(isUndiscovered && undiscoveredNodes.contains(node));
   }
 
-  /** Returns what follows a failure of a task of {@code web}; empty for the default. */
-  String onFail(String task) {
-    return onFail.getOrDefault(task, "");
-  }
-
   /** Whether a failure of {@code web} may keep the cluster from stopping it. */
   boolean mayBlock() {
     return onFail.containsValue("block");
+  }
+
+  /** Whether a failure of {@code web} may have its node fenced. */
+  boolean mayFence() {
+    return onFail.containsValue("fence");
   }
 
   /** Returns the number of failures on a node after which a service waits for a cleanup. */

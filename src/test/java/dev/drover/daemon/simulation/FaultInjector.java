@@ -116,6 +116,7 @@ final class FaultInjector {
           case Step.LEADER -> cluster.lastLeader();
           case Step.HOST -> cluster.lastHost();
           case Step.BYSTANDER -> bystander();
+          case Step.PRIMARY -> primary();
           case Step.HYPERVISOR -> cluster.hypervisor.lastHost();
           default -> step.node();
         };
@@ -132,6 +133,14 @@ final class FaultInjector {
           });
     }
     triggered(Step.Trigger.FAULT, node);
+  }
+
+  private String primary() {
+    return cluster.machines().stream()
+        .filter(machine -> machine.services.mayBePromoted("db"))
+        .map(machine -> machine.name)
+        .findFirst()
+        .orElse(cluster.lastHost());
   }
 
   private String bystander() {
@@ -231,12 +240,12 @@ final class FaultInjector {
                       node,
                       "amend",
                       Map.of(
-                          "kind", "PLACE", "subject", argument, "name", node, "value", "INFINITY"),
+                          "kind", "PLACE", "subject", cluster.changes.file().resourceOf(argument), "name", node, "value", "INFINITY"),
                       () -> {}));
       case STANDBY -> setMode(node, "standby");
       case MAINTENANCE -> setMode(node, "maintenance");
       case CLEANUP ->
-          once(() -> operator.change(node, "cleanup", Map.of("resource", argument), () -> {}));
+          once(() -> operator.change(node, "cleanup", Map.of("resource", cluster.changes.file().resourceOf(argument)), () -> {}));
       case SET_ATTRIBUTE -> once(() -> operator.setPermanentAttribute(node));
       case SET_TRANSIENT_ATTRIBUTE -> once(() -> operator.setTransientAttribute(node, argument));
       case CONFIRM_OFF -> confirmOff(machine);

@@ -13,7 +13,7 @@ import java.util.Set;
 
 /**
  * Checks that a node had a cause to be fenced when the device was asked: it was off, cut off from a
- * member, without a daemon or a log, or it had failed to stop a service.
+ * member, without a daemon, a log or a working disk, or had a failure that requires fencing.
  */
 final class FencingCheck {
   static final Duration INTERVAL = Duration.ofMillis(250);
@@ -23,6 +23,9 @@ final class FencingCheck {
 
   /** A daemon's absence is excused only if nothing else has happened for so long. */
   private static final long CALM_MILLIS = 45_000;
+
+  /** The delay of {@link Setup.Feature#PRIORITY_DELAY}, less the inaccuracy of observations. */
+  private static final long PRIORITY_DELAY_MILLIS = 14_000;
 
   private static final SiteConfiguration.Timeouts PATIENCE = SiteConfiguration.Timeouts.DEFAULT;
 
@@ -45,6 +48,8 @@ final class FencingCheck {
   private final Map<String, List<Absence>> absences = new HashMap<>();
   private final Set<String> runningMachines = new HashSet<>();
 
+  private final Map<String, Long> healthySince = new HashMap<>();
+  private final Map<String, Long> delayEnds = new HashMap<>();
   private final Set<String> startedDaemons = new HashSet<>();
   private final Map<List<String>, Long> lastRequests = new HashMap<>();
 
@@ -63,8 +68,12 @@ final class FencingCheck {
           !machine.isOn()
               || machine.services.hasFailedToStop
               || isCutOff(machine)
+              || hasFailureThatFences(machine)
+              || isImpaired(machine)
+              || isFencedWithoutQuorum(machine)
               || isStranded(machine)
               || lacksLog(machine);
+      observeProtection(machine, isBroken);
       if (isBroken) {
         lastBreakages.put(machine.name, time.millis());
       }
@@ -81,6 +90,55 @@ final class FencingCheck {
         lastCauses.put(machine.name, time.millis());
       }
     }
+  }
+
+  /** Notes since when a machine has run {@code web} in a healthy pair, and when that has ended. */
+  private void observeProtection(SimulatedMachine machine, boolean isBroken) {
+    if (!machine.services.runs("web") || !machine.isRunning()) {
+      healthySince.remove(machine.name);
+      delayEnds.remove(machine.name);
+    } else if (!isBroken && cluster.activeLeader().isPresent()) {
+      healthySince.putIfAbsent(machine.name, time.millis());
+    } else {
+      Long since = healthySince.remove(machine.name);
+      if (since != null && time.millis() - since > CALM_MILLIS) {
+        delayEnds.put(machine.name, time.millis() + PRIORITY_DELAY_MILLIS);
+      }
+    }
+  }
+
+  /** Whether the other one of a pair must still wait, because a machine runs {@code web}. */
+  private boolean isProtectedByPriority(SimulatedMachine machine) {
+    return cluster.setup.has(Setup.Feature.PRIORITY_DELAY)
+        && cluster.setup.isPair()
+        && cluster.nodes.list().version() == 0
+        && cluster.setup.memberNames().contains(machine.name)
+        && cluster.changes.millisSinceFileChange() > CALM_MILLIS
+        && cluster.changes.file().wants("web")
+        && cluster.changes.file().manages("web")
+        && isCutOff(machine)
+        && !hasFailureThatFences(machine)
+        && time.millis() < delayEnds.getOrDefault(machine.name, 0L);
+  }
+
+  private boolean hasFailureThatFences(SimulatedMachine machine) {
+    return cluster.changes.file().mayFence() && machine.services.hasWebFailed;
+  }
+
+  /** In a pair, neither member can tell which of them blocks the replication. */
+  private boolean isImpaired(SimulatedMachine machine) {
+    OngoingFaults faults = cluster.faults.ongoing;
+    return faults.has(machine.name, Step.Kind.FILL_DISK, Step.Kind.HANG_DISK, Step.Kind.READ_ONLY_DISK, Step.Kind.CRASH_LOOP)
+        || (cluster.nodes.isPair()
+            && machine.site.role() == PeerRole.MEMBER
+            && cluster.nodes.memberNames().stream()
+                .anyMatch(member -> faults.has(member, Step.Kind.BLOCK_REPLICATION)));
+  }
+
+  private boolean isFencedWithoutQuorum(SimulatedMachine machine) {
+    return cluster.changes.file().option("no-quorum-policy", "stop").equals("fence")
+        && machine.site.role() == PeerRole.MEMBER
+        && cluster.activeLeader().isEmpty();
   }
 
   private boolean isCutOff(SimulatedMachine machine) {
@@ -151,6 +209,10 @@ final class FencingCheck {
                 .allMatch(
                     other ->
                         other.getKey().equals(machine.name)
+                            // A machine without a vote does not hold up an election.
+                            || (cluster.nodes.isPair()
+                                && !cluster.nodes.voterNames().contains(other.getKey())
+                                && !cluster.setup.isGuest(machine.name))
                             || time.millis() - other.getValue() > CALM_MILLIS);
     return isOnlyFault && elapsed < allowed;
   }
@@ -180,6 +242,11 @@ final class FencingCheck {
     boolean isRetry = lastRequest != null && time.millis() - lastRequest < 3_000;
     long wellMillis = time.millis() - lastCauses.getOrDefault(target, 0L);
     SimulatedMachine machine = cluster.machine(target);
+    if (isProtectedByPriority(machine) && !machine.services.hasFailedToStop) {
+      cluster.violate(
+          Violation.Guarantee.FENCING_JUSTIFIED,
+          "%s fences %s, which runs web, before the priority delay has passed".formatted(member, target));
+    }
     if (wellMillis > RETURN_MILLIS
         && !isRetry
         && machine.isOn()

@@ -59,6 +59,9 @@ final class SimulatedServices {
   /** Whether a stop has failed since the machine was booted. */
   boolean hasFailedToStop;
 
+  /** Whether {@code web} has died or failed here since the machine was booted. */
+  boolean hasWebFailed;
+
   private final SimulatedCluster cluster;
   private final SimulatedMachine machine;
   private final VirtualTime time;
@@ -98,6 +101,7 @@ final class SimulatedServices {
       promotedServices.remove(service);
     }
     cluster.restarts.stateChanged(machine, service, state(service), state);
+    hasWebFailed |= service.equals("web") && (state == State.DEAD || state == State.BROKEN);
     states.put(service, state);
     if (service.equals(Setup.VM)) {
       cluster.hypervisor.update(machine);
@@ -132,6 +136,7 @@ final class SimulatedServices {
     promotedServices.clear();
     cluster.hypervisor.update(machine);
     hasFailedToStop = false;
+    hasWebFailed = false;
   }
 
   void killAgents() {
@@ -246,6 +251,7 @@ final class SimulatedServices {
         cluster.remoteCheck.vmAgentFailed();
       }
       cluster.failedServices.add(service);
+      hasWebFailed |= service.equals("web");
       hasFailedToStop |= call.task() == Task.STOP;
       if (during != null) {
         setState(service, State.BROKEN);
@@ -346,6 +352,7 @@ final class SimulatedServices {
 
   /** Makes a service run that no agent of this cluster has started. */
   void adopt(String service, State state) {
+    hasWebFailed |= runs(service) && service.equals("web");
     setState(service, state);
   }
 }

@@ -25,6 +25,9 @@ record Step(
   /** The node on which {@code web} started last. */
   static final String HOST = "host";
 
+  /** The node on which {@code db} is promoted, or else the {@link #HOST}. */
+  static final String PRIMARY = "primary";
+
   /** The first member that is not the {@link #HOST}. */
   static final String BYSTANDER = "bystander";
 
