@@ -132,8 +132,9 @@ final class BurstGenerator {
   private List<Step> impairment(long start) {
     String member = dice.pick(List.of(Step.LEADER, Step.HOST, dice.pick(setup.memberNames())));
     long at = start + 10_000;
+    Kind kind = dice.pick(List.copyOf(OngoingFaults.IMPAIRMENTS));
     return List.of(
-        exact(at, dice.pick(List.copyOf(OngoingFaults.IMPAIRMENTS)), member, "", StepGenerator.lasting(at)),
+        exact(at, kind, member, steps.argument(kind, Trigger.NOW), StepGenerator.lasting(at)),
         exact(at + dice.millis(0, 25), Kind.KILL_SERVICE, Step.HOST, "web", 0));
   }
 

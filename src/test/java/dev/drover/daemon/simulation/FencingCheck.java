@@ -13,7 +13,7 @@ import java.util.Set;
 
 /**
  * Checks that a node had a cause to be fenced when the device was asked: it was off, cut off from a
- * member, without a daemon, a log or a working disk, or had a failure that requires fencing.
+ * member, without a daemon or a log, or it had failed to stop a service.
  */
 final class FencingCheck {
   static final Duration INTERVAL = Duration.ofMillis(250);
@@ -69,7 +69,6 @@ final class FencingCheck {
               || machine.services.hasFailedToStop
               || isCutOff(machine)
               || hasFailureThatFences(machine)
-              || isImpaired(machine)
               || isFencedWithoutQuorum(machine)
               || isStranded(machine)
               || lacksLog(machine);
@@ -123,16 +122,6 @@ final class FencingCheck {
 
   private boolean hasFailureThatFences(SimulatedMachine machine) {
     return cluster.changes.file().mayFence() && machine.services.hasWebFailed;
-  }
-
-  /** In a pair, neither member can tell which of them blocks the replication. */
-  private boolean isImpaired(SimulatedMachine machine) {
-    OngoingFaults faults = cluster.faults.ongoing;
-    return faults.has(machine.name, Step.Kind.FILL_DISK, Step.Kind.HANG_DISK, Step.Kind.READ_ONLY_DISK, Step.Kind.CRASH_LOOP)
-        || (cluster.nodes.isPair()
-            && machine.site.role() == PeerRole.MEMBER
-            && cluster.nodes.memberNames().stream()
-                .anyMatch(member -> faults.has(member, Step.Kind.BLOCK_REPLICATION)));
   }
 
   private boolean isFencedWithoutQuorum(SimulatedMachine machine) {

@@ -31,6 +31,9 @@ final class MemberHistory {
   /** The nodes that were asked to shut down, and whether a service was unmanaged until the end. */
   private final Map<String, Boolean> shutdowns = new HashMap<>();
 
+  /** The members that could not write or replicate, and have not followed a leader since. */
+  private final Set<String> hinderedVoters = new HashSet<>();
+
   private final Set<String> formerVoters = new HashSet<>();
 
   MemberHistory(SimulatedCluster cluster) {
@@ -79,6 +82,8 @@ final class MemberHistory {
     if (hasLog) {
       wipedMembers.remove(machine.name);
       formerVoters.add(machine.name);
+    } else {
+      bootsWithContact.remove(machine.name);
     }
     boolean hasLeader =
         machine.isRunning()
@@ -88,6 +93,12 @@ final class MemberHistory {
     secondsWithLeader.put(machine.name, seconds);
     if (seconds >= 3 && !machine.process().isEnding) {
       bootsWithContact.put(machine.name, machine.boot);
+    }
+    OngoingFaults faults = cluster.faults.ongoing;
+    if (faults.isImpaired(machine.name) || faults.has(Step.Kind.BLOCK_REPLICATION)) {
+      hinderedVoters.add(machine.name);
+    } else if (seconds >= 3) {
+      hinderedVoters.remove(machine.name);
     }
   }
 
@@ -118,6 +129,10 @@ final class MemberHistory {
   /** Whether a member has had a log, and no fault has destroyed it. It may be outdated. */
   boolean mustHaveLog(String name) {
     return formerVoters.contains(name) && !wipedMembers.contains(name);
+  }
+
+  boolean mayHaveGivenUpVote(String name) {
+    return hinderedVoters.contains(name);
   }
 
   boolean hasHadContact(SimulatedMachine member) {

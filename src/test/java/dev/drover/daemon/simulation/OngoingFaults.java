@@ -73,11 +73,6 @@ final class OngoingFaults {
     return faults.stream().anyMatch(fault -> wanted.contains(fault.kind));
   }
 
-  boolean has(String node, Kind... kinds) {
-    return faults.stream()
-        .anyMatch(fault -> fault.node.equals(node) && List.of(kinds).contains(fault.kind));
-  }
-
   boolean isImpaired(String node) {
     return faults.stream()
         .anyMatch(fault -> fault.node.equals(node) && IMPAIRMENTS.contains(fault.kind));

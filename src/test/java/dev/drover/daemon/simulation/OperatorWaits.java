@@ -57,6 +57,13 @@ final class OperatorWaits {
     List<SimulatedMachine> withLog =
         members.stream().filter(member -> cluster.history.mustHaveLog(member.name)).toList();
     boolean isAlone = !isLed && cluster.nodes.isPair() && withLog.size() == 1;
+    boolean isPartnerImpaired =
+        Partitions.membersOf(absent).stream()
+            .anyMatch(
+                partner ->
+                    partner.isOn()
+                        && faults.isImpaired(partner.name)
+                        && members.stream().allMatch(member -> cluster.network.isLinked(member.name, partner.name)));
     boolean isInMaintenance =
         faults.has(Kind.MAINTENANCE) || !cluster.changes.file().manages("web");
     boolean cannotFence =
@@ -65,7 +72,12 @@ final class OperatorWaits {
     if (faults.has(Kind.AGENT_FAILS, Kind.AGENT_HANGS)) {
       return wait("an agent keeps failing", Remedy.REPAIR, members);
     } else if (isAlone && !cluster.history.hasHadContact(withLog.get(0))) {
-      return wait("one of a pair has booted alone", Remedy.CONFIRMATION, withLog);
+      return wait(
+          "one of a pair has not been in the cluster",
+          isPartnerImpaired ? Remedy.CONFIRMATION_OR_REPAIR : Remedy.CONFIRMATION,
+          withLog);
+    } else if (isAlone && !isPartnerImpaired && cluster.history.mayHaveGivenUpVote(withLog.get(0).name)) {
+      return wait("one of a pair has given up its vote", Remedy.CONFIRMATION, withLog);
     } else if (isAlone && (cannotFence || isAllInMaintenance(withLog.get(0)))) {
       return wait("one of a pair does not fence the other", Remedy.CONFIRMATION, withLog);
     } else if (!isLed && hasBootedWithoutFormerPartner(members)) {

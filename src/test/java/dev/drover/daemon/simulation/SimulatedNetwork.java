@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 /** The links between the machines. Each direction of each link can fail on its own. */
 final class SimulatedNetwork {
@@ -104,6 +105,11 @@ final class SimulatedNetwork {
       }
     }
     return false;
+  }
+
+  /** Returns whether at least one link between two machines is not cut. It may lose packets. */
+  boolean isLinked(String one, String other) {
+    return IntStream.range(0, links).anyMatch(link -> worksBothWays(one, other, link));
   }
 
   boolean reachesPowerSwitch(String machine) {

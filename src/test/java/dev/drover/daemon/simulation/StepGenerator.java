@@ -53,7 +53,7 @@ final class StepGenerator {
     return dice.pick(setup.machineNames());
   }
 
-  private String argument(Kind kind, Trigger trigger) {
+  String argument(Kind kind, Trigger trigger) {
     return switch (kind) {
       case JUMP_CLOCK -> dice.pick(List.of("-86400", "-3600", "-30", "30", "3600", "86400"));
       case PARTITION ->
@@ -62,6 +62,7 @@ final class StepGenerator {
           trigger == Trigger.ASSIGNMENT
               ? Step.USED_LINK
               : setup.links() > 1 && dice.chance(0.25) ? "1" : "0";
+      case HANG_DISK -> dice.pick(List.of("", "all"));
       case SEPARATE -> anyMachine();
       case KILL_SERVICE, CLEANUP -> dice.pick(setup.services());
       case MOVE -> setup.has(Feature.GROUP) && dice.chance(0.4) ? "stack" : "web";
