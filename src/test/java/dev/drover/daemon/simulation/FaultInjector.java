@@ -354,7 +354,9 @@ final class FaultInjector {
         && cluster.changes.millisSinceFileChange() > 3_000
         && cluster.setup.nodeNames().contains(target.name)
         && cluster.nodes.isListed(target)
-        && target.isOn()
+        && target.isRunning()
+        && !target.process().isEnding
+        && !cluster.history.wasBrieflyInCluster(target.name)
         && !target.services.state("spare").isActive()
         && cluster.machines().stream().noneMatch(each -> each.services.isChanging())) {
       cluster.log(target.name, service + " is moved here by hand");

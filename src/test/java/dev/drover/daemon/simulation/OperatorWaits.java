@@ -65,7 +65,7 @@ final class OperatorWaits {
                         && faults.isImpaired(partner.name)
                         && members.stream().allMatch(member -> cluster.network.isLinked(member.name, partner.name)));
     boolean isInMaintenance =
-        faults.has(Kind.MAINTENANCE) || !cluster.changes.file().manages("web");
+        !cluster.changes.file().manages("web") || members.stream().anyMatch(this::knowsOfMaintenance);
     boolean cannotFence =
         faults.has(Kind.DEVICE_FAILS, Kind.DEVICE_HANGS, Kind.DEVICE_ACTS_SILENTLY)
             || !partitions.reachesPowerSwitch(isAlone ? withLog : group);
@@ -116,12 +116,15 @@ final class OperatorWaits {
   /** Whether no resource is managed, so that nobody is fenced. */
   private boolean isAllInMaintenance(SimulatedMachine member) {
     return cluster.changes.file().option("maintenance-mode", "false").equals("true")
-        || member.member().stream()
-            .map(running -> running.replicatedState().current().state())
-            .anyMatch(
-                state ->
-                    setup.nodeNames().stream()
-                        .anyMatch(node -> Operator.isInMaintenance(state, node)));
+        || knowsOfMaintenance(member);
+  }
+
+  private boolean knowsOfMaintenance(SimulatedMachine member) {
+    return member.member().stream()
+        .map(running -> running.replicatedState().current().state())
+        .anyMatch(
+            state ->
+                setup.nodeNames().stream().anyMatch(node -> Operator.isInMaintenance(state, node)));
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.drover.daemon.simulation;
 
+import java.util.stream.Stream;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.simulation.Step.Kind;
@@ -27,7 +28,7 @@ final class Remedies {
       Pattern.compile("drover fence confirm --it-is-off (--accept-data-loss )?(\\w+)");
   private static final Pattern CLEANUP = Pattern.compile("drover resource cleanup ([a-z][\\w-]*)");
   private static final Pattern END_OF_MAINTENANCE =
-      Pattern.compile("drover (node (maintenance --off|unmaintenance) \\w+|config apply FILE)");
+      Pattern.compile("drover (?:node maintenance --off (\\w+)|config apply FILE)");
 
   /** The time in which the heartbeats of a machine that was turned off are missed. */
   private static final Duration POWER_OFF_TIME = Duration.ofSeconds(5);
@@ -67,6 +68,9 @@ final class Remedies {
               .formatted(wait.reason(), member, commands));
     } else if (isMaintenance) {
       cluster.faults.ongoing.endAll(Kind.MAINTENANCE::equals);
+      advised.stream()
+          .flatMap(command -> Stream.ofNullable(command.group(1)))
+          .forEach(node -> cluster.operator.insist("amend", Operator.nodeAttribute(node, "maintenance", "false")));
       if (!cluster.changes.file().manages("web")) {
         cluster.operator.insistOn(
             new ClusterFile(cluster.setup).edit(cluster.changes.file().edits()).edit("manage"));
@@ -75,16 +79,14 @@ final class Remedies {
       // The first command for a node belongs to the most urgent problem.
       Set<String> nodes = new HashSet<>();
       advised.stream()
+          // The member that gets the commands is turned off last.
+          .filter(command -> advised.size() == 1 || !command.group(2).equals(member))
           .filter(command -> nodes.add(command.group(2)))
           .forEach(command -> confirm(member, command.group(2), command.group(1) != null));
     }
   }
 
   private void confirm(String member, String node, boolean acceptsLoss) {
-    if (node.equals(member) && cluster.nodes.isPair()) {
-      cluster.violate(
-          Guarantee.STATUS_TRUTHFUL, "the last member of a pair advises to turn itself off");
-    }
     cluster.faults.begin(
         new Step(cluster.time.millis(), Trigger.NOW, Kind.POWER_LOSS, node, "", 0),
         cluster.machine(node));

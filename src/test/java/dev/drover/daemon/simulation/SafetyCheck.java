@@ -53,8 +53,9 @@ final class SafetyCheck {
 
   private void checkStartOfPairedService(SimulatedServices local, String service, String change) {
     boolean isWeb = service.equals("web");
-    // The constraints that keep the two apart are removed with web.
-    if (isWeb || cluster.changes.file().contains("web")) {
+    ClusterFile file = cluster.changes.file();
+    // The constraints are removed with web, and do not bind an operator who moves it by hand.
+    if (isWeb || (file.contains("web") && file.manages("web"))) {
       requireOrder(local, isWeb ? "spare" : "web", state -> !state.isActive(), change);
     }
     if (cluster.setup.has(Setup.Feature.VALIDATOR)) {

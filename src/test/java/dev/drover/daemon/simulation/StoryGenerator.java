@@ -54,8 +54,11 @@ final class StoryGenerator {
   }
 
   private static Story withBystander(Setup drawn, Dice dice) {
-    // Without the delay, either one of a pair may win when they lose contact.
-    Setup setup = drawn.isPair() ? drawn.with(Feature.PRIORITY_DELAY) : drawn;
+    // Unless the delay favours the member that runs web, either one of a pair may fence the rest.
+    Setup setup =
+        drawn.isPair()
+            ? new Setup(drawn.seed(), 2, 0, drawn.features()).with(Feature.PRIORITY_DELAY)
+            : drawn;
     List<Step> steps = new ArrayList<>();
     steps.add(StepGenerator.exact(PROTECTION_MILLIS, Kind.PROTECT, Step.HOST, "web", 0));
     BurstGenerator bursts = new BurstGenerator(setup, dice);
