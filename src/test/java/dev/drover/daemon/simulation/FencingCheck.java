@@ -69,6 +69,7 @@ final class FencingCheck {
               || machine.services.hasFailedToStop
               || isCutOff(machine)
               || hasFailureThatFences(machine)
+              || machine.cannotWork()
               || isFencedWithoutQuorum(machine)
               || isStranded(machine)
               || lacksLog(machine);

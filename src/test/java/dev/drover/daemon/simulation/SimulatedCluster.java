@@ -75,7 +75,9 @@ final class SimulatedCluster implements AutoCloseable {
         return (state, now) -> {
           if (this.failsNextDecision) {
             this.failsNextDecision = false;
-            throw new IllegalStateException(INJECTED_ERROR);
+            RuntimeException error = new IllegalStateException(INJECTED_ERROR);
+            error.setStackTrace(new StackTraceElement[0]); // keeps the trace short and repeatable
+            throw error;
           }
           return loaded.decideWithAgentCalls(state, now);
         };
