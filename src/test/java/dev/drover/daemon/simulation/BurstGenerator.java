@@ -2,28 +2,50 @@ package dev.drover.daemon.simulation;
 
 import static dev.drover.daemon.simulation.StepGenerator.exact;
 
-import java.util.stream.Stream;
 import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.Step.Kind;
 import dev.drover.daemon.simulation.Step.Trigger;
-import java.util.List;
 import java.util.ArrayList;
 import java.util.EnumSet;
-/** Draws bursts of faults. Each seed uses only some kinds of faults, so that rare ones meet often. */
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Draws bursts of faults. Each seed uses only some kinds of faults, so that rare ones meet often.
+ */
 final class BurstGenerator {
   private static final List<Kind> KINDS =
       Stream.concat(
               EnumSet.range(Kind.POWER_LOSS, Kind.SHUT_DOWN).stream(),
-              Stream.of(Kind.HANG_DISK, Kind.READ_ONLY_DISK, Kind.DAMAGE_SNAPSHOT, Kind.CRASH_LOOP, Kind.DECISION_THROWS))
+              Stream.of(
+                  Kind.HANG_DISK,
+                  Kind.READ_ONLY_DISK,
+                  Kind.DAMAGE_SNAPSHOT,
+                  Kind.CRASH_LOOP,
+                  Kind.DECISION_THROWS))
           .toList();
 
   /** The faults of one machine that are no reason to disturb a service on another one. */
   private static final List<Kind> BYSTANDER_FAULTS =
       Stream.concat(
               OngoingFaults.IMPAIRMENTS.stream(),
-              Stream.of(Kind.POWER_LOSS, Kind.KILL_DAEMON, Kind.KILL_AND_START_SLOWLY, Kind.PAUSE_DAEMON, Kind.PAUSE_EVENT_LOOP,
-                  Kind.WIPE_DISK, Kind.DAMAGE_SNAPSHOT, Kind.JUMP_CLOCK, Kind.ISOLATE, Kind.CUT_LINK, Kind.DROP_SENT, Kind.DROP_RECEIVED,
-                  Kind.RESTART, Kind.SHUT_DOWN, Kind.CLEANUP, Kind.SET_ATTRIBUTE))
+              Stream.of(
+                  Kind.POWER_LOSS,
+                  Kind.KILL_DAEMON,
+                  Kind.KILL_AND_START_SLOWLY,
+                  Kind.PAUSE_DAEMON,
+                  Kind.PAUSE_EVENT_LOOP,
+                  Kind.WIPE_DISK,
+                  Kind.DAMAGE_SNAPSHOT,
+                  Kind.JUMP_CLOCK,
+                  Kind.ISOLATE,
+                  Kind.CUT_LINK,
+                  Kind.DROP_SENT,
+                  Kind.DROP_RECEIVED,
+                  Kind.RESTART,
+                  Kind.SHUT_DOWN,
+                  Kind.CLEANUP,
+                  Kind.SET_ATTRIBUTE))
           .toList();
 
   private final Setup setup;
@@ -53,7 +75,9 @@ final class BurstGenerator {
       burst.addAll(mixed(start));
     }
     if (setup.has(Feature.FENCING_OFF) && dice.chance(0.7)) {
-      setup.nodeNames().forEach(node -> burst.add(exact(start + 40_000, Kind.POWER_ON, node, "", 0)));
+      setup
+          .nodeNames()
+          .forEach(node -> burst.add(exact(start + 40_000, Kind.POWER_ON, node, "", 0)));
     }
     if (!StepGenerator.isInLastBurst(start) && dice.chance(0.3)) {
       burst.add(exact(start + dice.millis(45, 55), Kind.FOLLOW_STATUS, Step.LEADER, "", 0));
@@ -65,7 +89,12 @@ final class BurstGenerator {
   List<Step> ofBystander(long start) {
     List<Step> burst = new ArrayList<>();
     for (int count = dice.between(1, 4); count > 0; count--) {
-      burst.add(steps.at(start + dice.millis(0, 25), Trigger.NOW, dice.pick(BYSTANDER_FAULTS), Step.BYSTANDER));
+      burst.add(
+          steps.at(
+              start + dice.millis(0, 25),
+              Trigger.NOW,
+              dice.pick(BYSTANDER_FAULTS),
+              Step.BYSTANDER));
     }
     return burst;
   }
@@ -98,14 +127,24 @@ final class BurstGenerator {
     for (int count = dice.between(1, 2); count > 0; count--) {
       // A later step hits a later operation of the same recovery.
       long at = start + (dice.chance(0.6) ? 0 : dice.millis(0.2, 1.1));
-      burst.add(steps.at(at, episode.trigger(), dice.pick(episode.faults()), dice.chance(0.8) ? Step.SUBJECT : Step.LEADER));
+      burst.add(
+          steps.at(
+              at,
+              episode.trigger(),
+              dice.pick(episode.faults()),
+              dice.chance(0.8) ? Step.SUBJECT : Step.LEADER));
     }
     burst.add(steps.at(start + 100, Trigger.NOW, dice.pick(episode.causes()), target));
     if (dice.chance(0.08)) {
       burst.add(exact(start + 200, Kind.DECISION_THROWS, target, "", 0));
     }
     for (int count = dice.between(0, 2); count > 0; count--) {
-      burst.add(steps.at(start + dice.millis(2, 20), Trigger.NOW, dice.pick(Episode.REACTIONS), dice.chance(0.6) ? target : steps.anyMachine()));
+      burst.add(
+          steps.at(
+              start + dice.millis(2, 20),
+              Trigger.NOW,
+              dice.pick(Episode.REACTIONS),
+              dice.chance(0.6) ? target : steps.anyMachine()));
     }
     return burst;
   }
@@ -145,7 +184,8 @@ final class BurstGenerator {
     long absence = dice.millis(15, 45);
     long lossAt = start + absence + dice.millis(-10, 10);
     List<Step> burst = new ArrayList<>();
-    burst.add(exact(start, dice.pick(List.of(Kind.SHUT_DOWN, Kind.POWER_LOSS)), first, "", absence));
+    burst.add(
+        exact(start, dice.pick(List.of(Kind.SHUT_DOWN, Kind.POWER_LOSS)), first, "", absence));
     burst.add(exact(lossAt - 1_000, Kind.SET_ATTRIBUTE, second, "", 0));
     if (dice.chance(0.3)) {
       burst.add(exact(start + absence, Kind.BLOCK_REPLICATION, first, "", 20_000));
@@ -153,7 +193,8 @@ final class BurstGenerator {
     burst.add(
         dice.chance(0.6)
             ? exact(lossAt, Kind.POWER_LOSS, second, "", StepGenerator.lasting(start))
-            : exact(lossAt, dice.pick(List.of(Kind.WIPE_DISK, Kind.DAMAGE_SNAPSHOT)), second, "", 0));
+            : exact(
+                lossAt, dice.pick(List.of(Kind.WIPE_DISK, Kind.DAMAGE_SNAPSHOT)), second, "", 0));
     return burst;
   }
 }

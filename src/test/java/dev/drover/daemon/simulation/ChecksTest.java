@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.drover.executor.AgentCall;
 import dev.drover.model.AgentId;
 import dev.drover.model.task.TaskName;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,8 @@ import org.junit.jupiter.api.Test;
 class ChecksTest {
   @AutoClose
   private final SimulatedCluster cluster =
-      new SimulatedCluster(Setup.of(2, 0, Setup.Feature.GROUP), line -> {});
+      new SimulatedCluster(
+          Setup.of(2, 0, Setup.Feature.GROUP, Setup.Feature.ORDERED_CLONES), line -> {});
 
   @BeforeEach
   void start() {
@@ -74,6 +76,30 @@ class ChecksTest {
     assertViolated(
         Violation.Guarantee.CHANGE_KEPT,
         () -> cluster.operator.change("n1", "config-index", Map.of(), () -> {}));
+  }
+
+  @Test
+  void attributeThatIsLost() {
+    assertViolated(Violation.Guarantee.CHANGE_KEPT, () -> cluster.changes.attributeSet("note", 0));
+  }
+
+  @Test
+  void clusterFileThatIsLost() {
+    cluster.changes.fileSent("op99x", new ClusterFile(cluster.setup).edit("parameters=1"));
+
+    assertViolated(
+        Violation.Guarantee.CHANGE_KEPT,
+        () -> cluster.changes.committed("op99x".getBytes(StandardCharsets.UTF_8)));
+  }
+
+  @Test
+  void restartThatIsDropped() {
+    SimulatedServices services = cluster.machine("n1").services;
+    services.adopt("queue", SimulatedServices.State.STARTING);
+
+    assertViolated(
+        Violation.Guarantee.PROGRESS,
+        () -> services.adopt("queue", SimulatedServices.State.STARTED));
   }
 
   private void disable(String resource) {

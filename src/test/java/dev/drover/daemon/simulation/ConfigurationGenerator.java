@@ -2,13 +2,14 @@ package dev.drover.daemon.simulation;
 
 import static dev.drover.daemon.simulation.StepGenerator.exact;
 
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
 import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.Step.Kind;
 import dev.drover.daemon.simulation.Step.Trigger;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** Draws the options of a cluster, and the changes that an operator makes to its file later. */
 final class ConfigurationGenerator {
   /** The time at which the options are applied, before the first fault. */
@@ -24,7 +25,11 @@ final class ConfigurationGenerator {
           List.of("failure-timeout=20s", "failure-timeout=60s"),
           List.of("on-fail=block", "on-fail=stop", "on-fail=standby", "on-fail=fence"),
           List.of("start-on-fail=block", "start-on-fail=fence", "stop-on-fail=block"),
-          List.of("no-quorum-policy=freeze", "no-quorum-policy=demote", "no-quorum-policy=ignore", "no-quorum-policy=fence"),
+          List.of(
+              "no-quorum-policy=freeze",
+              "no-quorum-policy=demote",
+              "no-quorum-policy=ignore",
+              "no-quorum-policy=fence"),
           List.of(NO_PROBES),
           List.of("shutdown-lock=true", "shutdown-lock=true+shutdown-lock-limit=30s"),
           List.of("start-failure-is-fatal=false+migration-threshold=3"),
@@ -61,7 +66,9 @@ final class ConfigurationGenerator {
       steps.add(
           new Step(
               start + dice.millis(-10, 25),
-              dice.chance(0.7) ? Trigger.NOW : dice.pick(List.of(Trigger.OPERATION, Trigger.FENCING, Trigger.FAULT)),
+              dice.chance(0.7)
+                  ? Trigger.NOW
+                  : dice.pick(List.of(Trigger.OPERATION, Trigger.FENCING, Trigger.FAULT)),
               Kind.CONFIGURE,
               Step.LEADER,
               withOptions(dice.chance(0.25) ? edit() + "+" + edit() : edit()),
@@ -74,10 +81,16 @@ final class ConfigurationGenerator {
     String node = dice.pick(setup.nodeNames());
     List<String> edits =
         new ArrayList<>(
-            List.of("base", "parameters=" + dice.between(1, 9), "remove", "target-role=Stopped", "ban=" + node, "prefer=" + node));
+            List.of(
+                "base",
+                "parameters=" + dice.between(1, 9),
+                "remove",
+                "target-role=Stopped",
+                "ban=" + node,
+                "prefer=" + node));
     // Only a probe tells the cluster that a new resource is the service that runs already.
     if (!options.contains(NO_PROBES)) {
-      edits.addAll(List.of("rename", "agent=other", "ban-undiscovered=" + node));
+      edits.addAll(List.of("agent=third", "agent=other", "ban-undiscovered=" + node));
     }
     if (setup.has(Feature.GROUP)) {
       edits.addAll(List.of("ungroup", "rename-group", "remove-group"));
@@ -87,7 +100,8 @@ final class ConfigurationGenerator {
 
   /** Leaves {@code web} to the operator for a while, who may move it, and stop a daemon. */
   private List<Step> maintenance(long start) {
-    String mode = dice.pick(List.of("maintenance-mode=true", "is-managed=false", "maintenance=true"));
+    String mode =
+        dice.pick(List.of("maintenance-mode=true", "is-managed=false", "maintenance=true"));
     String node = dice.pick(setup.nodeNames());
     long begin = start + dice.millis(-15, 10);
     List<Step> steps = new ArrayList<>();
@@ -99,12 +113,20 @@ final class ConfigurationGenerator {
       steps.add(exact(begin + 8_000, Kind.SHUT_DOWN, node, "", dice.millis(5, 35)));
     }
     if (dice.chance(0.85)) {
-      steps.add(exact(begin + dice.millis(10, 30), Kind.CONFIGURE_FOR_GOOD, Step.LEADER, withOptions("base"), 0));
+      steps.add(
+          exact(
+              begin + dice.millis(10, 30),
+              Kind.CONFIGURE_FOR_GOOD,
+              Step.LEADER,
+              withOptions("base"),
+              0));
     }
     return steps;
   }
 
   private String withOptions(String edits) {
-    return Stream.concat(options.stream(), Stream.of(edits)).distinct().collect(Collectors.joining("+"));
+    return Stream.concat(options.stream(), Stream.of(edits))
+        .distinct()
+        .collect(Collectors.joining("+"));
   }
 }

@@ -1,7 +1,8 @@
 package dev.drover.daemon.simulation;
 
-import java.util.random.RandomGenerator;
 import java.util.List;
+import java.util.random.RandomGenerator;
+
 /** Makes the random choices of one part of a generated story. */
 record Dice(RandomGenerator random) {
   boolean chance(double probability) {

@@ -240,12 +240,25 @@ final class FaultInjector {
                       node,
                       "amend",
                       Map.of(
-                          "kind", "PLACE", "subject", cluster.changes.file().resourceOf(argument), "name", node, "value", "INFINITY"),
+                          "kind",
+                          "PLACE",
+                          "subject",
+                          cluster.changes.file().resourceOf(argument),
+                          "name",
+                          node,
+                          "value",
+                          "INFINITY"),
                       () -> {}));
       case STANDBY -> setMode(node, "standby");
       case MAINTENANCE -> setMode(node, "maintenance");
       case CLEANUP ->
-          once(() -> operator.change(node, "cleanup", Map.of("resource", cluster.changes.file().resourceOf(argument)), () -> {}));
+          once(
+              () ->
+                  operator.change(
+                      node,
+                      "cleanup",
+                      Map.of("resource", cluster.changes.file().resourceOf(argument)),
+                      () -> {}));
       case SET_ATTRIBUTE -> once(() -> operator.setPermanentAttribute(node));
       case SET_TRANSIENT_ATTRIBUTE -> once(() -> operator.setTransientAttribute(node, argument));
       case CONFIRM_OFF -> confirmOff(machine);

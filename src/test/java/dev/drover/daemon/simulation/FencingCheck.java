@@ -235,7 +235,8 @@ final class FencingCheck {
     if (isProtectedByPriority(machine) && !machine.services.hasFailedToStop) {
       cluster.violate(
           Violation.Guarantee.FENCING_JUSTIFIED,
-          "%s fences %s, which runs web, before the priority delay has passed".formatted(member, target));
+          "%s fences %s, which runs web, before the priority delay has passed"
+              .formatted(member, target));
     }
     if (wellMillis > RETURN_MILLIS
         && !isRetry

@@ -63,9 +63,12 @@ final class OperatorWaits {
                 partner ->
                     partner.isOn()
                         && faults.isImpaired(partner.name)
-                        && members.stream().allMatch(member -> cluster.network.isLinked(member.name, partner.name)));
+                        && members.stream()
+                            .allMatch(
+                                member -> cluster.network.isLinked(member.name, partner.name)));
     boolean isInMaintenance =
-        !cluster.changes.file().manages("web") || members.stream().anyMatch(this::knowsOfMaintenance);
+        !cluster.changes.file().manages("web")
+            || members.stream().anyMatch(this::knowsOfMaintenance);
     boolean cannotFence =
         faults.has(Kind.DEVICE_FAILS, Kind.DEVICE_HANGS, Kind.DEVICE_ACTS_SILENTLY)
             || !partitions.reachesPowerSwitch(isAlone ? withLog : group);
@@ -76,7 +79,9 @@ final class OperatorWaits {
           "one of a pair has not been in the cluster",
           isPartnerImpaired ? Remedy.CONFIRMATION_OR_REPAIR : Remedy.CONFIRMATION,
           withLog);
-    } else if (isAlone && !isPartnerImpaired && cluster.history.mayHaveGivenUpVote(withLog.get(0).name)) {
+    } else if (isAlone
+        && !isPartnerImpaired
+        && cluster.history.mayHaveGivenUpVote(withLog.get(0).name)) {
       return wait("one of a pair has given up its vote", Remedy.CONFIRMATION, withLog);
     } else if (isAlone && (cannotFence || isAllInMaintenance(withLog.get(0)))) {
       return wait("one of a pair does not fence the other", Remedy.CONFIRMATION, withLog);

@@ -1,6 +1,5 @@
 package dev.drover.daemon.simulation;
 
-import java.util.stream.Stream;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.simulation.Step.Kind;
@@ -20,6 +19,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Does what {@code status} advises, as a careful operator would. */
 final class Remedies {
@@ -70,7 +70,10 @@ final class Remedies {
       cluster.faults.ongoing.endAll(Kind.MAINTENANCE::equals);
       advised.stream()
           .flatMap(command -> Stream.ofNullable(command.group(1)))
-          .forEach(node -> cluster.operator.insist("amend", Operator.nodeAttribute(node, "maintenance", "false")));
+          .forEach(
+              node ->
+                  cluster.operator.insist(
+                      "amend", Operator.nodeAttribute(node, "maintenance", "false")));
       if (!cluster.changes.file().manages("web")) {
         cluster.operator.insistOn(
             new ClusterFile(cluster.setup).edit(cluster.changes.file().edits()).edit("manage"));

@@ -1,9 +1,10 @@
 package dev.drover.daemon.simulation;
 
 import dev.drover.daemon.simulation.Setup.Feature;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.EnumSet;
+
 /** Draws the machines and the resources of a cluster. Most are pairs, or have three members. */
 final class SetupGenerator {
   private SetupGenerator() {}

@@ -4,6 +4,7 @@ import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.Step.Kind;
 import dev.drover.daemon.simulation.Step.Trigger;
 import java.util.List;
+
 /** Draws the node, argument and duration of single steps. */
 final class StepGenerator {
   /** The times at which bursts of faults begin. The cluster has time to recover in between. */
@@ -22,7 +23,9 @@ final class StepGenerator {
     this.dice = dice;
   }
 
-  /** Returns the duration of a fault that lasts until the next burst, or for ever after the last. */
+  /**
+   * Returns the duration of a fault that lasts until the next burst, or for ever after the last.
+   */
   static long lasting(long atMillis) {
     return isInLastBurst(atMillis) ? 0 : LASTING_MILLIS;
   }
@@ -56,8 +59,7 @@ final class StepGenerator {
   String argument(Kind kind, Trigger trigger) {
     return switch (kind) {
       case JUMP_CLOCK -> dice.pick(List.of("-86400", "-3600", "-30", "30", "3600", "86400"));
-      case PARTITION ->
-          anyMachine() + (dice.chance(0.3) ? "," + anyMachine() : "");
+      case PARTITION -> anyMachine() + (dice.chance(0.3) ? "," + anyMachine() : "");
       case CUT_LINK, DROP_SENT, DROP_RECEIVED, FADE_LINK ->
           trigger == Trigger.ASSIGNMENT
               ? Step.USED_LINK
@@ -76,9 +78,24 @@ final class StepGenerator {
   private long duration(Kind kind, long at) {
     long brief = dice.millis(0.1, dice.chance(0.5) ? 5 : 30);
     return switch (kind) {
-      case POWER_LOSS, ISOLATE, PARTITION, LOSE_POWER_SWITCH, CUT_LINK, DROP_SENT, DROP_RECEIVED, FADE_LINK, STANDBY, SHUT_DOWN ->
+      case POWER_LOSS,
+          ISOLATE,
+          PARTITION,
+          LOSE_POWER_SWITCH,
+          CUT_LINK,
+          DROP_SENT,
+          DROP_RECEIVED,
+          FADE_LINK,
+          STANDBY,
+          SHUT_DOWN ->
           dice.chance(0.7) ? brief : lasting(at);
-      case FILL_DISK, HANG_DISK, READ_ONLY_DISK, CRASH_LOOP, LOSE_PACKETS, BLOCK_REPLICATION, SEPARATE ->
+      case FILL_DISK,
+          HANG_DISK,
+          READ_ONLY_DISK,
+          CRASH_LOOP,
+          LOSE_PACKETS,
+          BLOCK_REPLICATION,
+          SEPARATE ->
           dice.chance(0.7) ? dice.millis(3, 35) : lasting(at);
       case DEVICE_FAILS, DEVICE_HANGS, DEVICE_ACTS_SILENTLY, MAINTENANCE ->
           dice.chance(0.85) ? dice.millis(3, 35) : lasting(at);

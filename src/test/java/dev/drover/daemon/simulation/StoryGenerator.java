@@ -1,17 +1,18 @@
 package dev.drover.daemon.simulation;
 
-import java.time.Duration;
 import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.Step.Kind;
-import java.util.List;
-import java.util.Set;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
+
 /**
  * Draws a story from a seed: a cluster, its options and their changes, and three bursts of faults
- * with time to recover in between. In some stories only a bystander has faults, and {@code web} must
- * keep running where it is.
+ * with time to recover in between. In some stories only a bystander has faults, and {@code web}
+ * must keep running where it is.
  */
 final class StoryGenerator {
   static final Duration LENGTH = Duration.ofMinutes(10);
@@ -67,6 +68,7 @@ final class StoryGenerator {
   }
 
   private static Story inOrder(Setup setup, List<Step> steps) {
-    return new Story(setup, steps.stream().sorted(Comparator.comparingLong(Step::atMillis)).toList());
+    return new Story(
+        setup, steps.stream().sorted(Comparator.comparingLong(Step::atMillis)).toList());
   }
 }
