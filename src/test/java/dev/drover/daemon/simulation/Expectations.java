@@ -1,10 +1,13 @@
 package dev.drover.daemon.simulation;
 
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 
 /** Checks what the steps of a story expect, beyond the guarantees of every story. */
 final class Expectations {
   private final SimulatedCluster cluster;
+  private final Set<String> protectedServices = new HashSet<>();
 
   Expectations(SimulatedCluster cluster) {
     this.cluster = cluster;
@@ -24,12 +27,18 @@ final class Expectations {
     }
   }
 
+  /** Lets the cluster catch up on what it was not allowed to do during maintenance. */
+  void endProtection() {
+    protectedServices.clear();
+  }
+
   /** Requires that a service runs on a machine from now on. */
   void protect(SimulatedMachine machine, String service) {
+    protectedServices.add(service);
     cluster.time.every(
         Duration.ofMillis(50),
         () -> {
-          if (!machine.services.runs(service)) {
+          if (protectedServices.contains(service) && !machine.services.runs(service)) {
             cluster.violate(
                 Violation.Guarantee.LEFT_ALONE,
                 "the healthy %s on %s %s"

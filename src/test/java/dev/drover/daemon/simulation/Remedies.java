@@ -67,6 +67,7 @@ final class Remedies {
           "the cluster waits (%s), but the status of %s advises only %s"
               .formatted(wait.reason(), member, commands));
     } else if (isMaintenance) {
+      cluster.expectations.endProtection();
       cluster.faults.ongoing.endAll(Kind.MAINTENANCE::equals);
       advised.stream()
           .flatMap(command -> Stream.ofNullable(command.group(1)))
