@@ -40,4 +40,11 @@ use_small_disks() {
     "cp -a $DATA $DATA.copy; mount -t tmpfs -o size=24m,mode=700 tmpfs $DATA; cp -a $DATA.copy/. $DATA"
 }
 
+# The next run must not begin while a member is still without its vote.
+await_recovery() { within 120 has_all_votes || complain "\`$victim\` does not regain its vote"; }
+has_all_votes() {
+  local status
+  status=$(stack show) && stack ready && [[ $status != *"has no vote"* && $status != *"cannot write"* ]]
+}
+
 kill_service() { in_node "$active" kill -9 "$active_pid"; }

@@ -17,4 +17,5 @@ event() {
 restore() {
   require_status "$victim cannot write to $DATA: "
   in_node "$victim" rm -f "$DATA/filler" || true
+  await_recovery
 }

@@ -13,4 +13,5 @@ event() {
 restore() {
   require_status "$victim cannot write to $DATA: its disk hangs"
   in_node "$victim" rm -f /run/lab/disk-hangs || true
+  await_recovery
 }

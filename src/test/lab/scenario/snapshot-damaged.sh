@@ -9,3 +9,4 @@ event() {
   within 40 in_node "$victim" test -d "$DATA/log/damaged-1" || complain "the damaged log was not moved away"
   kill_service
 }
+restore() { await_recovery; }

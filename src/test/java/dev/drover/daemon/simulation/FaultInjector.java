@@ -275,7 +275,12 @@ final class FaultInjector {
       case EXPECT_STOPPED -> once(() -> cluster.expectations.requireStopped(argument));
       case PROTECT -> once(() -> cluster.expectations.protect(machine, argument));
       case SHOW_STATUS -> once(() -> operator.sendAndTrace(node, "status", Map.of()));
-      case HANG_DISK -> add(machine.diskFaults, SimulatedMachine.DiskFault.HUNG);
+      case HANG_DISK ->
+          add(
+              machine.diskFaults,
+              argument.isEmpty()
+                  ? SimulatedMachine.DiskFault.HUNG
+                  : SimulatedMachine.DiskFault.FROZEN);
       case READ_ONLY_DISK -> add(machine.diskFaults, SimulatedMachine.DiskFault.READ_ONLY);
       case DAMAGE_SNAPSHOT -> once(() -> loseLogCopy(machine, machine::damageSnapshot));
       case CRASH_LOOP -> crashRepeatedly(machine, argument);
