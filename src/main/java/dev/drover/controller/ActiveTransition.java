@@ -4,6 +4,7 @@ import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.ActionRecorder;
 import dev.drover.controller.transition.ConcurrencyLimits;
+import dev.drover.controller.transition.DependencyEditor;
 import dev.drover.controller.transition.HeldActionFinder;
 import dev.drover.controller.transition.MigrationTargets;
 import dev.drover.controller.transition.NotificationRecorder;
@@ -11,6 +12,8 @@ import dev.drover.controller.transition.OwedNotifications;
 import dev.drover.controller.transition.PacemakerActionOrder;
 import dev.drover.controller.transition.PlannedNotifications;
 import dev.drover.controller.transition.PlannedOperation;
+import dev.drover.controller.transition.RemovedResourceOrder;
+import dev.drover.controller.transition.RestartOrder;
 import dev.drover.controller.transition.RunningProbes;
 import dev.drover.controller.transition.Transition;
 import dev.drover.controller.transition.UnfinishedOperation;
@@ -22,6 +25,7 @@ import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.PlannedAgentCall;
+import dev.drover.model.plan.TransitionGraph;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NotificationRound;
 import dev.drover.model.status.NotificationRound.Instance;
@@ -108,20 +112,19 @@ final class ActiveTransition {
     actions.addAll(
         PacemakerActionOrder.of(
             decision.decision().assessment(), decision.decision().transition()));
-    transition =
-        new Transition(decision.decision().transition(), actions, executionPolicy().lastTasks());
+    DependencyEditor editor = new DependencyEditor(decision().transition());
+    RemovedResourceOrder.apply(decision, state, recorder.names(), editor);
+    List<Action> executed = decision().transition().executedActions();
+    RunningProbes.releaseStops(executed, state, recorder.names(), editor);
+    RestartOrder.apply(executed, recorder.names(), editor);
+    TransitionGraph graph = editor.toGraph();
+    transition = new Transition(graph, actions, executionPolicy().lastTasks());
     Set<Integer> held =
         HeldActionFinder.find(decision, recorder.names(), notifications, unfinished, begunRounds);
     transition.hold(held);
     holdDeparturesOf(MigrationTargets.unseen(state));
     holdOtherMigrations();
-    runningProbes =
-        new RunningProbes(
-            decision,
-            recorder.names(),
-            probes,
-            RunningProbes.uncheckedInstances(state),
-            unfinished);
+    runningProbes = new RunningProbes(decision, graph, recorder.names(), probes, state, unfinished);
     transition.hold(runningProbes.heldActions());
     if (!held.isEmpty() || !runningProbes.heldActions().isEmpty()) {
       unfinished.forEach(operation -> awaitedResources.add(operation.instance().resource()));

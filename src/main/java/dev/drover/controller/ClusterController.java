@@ -7,6 +7,7 @@ import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.protocol.OperationReport;
 import dev.drover.controller.state.StatusDraft;
+import dev.drover.controller.transition.FormerStopOrder;
 import dev.drover.controller.transition.MigrationTargets;
 import dev.drover.controller.transition.NotificationRecorder;
 import dev.drover.controller.transition.PlannedNotifications;
@@ -192,11 +193,22 @@ public final class ClusterController {
   /** Replaces the configuration. */
   public void configurationChanged(Configuration configuration, Instant now) {
     ClusterState before = state();
+    recordStopOrder(configuration, now);
     current.setConfiguration(configuration);
     claims.configurationChanged();
     operationTracker.endRetryPauses();
     stateChangedSince(before);
     planAndDispatch(now);
+  }
+
+  /** Replicates what a later leader needs if this one fails just after a change is committed. */
+  public void prepareConfiguration(Configuration configuration, Instant now) {
+    recordStopOrder(configuration, now);
+    current.replicate(dispatcher);
+  }
+
+  private void recordStopOrder(Configuration next, Instant now) {
+    current.set(FormerStopOrder.record(state(), next, () -> transitionPlanner.plan(state(), now)));
   }
 
   /** Replaces the planner after the rules have changed, and plans a new transition with it. */

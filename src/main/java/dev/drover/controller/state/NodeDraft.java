@@ -202,6 +202,14 @@ public final class NodeDraft {
     }
   }
 
+  /** Sets an attribute of a resource that has a history; an empty value removes it. */
+  public void setHistoryAttribute(String resource, String name, String value) {
+    History history = histories.get(resource);
+    if (history != null) {
+      history.attributes.compute(name, (key, old) -> value.isEmpty() ? null : value);
+    }
+  }
+
   /** Marks a resource to be probed again. */
   public void requestProbe(String resource) {
     History history = histories.get(resource);

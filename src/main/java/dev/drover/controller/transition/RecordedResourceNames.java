@@ -56,6 +56,12 @@ public final class RecordedResourceNames {
     return Set.copyOf(assessments.keySet());
   }
 
+  /** Whether a resource is known only from the history. */
+  boolean isRemoved(String resource) {
+    ResourceAssessment assessment = assessments.get(resource);
+    return assessment != null && assessment.removed();
+  }
+
   /** Whether a node is a remote or guest node. */
   public boolean isRemote(String node) {
     return remoteNodes.contains(node);

@@ -11,6 +11,8 @@ import dev.drover.model.plan.TransitionGraph.ActionDependency;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.NotificationRound.Instance;
+import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
@@ -36,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  * transition begins; the rules order only starts after them.
  */
 public final class RunningProbes {
+  private static final Set<Integer> ANSWERS =
+      Set.of(OcfExitCode.OK, OcfExitCode.PROMOTED, OcfExitCode.NOT_RUNNING);
+
   private final RecordedResourceNames names;
 
   /** Leads from each resource to the one that represents all that are related to it. */
@@ -48,11 +53,13 @@ public final class RunningProbes {
 
   public RunningProbes(
       ExecutableDecision decision,
+      TransitionGraph transition,
       RecordedResourceNames names,
       List<Instance> runningProbes,
-      Set<Instance> unchecked,
+      ClusterState state,
       List<UnfinishedOperation> unfinished) {
     this.names = names;
+    Set<Instance> unchecked = uncheckedInstances(state);
     List<Instance> probes = new ArrayList<>(runningProbes);
     if (!unfinished.isEmpty()) {
       Map<Instance, String> active = names.activeInstances();
@@ -64,7 +71,6 @@ public final class RunningProbes {
           .filter(operation -> operation.changesRole() && !active.containsKey(operation.instance()))
           .forEach(operation -> probes.add(operation.instance()));
     }
-    TransitionGraph transition = decision.decision().transition();
     probes.addAll(
         firstOf(
             transition,
@@ -98,12 +104,10 @@ public final class RunningProbes {
             .filter(
                 action -> action.kind() == ExecutorKind.RESOURCE && action.task() != Task.MONITOR)
             .toList();
-    hold(operations, probes);
-    hold(
-        operations.stream()
-            .filter(action -> isAbout(action, Task.STOP) || isAbout(action, Task.DEMOTE))
-            .toList(),
-        firstProbes);
+    hold(operations.stream().filter(action -> !isEnding(action)).toList(), probes);
+    probes.addAll(firstProbes);
+    probes.removeAll(withFailedProbe(state));
+    hold(operations.stream().filter(RunningProbes::isEnding).toList(), probes);
     // If an instance starts, the promotion follows it, and so the probes.
     Set<String> probed =
         firstProbes.stream().map(probe -> baseName(probe.resource())).collect(Collectors.toSet());
@@ -128,6 +132,49 @@ public final class RunningProbes {
           .forEach(history -> unchecked.add(new Instance(history.resource(), node.name())));
     }
     return unchecked;
+  }
+
+  /** Lets stops and demotions begin without the probes that are repeated after a failure. */
+  public static void releaseStops(
+      List<Action> executed,
+      ClusterState state,
+      RecordedResourceNames names,
+      DependencyEditor editor) {
+    Set<Instance> failed = withFailedProbe(state);
+    List<Action> repeated =
+        failed.isEmpty()
+            ? List.of()
+            : executed.stream()
+                .filter(each -> each.isProbe() && failed.contains(names.instanceOf(each)))
+                .toList();
+    executed.stream()
+        .filter(RunningProbes::isEnding)
+        .forEach(each -> editor.release(each, repeated));
+  }
+
+  private static boolean isEnding(Action action) {
+    return isAbout(action, Task.STOP) || isAbout(action, Task.DEMOTE);
+  }
+
+  /**
+   * Returns the resources whose last operation is a probe without an answer. When that failure
+   * expires, they are probed again; two such probes in turn would hold a stop for ever.
+   */
+  private static Set<Instance> withFailedProbe(ClusterState state) {
+    Set<Instance> failed = new HashSet<>();
+    for (NodeState node : state.status().nodes()) {
+      for (ResourceHistory history : node.history()) {
+        history
+            .latestOperation()
+            .filter(
+                last ->
+                    last.operation() == Task.MONITOR && last.intervalMs() == 0 && last.hasFailed())
+            .filter(
+                last -> last.status() != OperationResult.DONE || !ANSWERS.contains(last.exitCode()))
+            .ifPresent(last -> failed.add(new Instance(history.resource(), node.name())));
+      }
+    }
+    return failed;
   }
 
   /** Returns the resources and nodes of the matching actions that wait for nothing. */

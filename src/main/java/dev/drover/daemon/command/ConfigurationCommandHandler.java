@@ -243,7 +243,13 @@ final class ConfigurationCommandHandler {
                 () -> configuration,
                 List.of(),
                 request,
-                () -> logEntryAppender.append(entry, request.respond())));
+                () -> {
+                  request
+                      .leader()
+                      .clusterController()
+                      .prepareConfiguration(configuration, context.clock().instant());
+                  logEntryAppender.append(entry, request.respond());
+                }));
   }
 
   /**

@@ -1,0 +1,130 @@
+package dev.drover.controller.transition;
+
+import dev.drover.controller.state.NodeDraft;
+import dev.drover.controller.state.StatusDraft;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.plan.Action;
+import dev.drover.model.plan.Decision.ExecutableDecision;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NotificationRound.Instance;
+import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * A pair of stops or demotions that were ordered before the resource of one of them was removed.
+ *
+ * <p>The configuration loses the groups and constraints of a resource together with the resource.
+ * So the pairs are stored in its history, where every later leader finds them until it has stopped.
+ */
+public record FormerStopOrder(InstanceTask first, InstanceTask next) {
+  /** The attribute of a history with the pairs. Each is twice a task, a resource and a node. */
+  private static final String ATTRIBUTE = "former-stop-order";
+
+  private static final Set<TaskName> STOPPING_TASKS =
+      Set.of(Task.DEMOTE, Task.DEMOTED, Task.STOP, Task.STOPPED, Task.NOTIFY, Task.NOTIFIED);
+
+  /**
+   * Stores the order of the resources that a new configuration removes.
+   *
+   * @param planner decides from the state; is called only if a resource is removed
+   */
+  public static ClusterState record(
+      ClusterState state, Configuration changed, Supplier<ExecutableDecision> planner) {
+    Set<String> removed =
+        state.configuration().allResources().map(ResourceConfig::id).collect(Collectors.toSet());
+    changed.allResources().map(ResourceConfig::id).forEach(removed::remove);
+    if (removed.isEmpty()) {
+      return state;
+    }
+    Predicate<InstanceTask> isRemoved =
+        each -> removed.contains(ResourceHistory.withoutInstanceNumber(each.instance().resource()));
+    ExecutableDecision decision = planner.get();
+    RecordedResourceNames names = new RecordedResourceNames(decision.decision().assessment());
+    Map<Instance, List<String>> texts = new HashMap<>();
+    for (FormerStopOrder pair : find(decision, names, isRemoved)) {
+      // Both get the pair, because a restart of the daemon erases the history of a running stop.
+      for (InstanceTask owner : List.of(pair.first, pair.next)) {
+        texts
+            .computeIfAbsent(owner.instance(), unseen -> new ArrayList<>())
+            .add(text(pair.first) + " " + text(pair.next));
+      }
+    }
+    StatusDraft status = new StatusDraft(state);
+    names
+        .activeInstances()
+        .forEach(
+            (instance, id) -> {
+              if (removed.contains(ResourceHistory.withoutInstanceNumber(id))) {
+                NodeDraft node = status.node(instance.node(), names.isRemote(instance.node()));
+                node.setHistoryAttribute(
+                    names.historyName(node, id),
+                    ATTRIBUTE,
+                    String.join(" ", texts.getOrDefault(instance, List.of())));
+              }
+            });
+    return status.toState();
+  }
+
+  /** Follows the order from each stop and demotion, up to the next one of a removed resource. */
+  private static List<FormerStopOrder> find(
+      ExecutableDecision decision, RecordedResourceNames names, Predicate<InstanceTask> isRemoved) {
+    List<Action> actions = decision.decision().transition().actions();
+    Map<Integer, InstanceTask> tasks = new TreeMap<>();
+    InstanceTask.stopsAndDemotions(actions, names)
+        .forEach((task, action) -> tasks.put(action.id(), task));
+    List<FormerStopOrder> pairs = new ArrayList<>();
+    tasks.forEach(
+        (start, first) -> {
+          Set<Integer> seen = new HashSet<>(Set.of(start));
+          Deque<Integer> open = new ArrayDeque<>();
+          decision.order().forEachSuccessor(start, open::add);
+          while (!open.isEmpty()) {
+            int id = open.remove();
+            if (seen.add(id) && STOPPING_TASKS.contains(actions.get(id - 1).task())) {
+              InstanceTask next = tasks.get(id);
+              if (next != null && (isRemoved.test(first) || isRemoved.test(next))) {
+                pairs.add(new FormerStopOrder(first, next));
+              }
+              // A demotion may be needless, and then orders nothing.
+              if (next == null || next.task() == Task.DEMOTE || !isRemoved.test(next)) {
+                decision.order().forEachSuccessor(id, open::add);
+              }
+            }
+          }
+        });
+    return pairs;
+  }
+
+  /** Returns the pairs that are stored in the history of a removed resource. */
+  static List<FormerStopOrder> of(ResourceHistory history) {
+    String[] words = history.attributes().getOrDefault(ATTRIBUTE, "").split(" ", -1);
+    List<FormerStopOrder> pairs = new ArrayList<>();
+    for (int i = 0; i + 6 <= words.length; i += 6) {
+      pairs.add(new FormerStopOrder(parse(words, i), parse(words, i + 3)));
+    }
+    return pairs;
+  }
+
+  private static String text(InstanceTask each) {
+    return each.task() + " " + each.instance().resource() + " " + each.instance().node();
+  }
+
+  private static InstanceTask parse(String[] words, int start) {
+    return new InstanceTask(
+        new Instance(words[start + 1], words[start + 2]), TaskName.of(words[start]));
+  }
+}

@@ -1,0 +1,90 @@
+package dev.drover.controller.transition;
+
+import dev.drover.model.plan.Action;
+import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.model.plan.Decision.ExecutableDecision;
+import dev.drover.model.plan.PlannedAgentCall;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
+import dev.drover.model.status.NotificationRound.Instance;
+import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Orders the stops of resources that are no longer configured: in their {@link FormerStopOrder},
+ * and before the probes and starts of resources that may be the same service under a new name.
+ */
+public final class RemovedResourceOrder {
+  private RemovedResourceOrder() {}
+
+  /** Adds the dependencies. */
+  public static void apply(
+      ExecutableDecision decision,
+      ClusterState state,
+      RecordedResourceNames names,
+      DependencyEditor editor) {
+    Map<Instance, ResourceHistory> removed = new LinkedHashMap<>();
+    for (NodeState node : state.status().nodes()) {
+      node.history().stream()
+          .filter(history -> names.isRemoved(history.resource()))
+          .forEach(history -> removed.put(new Instance(history.resource(), node.name()), history));
+    }
+    if (removed.isEmpty()) {
+      return;
+    }
+    List<Action> executed = decision.decision().transition().executedActions();
+    Map<InstanceTask, Action> endings = InstanceTask.stopsAndDemotions(executed, names);
+    for (ResourceHistory history : removed.values()) {
+      for (FormerStopOrder pair : FormerStopOrder.of(history)) {
+        Action first = endings.get(pair.first());
+        Action next = endings.get(pair.next());
+        if (first != null && next != null && next.kind() == ExecutorKind.RESOURCE) {
+          editor.order(first, List.of(next));
+        }
+      }
+    }
+    removed.forEach(
+        (instance, history) -> {
+          Action stop = endings.get(new InstanceTask(instance, Task.STOP));
+          if (stop != null && stop.kind() == ExecutorKind.RESOURCE) {
+            List<Action> successors = successors(stop, history, executed, decision.agentCalls());
+            List<Action> probes = successors.stream().filter(Action::isProbe).toList();
+            // The stops of dependent resources come first, so they cannot wait for these probes.
+            editor.awaitedBy(stop, any -> true).stream()
+                .filter(earlier -> !earlier.task().isStartOrPromote())
+                .forEach(earlier -> editor.release(earlier, probes));
+            editor.order(stop, successors);
+          }
+        });
+  }
+
+  /**
+   * Returns the actions with the agent of a removed resource that could find or duplicate its
+   * service: probes on its node, which precede the starts, and starts with its parameters.
+   */
+  private static List<Action> successors(
+      Action stop,
+      ResourceHistory history,
+      List<Action> executed,
+      Map<Integer, PlannedAgentCall> calls) {
+    Set<String> digests = new HashSet<>();
+    history.operations().forEach(record -> digests.add(record.attributes().get("op-digest")));
+    return executed.stream()
+        .filter(
+            action -> {
+              PlannedAgentCall call = calls.get(action.id());
+              return call != null
+                  && call.agent().equals(history.agent())
+                  && (action.isProbe()
+                      ? Objects.equals(action.node(), stop.node())
+                      : action.task() == Task.START && digests.contains(call.digest()));
+            })
+        .toList();
+  }
+}
