@@ -90,7 +90,7 @@ final class ConfigurationGenerator {
                 "prefer=" + node));
     // Only a probe tells the cluster that a new resource is the service that runs already.
     if (!options.contains(NO_PROBES)) {
-      edits.addAll(List.of("agent=third", "agent=other", "ban-undiscovered=" + node));
+      edits.addAll(List.of("rename", "agent=other", "ban-undiscovered=" + node));
     }
     if (setup.has(Feature.GROUP)) {
       edits.addAll(List.of("ungroup", "rename-group", "remove-group"));
