@@ -133,7 +133,7 @@ final class ClaimEnforcer {
     Map<Instance, Claim> known = new LinkedHashMap<>();
     for (NodeState node : current.state().status().nodes()) {
       for (Claim claim : Claim.of(node.flags(), limits::isConfigured)) {
-        if (claim.evidence() != Evidence.UNVERIFIED) {
+        if (claim.evidence().isObserved()) {
           known.put(new Instance(claim.resource(), node.name()), claim);
         }
       }
@@ -229,7 +229,9 @@ final class ClaimEnforcer {
             : OperationResult.exited(OcfExitCode.OK),
         claim.digest().isEmpty() ? Map.of() : Map.of("op-digest", claim.digest()),
         now);
-    claim.addTo(node.flags());
+    if (claim.evidence() == Evidence.UNATTENDED) {
+      claim.with(false, Evidence.UNVERIFIED).addTo(node.flags());
+    }
     if (before.wentOffline()) {
       node.flags().put(NodeState.LEFT_RUNNING, "1");
     }

@@ -9,6 +9,7 @@ import dev.drover.model.SessionState;
 import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.RemoteNodes;
+import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
@@ -97,6 +98,9 @@ final class WorkerSessions {
   /** Records that the machine of a guest node has stopped. */
   void guestFenced(String guest, Instant now) {
     NodeState node = NodeStateUpdates.findNode(current.state(), guest);
+    if (node != null) {
+      current.edit(status -> Claim.releaseAll(status.node(guest).flags()));
+    }
     if (node == null
         || node.session() == null
         || (node.session() == SessionState.ABSENT && node.history().isEmpty())) {

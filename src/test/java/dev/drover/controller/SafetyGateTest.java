@@ -10,6 +10,7 @@ import dev.drover.controller.state.StatusDraft;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.ResourceCleanup;
 import dev.drover.daemon.command.check.DroppedNodeCheck;
+import dev.drover.executor.NonReloadableParameters;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.Claim;
@@ -171,6 +172,61 @@ class SafetyGateTest {
     fixture.controller.start(NOW);
 
     assertStartedOnB("web");
+  }
+
+  @Test
+  void claimOfANodeThatHadLeftIsVoidAfterAnOlderLeaderHasFencedIt() throws Exception {
+    start("", WEB);
+    fixture.controller.changeStatus(
+        status -> status.node("a").markShutDown(Set.of("web")), "left", NOW);
+    StatusDraft older = new StatusDraft(fixture.replicatedState);
+    older.node("a").clearExceptLocked();
+    fixture = new ControllerFixture(older.toState(), new LeaderToken(1, 2, 0));
+
+    fixture.controller.start(NOW);
+
+    assertStartedOnB("web");
+  }
+
+  @Test
+  void probeThatCannotRunEndsAClaim() throws Exception {
+    start("", WEB);
+    fixture.plannedResults.put("monitor web a", OperationResult.exited(OcfExitCode.NOT_INSTALLED));
+
+    cleanUp();
+
+    assertStartedOnB("web");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"7, true", "5, false"})
+  void shutdownClaimsAnUnmanagedServiceThatCanRunThere(int probeExitCode, boolean isClaimed)
+      throws Exception {
+    start("", WEB);
+    fixture.plannedResults.put("monitor web b", OperationResult.exited(probeExitCode));
+    cleanUp();
+    fixture.finishOperations();
+    fixture.controller.configurationChanged(
+        cluster("maintenance-mode: true", WEB).configuration(), NOW);
+
+    fixture.controller.changeStatus(status -> status.node("b").markShutDown(Set.of()), "", NOW);
+
+    assertThat(Claim.find(node("b").flags(), "web") != null).isEqualTo(isClaimed);
+  }
+
+  @Test
+  void claimHasTheParametersOfAReload() throws Exception {
+    String web = "{primitive: web, agent: \"ocf:x:web\", parameters: {port: %d}}";
+    fixture = new ControllerFixture(cluster("", web.formatted(1)), new LeaderToken(1, 1, 0));
+    fixture.reloadableParameters.put("web", new NonReloadableParameters(List.of()));
+    fixture.startNodes("a", "b");
+    fixture.finishOperations();
+
+    fixture.controller.configurationChanged(cluster("", web.formatted(2)).configuration(), NOW);
+    String digest = fixture.lastAssignment("reload-agent web a").call().digest();
+    fixture.finishOperations();
+
+    assertThat(Claim.find(node("a").flags(), "web").digest()).isEqualTo(digest);
   }
 
   @ParameterizedTest

@@ -19,7 +19,6 @@ import dev.drover.model.task.TaskName;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -35,18 +34,11 @@ public final class ClaimRecorder {
   public static @Nullable Claim claimOf(PlannedOperation operation) {
     HistoryEntry entry = operation.entry();
     String digest = operation.digests().getOrDefault("op-digest", "");
-    return isService(entry.agent())
+    AgentId agent = entry.agent();
+    return agent != null && Claim.appliesTo(agent)
         ? new Claim(
-            entry.resource(),
-            entry.task() == Task.PROMOTE,
-            Evidence.UNVERIFIED,
-            Objects.requireNonNull(entry.agent()),
-            digest)
+            entry.resource(), entry.task() == Task.PROMOTE, Evidence.UNVERIFIED, agent, digest)
         : null;
-  }
-
-  private static boolean isService(@Nullable AgentId agent) {
-    return agent != null && !agent.isFenceDevice() && !agent.isRemoteConnection();
   }
 
   /** Returns the node on which an operation activates its service; null if it does not. */
@@ -93,7 +85,10 @@ public final class ClaimRecorder {
     Claim claim = claimOf(operation);
     if (claim == null
         || result.status() == OperationResult.CANCELLED
-        || !(task == Task.MONITOR || task.isStopOrDemote() || activatedNode(operation) != null)
+        || !(task == Task.MONITOR
+            || isReload(task)
+            || task.isStopOrDemote()
+            || activatedNode(operation) != null)
         // Until a live migration has ended, its target cannot tell whether the service arrives.
         || node.migrationSource(entry.historyName()) != null) {
       return;
@@ -133,6 +128,10 @@ public final class ClaimRecorder {
     }
   }
 
+  private static boolean isReload(TaskName task) {
+    return task == Task.RELOAD || task == Task.RELOAD_AGENT;
+  }
+
   /** Returns the claim after a result; null if the service is not active. */
   private static @Nullable Claim update(
       @Nullable Claim earlier,
@@ -150,22 +149,24 @@ public final class ClaimRecorder {
         || (isObservation && exitCode == OcfExitCode.NOT_RUNNING)) {
       return null;
     }
-    boolean couldNotRun =
-        result.status() == OperationResult.NOT_INSTALLED
-            || (task == Task.MONITOR
-                && entry.intervalMs() == 0
-                && (exitCode == OcfExitCode.NOT_INSTALLED
-                    || exitCode == OcfExitCode.INVALID_ARGUMENTS));
-    if (couldNotRun && (earlier == null || earlier.evidence() == Evidence.UNVERIFIED)) {
+    boolean isKnown = earlier != null && earlier.evidence().isObserved();
+    boolean isProbe = task == Task.MONITOR && entry.intervalMs() == 0;
+    // A node reports such a probe of a service that it has started only after a second cleanup.
+    if (result.status() == OperationResult.NOT_INSTALLED
+        ? isProbe || !isKnown
+        : isProbe && OcfExitCode.showsUnfitNode(exitCode)) {
       return null;
     }
-    // Only a start changes the agent and the parameters with which the service runs.
-    Claim known = earlier == null || task == Task.START ? claim : earlier;
+    boolean setsParameters =
+        task == Task.START || (isReload(task) && succeeded) || (isProbe && !isKnown);
+    Claim known = earlier == null || setsParameters ? claim : earlier;
     if (succeeded || (task == Task.MONITOR && exitCode == OcfExitCode.PROMOTED)) {
       return known.with(
           task == Task.PROMOTE
               || exitCode == OcfExitCode.PROMOTED
-              || (task == Task.START && earlier != null && earlier.isPromoted()),
+              || ((task == Task.START || isReload(task))
+                  && earlier != null
+                  && earlier.isPromoted()),
           task == Task.MIGRATE_TO ? Evidence.UNVERIFIED : Evidence.RUNNING);
     }
     return known.with(
@@ -220,7 +221,7 @@ public final class ClaimRecorder {
   private static @Nullable Claim derive(ResourceHistory history) {
     OperationRecord latest = history.latestOperation().orElse(null);
     AgentId agent = history.agent();
-    if (latest == null || agent == null || !isService(agent) || !history.mayBeActive()) {
+    if (latest == null || agent == null || !Claim.appliesTo(agent) || !history.mayBeActive()) {
       return null;
     }
     int exitCode = OcfExitCode.withoutDegraded(latest.operation(), latest.exitCode());
@@ -241,18 +242,12 @@ public final class ClaimRecorder {
             && OcfExitCode.isRunning(exitCode)
             && !history.hasMigratedAway()
             && !history.attributes().containsKey(ResourceHistory.MIGRATION_SOURCE);
-    String digest =
-        history.operations().stream()
-            .filter(record -> record.intervalMs() == 0 && record.operation() != Task.NOTIFY)
-            .map(record -> record.attributes().getOrDefault("op-digest", ""))
-            .findFirst()
-            .orElse("");
     return new Claim(
         history.resource(),
         isPromoted,
         isRunning ? Evidence.RUNNING : Evidence.UNVERIFIED,
         agent,
-        digest.replace(" ", ""));
+        history.digest());
   }
 
   /**
@@ -267,7 +262,7 @@ public final class ClaimRecorder {
       String earlier = node.flags().get(NodeState.CONFIGURED_AT_REMOVAL);
       if (hasRemoved || earlier != null) {
         Set<String> names = before.primitives();
-        names.removeIf(name -> hadRemoved && !SafetyGate.contains(earlier, name));
+        names.removeIf(name -> hadRemoved && !NodeState.lists(earlier, name));
         status
             .node(node.name())
             .flags()
@@ -283,8 +278,7 @@ public final class ClaimRecorder {
     StatusDraft status = null;
     for (NodeState node : state.status().nodes()) {
       boolean lacksNames =
-          (node.hasLeftWithRunningResources()
-                  || node.flags().containsKey(NodeState.UNMANAGED_AT_SHUTDOWN))
+          node.hasLeftWithRunningResources()
               && !node.flags().containsKey(NodeState.CONFIGURED_AT_SHUTDOWN);
       if (!node.name().isEmpty() && (lacksNames || !isSealed(node))) {
         status = status == null ? new StatusDraft(state) : status;
@@ -308,6 +302,7 @@ public final class ClaimRecorder {
         "/",
         node.flags().get(NodeReport.DAEMON_START_ID),
         node.flags().get(NodeReport.LAST_RECORDED_SERIAL),
-        node.expected());
+        node.expected(),
+        Boolean.toString(node.hasLeftWithRunningResources()));
   }
 }

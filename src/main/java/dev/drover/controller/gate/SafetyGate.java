@@ -44,7 +44,8 @@ public final class SafetyGate {
     boolean isInstanceTaken = false;
     for (NodeState node : state.status().nodes()) {
       boolean isInvolved = node.name().equals(target) || node.name().equals(operation.node());
-      for (Holder holder : holdersOn(node, wanted, limits)) {
+      for (Holder holder :
+          holdersOn(node, wanted, operation.entry().task().isMigration(), limits)) {
         Claim claim = holder.claim();
         boolean isSameInstance = claim != null && claim.resource().equals(wanted.resource());
         boolean isOtherInstance =
@@ -63,42 +64,38 @@ public final class SafetyGate {
         : List.of();
   }
 
-  private static List<Holder> holdersOn(NodeState node, Claim wanted, ActivationLimits limits) {
+  private static List<Holder> holdersOn(
+      NodeState node, Claim wanted, boolean isMigration, ActivationLimits limits) {
     List<Holder> holders = new ArrayList<>();
     String primitive = wanted.primitive();
     for (Claim claim :
         Claim.of(node.flags(), name -> name.equals(primitive) || !limits.isConfigured(name))) {
       boolean isSameService =
           claim.primitive().equals(primitive) || isRenamed(claim, wanted, node.flags());
-      if (isSameService && (claim.isPromoted() || !wanted.isPromoted())) {
+      // A node that is still in maintenance is left to people, and a migration adds no copy.
+      boolean counts =
+          claim.evidence() == Claim.Evidence.UNATTENDED
+              ? !isMigration
+                  && !NodeState.lists(node.flags().get(NodeState.UNMANAGED_RESOURCES), primitive)
+              : claim.isPromoted() || !wanted.isPromoted();
+      if (isSameService && counts) {
         holders.add(new Holder(node.name(), claim));
       }
     }
-    Map<String, String> flags = node.flags();
-    String configured = flags.get(NodeState.CONFIGURED_AT_SHUTDOWN);
-    if (!holders.isEmpty() || configured == null) {
-      return holders;
-    }
-    if (!contains(configured, primitive) && !limits.isBundlePart(primitive)) {
-      return node.hasLeftWithRunningResources()
-          ? List.of(new Holder(node.name(), null))
-          : List.of();
-    }
-    // People may have started it there. A node that is still in maintenance is left to them.
-    return contains(flags.get(NodeState.UNMANAGED_AT_SHUTDOWN), wanted.primitive())
-            && !contains(flags.get(NodeState.UNMANAGED_RESOURCES), wanted.primitive())
-        ? List.of(new Holder(node.name(), wanted))
-        : List.of();
+    String configured = node.flags().get(NodeState.CONFIGURED_AT_SHUTDOWN);
+    boolean isNew =
+        configured != null
+            && !NodeState.lists(configured, primitive)
+            && !limits.isBundlePart(primitive);
+    return holders.isEmpty() && isNew && node.hasLeftWithRunningResources()
+        ? List.of(new Holder(node.name(), null))
+        : holders;
   }
 
   /** Whether the claim of a removed resource may be for the same service as another one. */
   static boolean isRenamed(Claim removed, Claim other, Map<String, String> flags) {
     return removed.isSameService(other)
-        && !contains(flags.get(NodeState.CONFIGURED_AT_REMOVAL), other.primitive());
-  }
-
-  static boolean contains(@Nullable String names, String primitive) {
-    return names != null && (names.equals("*") || List.of(names.split(" ")).contains(primitive));
+        && !NodeState.lists(flags.get(NodeState.CONFIGURED_AT_REMOVAL), other.primitive());
   }
 
   /** Whether a claim on a node does not count, because nothing will ever release it. */

@@ -5,6 +5,7 @@ import dev.drover.model.PacemakerState;
 import dev.drover.model.SessionState;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ReportedMembership;
 import dev.drover.model.status.ResourceHistory;
@@ -89,7 +90,6 @@ public final class NodeDraft {
   /** Marks the node as online and part of the cluster. */
   public void markOnline() {
     node = node.withMembership(ReportedMembership.ONLINE);
-    flags.remove(NodeState.UNMANAGED_AT_SHUTDOWN);
     flags.remove(NodeState.CONFIGURED_AT_SHUTDOWN);
   }
 
@@ -274,8 +274,7 @@ public final class NodeDraft {
   public void markShutDown(Set<String> running) {
     markOffline();
     forgetThatPacemakerIsStopped();
-    flags.compute(
-        NodeState.UNMANAGED_AT_SHUTDOWN, (flag, old) -> flags.get(NodeState.UNMANAGED_RESOURCES));
+    toState().history().forEach(this::claimIfUnmanaged);
     if (running.isEmpty()) {
       clearExceptLocked();
       return;
@@ -287,6 +286,23 @@ public final class NodeDraft {
     // a daemon that shuts down stops its watchdog
     flags.remove(NodeState.SELF_FENCING_TIME);
     flags.put(NodeState.LEFT_RUNNING, "1");
+  }
+
+  /** People may start an unmanaged service wherever its agent can run, unseen from now on. */
+  private void claimIfUnmanaged(ResourceHistory history) {
+    AgentId agent = history.agent();
+    String primitive = ResourceHistory.withoutInstanceNumber(history.resource());
+    if (agent != null
+        && Claim.appliesTo(agent)
+        && NodeState.lists(flags.get(NodeState.UNMANAGED_RESOURCES), primitive)
+        && Claim.find(flags, history.resource()) == null
+        && history
+            .latestOperation()
+            .filter(latest -> !OcfExitCode.showsUnfitNode(latest.exitCode()))
+            .isPresent()) {
+      new Claim(history.resource(), false, Claim.Evidence.UNATTENDED, agent, history.digest())
+          .addTo(flags);
+    }
   }
 
   private static boolean isLocked(History history) {

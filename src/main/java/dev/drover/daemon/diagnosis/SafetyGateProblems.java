@@ -1,6 +1,8 @@
 package dev.drover.daemon.diagnosis;
 
 import dev.drover.format.ShellCommand;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.Refusal;
@@ -12,17 +14,26 @@ import java.util.List;
 /** Finds the operations that the safety gate refuses, and the nodes for which it would. */
 final class SafetyGateProblems {
   private final List<NodeState> nodes;
+  private final Configuration configuration;
 
   SafetyGateProblems(ClusterObservation observation) {
     nodes = observation.state().status().nodes();
+    configuration = observation.state().configuration();
   }
 
   List<ClusterProblem> find() {
     List<ClusterProblem> problems = new ArrayList<>();
     for (NodeState node : nodes) {
       Refusal.of(node).forEach(refusal -> problems.add(describe(node.name(), refusal)));
-      if (node.flags().containsKey(NodeState.UNMANAGED_AT_SHUTDOWN)
-          && !node.flags().containsKey(NodeState.UNMANAGED_RESOURCES)
+      if (node.wentOffline()
+          && Claim.of(
+                  node.flags(),
+                  name ->
+                      configuration.findResource(name).isPresent()
+                          && !NodeState.lists(
+                              node.flags().get(NodeState.UNMANAGED_RESOURCES), name))
+              .stream()
+              .anyMatch(claim -> claim.evidence() == Claim.Evidence.UNATTENDED)
           && !node.hasLeftWithRunningResources()) {
         problems.add(
             ClusterProblem.warning(

@@ -299,7 +299,8 @@ public final class NodeListUpdater {
             .filter(
                 known ->
                     (known.wentOffline() && !known.hasLeftWithRunningResources())
-                        || wasLostAfterItsStops(known, state))
+                        || wasLostAfterItsStops(known))
+            .filter(known -> known.activeOrClaimedResources(state.configuration()).isEmpty())
             .isPresent()
         || (state.configuration().nodes().stream()
                 .noneMatch(configured -> configured.name().equals(node))
@@ -309,10 +310,8 @@ public final class NodeListUpdater {
   }
 
   /** Such a node is not fenced, and will never be. */
-  private static boolean wasLostAfterItsStops(NodeState node, ClusterState state) {
-    return node.wasLost()
-        && node.attributes().containsKey("shutdown")
-        && node.activeOrClaimedResources(state.configuration()).isEmpty();
+  private static boolean wasLostAfterItsStops(NodeState node) {
+    return node.wasLost() && node.attributes().containsKey("shutdown");
   }
 
   private static Optional<NodeState> statusOf(ClusterState state, String node) {

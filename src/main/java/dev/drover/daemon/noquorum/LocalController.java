@@ -17,6 +17,7 @@ import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.model.config.RemoteNodes;
+import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationResult;
 import java.time.Duration;
@@ -110,6 +111,7 @@ public final class LocalController implements ActionDispatcher {
     for (String resource : target.historyNames()) {
       if (source.name().equals(target.migrationSource(resource))) {
         source.removeHistory(resource);
+        Claim.release(source.flags(), resource);
         machines.keySet().stream()
             .filter(guest -> resource.equals(machines.get(guest)))
             .forEach(source::removeHistory);

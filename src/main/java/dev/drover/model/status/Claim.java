@@ -25,8 +25,20 @@ public record Claim(
   public enum Evidence {
     /** An operation has begun that may start or find the service. */
     UNVERIFIED,
+    /** The node was shut down while people may have started or promoted the service by hand. */
+    UNATTENDED,
     RUNNING,
-    FAILED
+    FAILED;
+
+    /** Whether an operation has found or left the service active. */
+    public boolean isObserved() {
+      return this == RUNNING || this == FAILED;
+    }
+  }
+
+  /** Whether the resources of an agent have claims. Fencing devices and connections have none. */
+  public static boolean appliesTo(AgentId agent) {
+    return !agent.isFenceDevice() && !agent.isRemoteConnection();
   }
 
   /** Returns the claims of the matching primitives in the flags of a node. */
@@ -59,7 +71,6 @@ public record Claim(
   public static void releaseAll(Map<String, String> flags) {
     flags.keySet().removeIf(flag -> flag.startsWith(PREFIX));
     flags.remove(NodeState.CONFIGURED_AT_REMOVAL);
-    flags.remove(NodeState.UNMANAGED_AT_SHUTDOWN);
     flags.remove(NodeState.CONFIGURED_AT_SHUTDOWN);
   }
 

@@ -76,10 +76,7 @@ public record NodeState(
    */
   public static final String UNMANAGED_RESOURCES = "unattended";
 
-  /** The flag with the {@link #UNMANAGED_RESOURCES} at the time when the node was shut down. */
-  public static final String UNMANAGED_AT_SHUTDOWN = Claim.FLAG_PREFIX + "unmanaged";
-
-  /** The flag with the primitives that were configured when the node left with such services. */
+  /** The flag with the primitives that were configured when the node left with running services. */
   public static final String CONFIGURED_AT_SHUTDOWN = Claim.FLAG_PREFIX + "configured";
 
   /** The flag with the primitives that were configured when a claimed one was removed. */
@@ -251,6 +248,11 @@ public record NodeState(
     Claim.of(flags, primitive -> configuration.findResource(primitive).isPresent())
         .forEach(claim -> resources.add(claim.resource()));
     return resources;
+  }
+
+  /** Whether a value of {@link #UNMANAGED_RESOURCES}, or a similar list, contains a primitive. */
+  public static boolean lists(@Nullable String names, String primitive) {
+    return names != null && (names.equals("*") || List.of(names.split(" ")).contains(primitive));
   }
 
   /** Finds the history of a resource. */

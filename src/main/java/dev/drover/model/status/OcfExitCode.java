@@ -59,6 +59,11 @@ public final class OcfExitCode {
     };
   }
 
+  /** Returns whether a probe with this exit code shows that the resource cannot run there. */
+  public static boolean showsUnfitNode(int code) {
+    return code == NOT_INSTALLED || code == INVALID_ARGUMENTS;
+  }
+
   /** Returns a text for any exit code from 0 to 255. */
   public static String describe(int code) {
     return meaning(code).orElse("Exit code " + code);

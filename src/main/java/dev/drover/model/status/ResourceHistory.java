@@ -60,6 +60,16 @@ public record ResourceHistory(
         || latestOperation().filter(latest -> !showsStopped(latest)).isPresent();
   }
 
+  /** Returns the digest of the parameters of the last start, stop or probe; empty if unknown. */
+  public String digest() {
+    return operations.stream()
+        .filter(each -> each.intervalMs() == 0 && each.operation() != Task.NOTIFY)
+        .filter(each -> !each.recordsLastFailure())
+        .map(each -> each.attributes().getOrDefault("op-digest", "").replace(" ", ""))
+        .findFirst()
+        .orElse("");
+  }
+
   /** Whether a live migration has moved the resource away, and its stop here is still to come. */
   public boolean hasMigratedAway() {
     return operations.stream()
