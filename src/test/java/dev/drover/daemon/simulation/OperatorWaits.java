@@ -49,7 +49,9 @@ final class OperatorWaits {
   Optional<Wait> findWaitOf(List<SimulatedMachine> group) {
     List<SimulatedMachine> members = Partitions.membersOf(group);
     OngoingFaults faults = cluster.faults.ongoing;
-    boolean isLed = Partitions.leaderIn(group).isPresent();
+    List<SimulatedMachine> impaired =
+        cluster.machines().stream().filter(machine -> faults.isImpaired(machine.name)).toList();
+    boolean isLed = Partitions.leaderIn(group).or(() -> Partitions.leaderIn(impaired)).isPresent();
     List<SimulatedMachine> absent =
         cluster.machines().stream()
             .filter(machine -> cluster.nodes.isListed(machine) && !group.contains(machine))
