@@ -109,9 +109,12 @@ public final class FaultyNodes {
   }
 
   private boolean isInRestartLoop(Node node) {
-    // A worker node names its daemon only to the leader, so the others need its heartbeats.
     Instant stableSince = context.monotonicClock().instant().minus(SHORT_LIFETIME);
     if (node.reachableSince != null && node.reachableSince.isBefore(stableSince)) {
+      // Earlier releases never name their daemon, and a worker node does so only to the leader.
+      if (node.disconnectedAt != null && node.disconnectedAt.isBefore(node.reachableSince)) {
+        node.exitsInARow = 0;
+      }
       return false;
     }
     boolean hasCrashed = node.disconnectedAt != null && !node.isExitPlanned;
