@@ -472,6 +472,7 @@ public final class ClusterMember
 
   /** Handles that heartbeats of a node arrive, or do not arrive any more. */
   void heartbeatsChanged(PeerIdentity peer, boolean isUp) {
+    parts.membership.reachableNodes().heartbeatsChanged(peer, isUp);
     parts.faultyNodes.heartbeatsChanged(peer, isUp);
   }
 

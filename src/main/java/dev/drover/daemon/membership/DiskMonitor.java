@@ -20,6 +20,12 @@ public final class DiskMonitor {
   /** A write that takes less time is slow, but does not hang. */
   private static final int FAILURE_SECONDS = 10;
 
+  /** A disk that has failed is used again after this many probes in a row of less than a second. */
+  private static final int FAST_PROBES = 4;
+
+  /** A disk that stays slow is used again after this time without a problem. */
+  private static final int MAX_RECOVERY_SECONDS = 300;
+
   private final String folder;
   private final Supplier<CompletableFuture<Void>> probe;
   private CompletableFuture<Void> nextSuccess = new CompletableFuture<>();
@@ -29,6 +35,9 @@ public final class DiskMonitor {
   private int checks;
   private int secondsWithoutSuccess;
   private int secondsWithoutLogSync;
+  private long secondsWithoutProblem = MAX_RECOVERY_SECONDS;
+  private boolean isRecovering;
+  private int fastProbes;
 
   /**
    * Creates a monitor that has not probed the disk yet.
@@ -45,12 +54,18 @@ public final class DiskMonitor {
     if (isProbing || !hasSucceeded) {
       secondsWithoutSuccess++;
     }
+    DiskProblem problem = problem();
+    secondsWithoutProblem = problem == null ? secondsWithoutProblem + 1 : 0;
+    if (problem != null && problem.hasLasted()) {
+      isRecovering = true;
+      fastProbes = 0;
+    }
     if (++checks % PROBE_INTERVAL_SECONDS == 0) {
       startProbe();
     }
   }
 
-  /** Probes the disk now, and completes on any thread when a probe has succeeded. */
+  /** Probes the disk now, and completes on any thread when a probe finds it usable. */
   public synchronized CompletableFuture<Void> awaitWritable() {
     CompletableFuture<Void> success = nextSuccess;
     startProbe();
@@ -68,8 +83,10 @@ public final class DiskMonitor {
     isProbing = false;
     hasSucceeded = failure == null;
     error = failure == null ? null : String.valueOf(failure.getMessage());
-    if (hasSucceeded) {
-      secondsWithoutSuccess = 0;
+    fastProbes = hasSucceeded && secondsWithoutSuccess == 0 ? fastProbes + 1 : 0;
+    isRecovering &= fastProbes < FAST_PROBES && secondsWithoutProblem < MAX_RECOVERY_SECONDS;
+    secondsWithoutSuccess = hasSucceeded ? 0 : secondsWithoutSuccess;
+    if (hasSucceeded && !isRecovering) {
       CompletableFuture<Void> success = nextSuccess;
       nextSuccess = new CompletableFuture<>();
       success.complete(null);
@@ -82,10 +99,16 @@ public final class DiskMonitor {
   }
 
   /**
-   * Returns whether the event loop may write to the disk. False until the first probe has ended.
+   * Returns whether the event loop may write to the disk. False until the first probe has ended,
+   * and after a failure until the disk is fast again.
    */
   public synchronized boolean isWritable() {
-    return hasSucceeded && problem() == null;
+    return hasSucceeded && !isRecovering && problem() == null;
+  }
+
+  /** Returns whether the disk has had no problem for as long as it takes to find a failure. */
+  synchronized boolean isSteady() {
+    return problem() == null && secondsWithoutProblem >= FAILURE_SECONDS;
   }
 
   /** Returns the problem of the disk; null if it has none, or only for a moment. */

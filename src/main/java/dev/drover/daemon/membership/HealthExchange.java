@@ -64,6 +64,9 @@ public final class HealthExchange implements AutoCloseable {
   private int secondsWithoutCommit;
   private boolean hadProblem;
 
+  /** Whether the last report of the health thread named a problem. */
+  private boolean hasReportedProblem;
+
   /** Creates an exchange that has not started. */
   public HealthExchange(
       NodeContext context,
@@ -91,16 +94,18 @@ public final class HealthExchange implements AutoCloseable {
   private void watchDisk(boolean isLoopResponsive) {
     disk.check();
     DiskProblem problem = disk.problem();
-    if (problem == null) {
+    if (problem == null && !hasReportedProblem) {
       return;
     }
-    boolean isBlocked = problem.hasLasted() && (!isLoopResponsive || isVoteStuck);
+    hasReportedProblem = problem != null;
+    boolean hasFailed = problem != null && problem.hasLasted();
+    boolean isBlocked = hasFailed && (!isLoopResponsive || isVoteStuck);
     MemberHealth health = new MemberHealth(daemonId, isExitPlanned, problem, isBlocked);
     View known = view;
     known.recipients().forEach(connection -> NodeConnections.send(connection, health));
     RaftReplica replica = known.replica();
     // If all disks hang, as with shared storage, no successor could be elected.
-    if (problem.hasLasted()
+    if (hasFailed
         && transfer.isDone()
         && replica != null
         && replica.isMajority(known.healthyVoters())) {
@@ -136,10 +141,24 @@ public final class HealthExchange implements AutoCloseable {
       context.logger().log("the disk works again");
     }
     hadProblem = problem != null;
-    // If this disk hangs too, the cause may be shared storage, and fencing would not help.
     faultyNodes.update(
         name ->
-            problem == null && reports.containsKey(name) && reports.get(name).health().isBlocked());
+            mayBlameOthers()
+                && reports.containsKey(name)
+                && reports.get(name).health().isBlocked());
+  }
+
+  /**
+   * Returns whether this member may act on a failure of another one's disk. If its own disk has
+   * just had a problem, the cause may be shared storage, and the other one is about to recover.
+   */
+  public boolean mayBlameOthers() {
+    return disk.isSteady();
+  }
+
+  /** Returns whether the event loop may write to this member's disk. */
+  public boolean isDiskWritable() {
+    return disk.isWritable();
   }
 
   private Stream<String> recipients() {

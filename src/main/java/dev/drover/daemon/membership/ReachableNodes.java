@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 public final class ReachableNodes {
   private final Supplier<SiteConfiguration> site;
   private final Set<String> others = new HashSet<>();
+  private final Set<PeerIdentity> heartbeatSenders = new HashSet<>();
 
   public ReachableNodes(Supplier<SiteConfiguration> site) {
     this.site = site;
@@ -21,6 +22,20 @@ public final class ReachableNodes {
     if (peer.role() != PeerRole.WITNESS) {
       others.add(peer.name());
     }
+  }
+
+  /** Handles that heartbeats of a node arrive, or do not arrive any more. */
+  public void heartbeatsChanged(PeerIdentity peer, boolean isUp) {
+    if (isUp && !peer.role().isOperator()) {
+      heartbeatSenders.add(peer);
+    } else {
+      heartbeatSenders.remove(peer);
+    }
+  }
+
+  /** Returns whether heartbeats of a node arrive, even if it is faulty and so counts as lost. */
+  public boolean sendsHeartbeats(String node) {
+    return heartbeatSenders.stream().anyMatch(peer -> peer.name().equals(node));
   }
 
   /** Removes a node that is lost. */

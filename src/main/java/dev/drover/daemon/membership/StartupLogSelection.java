@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -79,9 +80,11 @@ public final class StartupLogSelection implements OpenLog {
     return replica == null ? unopenedLog : null;
   }
 
-  /** Returns the status of this member's log for the other members. */
+  /** Returns the status of this member's log for the other members. Writes nothing. */
   ClusterMessage.LogStatus logStatus() throws IOException {
-    keepDroppedLog();
+    if (replica == null) {
+      hasPreviousLog = store.hasPreviousLog();
+    }
     Optional<LogIdentity> ownLog = ownLog();
     return new ClusterMessage.LogStatus(
         site.get().node(),
@@ -94,10 +97,8 @@ public final class StartupLogSelection implements OpenLog {
   }
 
   private void keepDroppedLog() throws IOException {
-    if (replica == null) {
-      store.keepDroppedLog();
-      hasPreviousLog = store.folder().previous().hasLog();
-    }
+    store.keepDroppedLog();
+    hasPreviousLog = store.hasPreviousLog();
   }
 
   /** Deletes the previous log once its replacement is complete. */
@@ -295,6 +296,18 @@ public final class StartupLogSelection implements OpenLog {
     return ownLog().flatMap(store.obstacle()).isPresent()
         ? PeerContactSinceBoot.NONE
         : store.folder().readContact(store.dependencies().bootId());
+  }
+
+  /** Stores that this member has had no contact, if its log meets a condition. */
+  public void forgetContactIf(Predicate<LogIdentity> condition) throws IOException {
+    LogIdentity own = ownLog().filter(condition).orElse(null);
+    String bootId = store.dependencies().bootId();
+    if (own != null && store.folder().readContact(own.id(), bootId) != PeerContactSinceBoot.NONE) {
+      if (replica != null) {
+        replica.contactErased();
+      }
+      store.folder().writeContact(PeerContactSinceBoot.NONE, own.id(), bootId);
+    }
   }
 
   /**

@@ -55,6 +55,9 @@ public final class PowerOffConfirmation {
     if (failover.isContinuingWithout(node)) {
       return null; // this member records it as soon as it leads
     }
+    if (reachableNodes.sendsHeartbeats(node)) {
+      throw notDown(node);
+    }
     if (failover.confirmMemberOff(node, by)) {
       return CommandResponse.ok("");
     }
@@ -128,11 +131,15 @@ public final class PowerOffConfirmation {
    * @throws IllegalArgumentException if heartbeats of the node arrive
    */
   public static void requireUnreachable(String node, ReachableNodes reachableNodes) {
-    if (reachableNodes.contains(node)) {
-      throw new IllegalArgumentException(
-          "`%s` is reachable, so it is not down%nhint: check the name, or stop that node first"
-              .formatted(node));
+    if (reachableNodes.contains(node) || reachableNodes.sendsHeartbeats(node)) {
+      throw notDown(node);
     }
+  }
+
+  private static IllegalArgumentException notDown(String node) {
+    return new IllegalArgumentException(
+        "`%s` is reachable, so it is not down%nhint: check the name, or stop that node first"
+            .formatted(node));
   }
 
   private @Nullable RaftReplica openLogWithoutOthers() {

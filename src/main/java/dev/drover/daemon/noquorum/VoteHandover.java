@@ -77,9 +77,10 @@ public final class VoteHandover {
     if (grant != null) {
       others.forEach(other -> sender.send(other, grant));
     }
+    forgetContact();
     String partner = others.stream().filter(failover::isPartner).findFirst().orElse(null);
     boolean isInContact = partner != null && health.isRunning(partner);
-    secondsInContact = isInContact ? secondsInContact + 1 : 0;
+    secondsInContact = isInContact && health.mayBlameOthers() ? secondsInContact + 1 : 0;
     secondsWithoutLeader = leadership.leader() == null ? secondsWithoutLeader + 1 : 0;
     String reason = partner != null && isInContact ? reasonToRequest(partner) : null;
     if (partner == null || reason == null || !failover.mayTakeVote()) {
@@ -94,9 +95,20 @@ public final class VoteHandover {
     sender.send(partner, request);
   }
 
+  /** Puts the effect of a promise on the disk, where earlier releases find it too. */
+  private void forgetContact() {
+    try {
+      if (health.isDiskWritable()) {
+        membership.log().forgetContactIf(promise::isGivenFor);
+      }
+    } catch (IOException e) {
+      // The promise still counts, and the next check tries again.
+    }
+  }
+
   private @Nullable String reasonToRequest(String partner) {
     DiskProblem problem = health.problemOf(partner);
-    if (problem != null && problem.hasLasted()) {
+    if (problem != null && problem.hasLasted() && health.mayBlameOthers()) {
       return problem.describe(partner);
     }
     if (failover.isPartnerWithoutLog()) {
@@ -172,6 +184,9 @@ public final class VoteHandover {
     if (!replica.logIdentity().id().toString().equals(grant.logId())) {
       logStatusExchange.send(from);
     } else if (!grant.with(Step.REQUEST).equals(request)) {
+      if (grant.number() == VotePromise.UNKNOWN_NUMBER) {
+        request = null; // The release may concern the grant for this request.
+      }
       // A log that has failed may be in the middle of the switch, which the next process completes.
       if (!replica.members().isEmpty()) {
         sender.send(from, grant.with(Step.RELEASE));

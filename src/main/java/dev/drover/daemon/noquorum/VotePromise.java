@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +19,12 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class VotePromise {
+  /** The number of the grant if its file is unreadable. It then counts for every log. */
+  static final long UNKNOWN_NUMBER = 0;
+
   private final Path file;
   private volatile @Nullable VoteMessage grant;
+  private volatile boolean isUnreadable;
 
   /**
    * Reads the file of a node, in a directory that survives the daemon but not the machine's boot.
@@ -34,14 +39,15 @@ public final class VotePromise {
               ? MessageCodec.fromJson(Files.readAllBytes(file), VoteMessage.class)
               : null;
     } catch (IOException e) {
-      // A grant is sent only after its file is complete.
+      isUnreadable = true;
       logger.warn("`%s` cannot be read: %s".formatted(file, e.getMessage()));
     }
   }
 
   /** Returns the grant that this member has sent for a log; null if it has its vote there. */
   @Nullable VoteMessage grantIn(String logId) {
-    VoteMessage stored = grant;
+    VoteMessage stored =
+        isUnreadable ? new VoteMessage(VoteMessage.Step.GRANT, logId, UNKNOWN_NUMBER) : grant;
     return stored != null && stored.logId().equals(logId) ? stored : null;
   }
 
@@ -52,12 +58,14 @@ public final class VotePromise {
 
   void store(VoteMessage next) throws IOException {
     Files.createDirectories(file.resolveSibling("."));
-    Files.write(file, MessageCodec.toJson(next));
+    Path draft = file.resolveSibling(file.getFileName() + ".new");
+    Files.move(Files.write(draft, MessageCodec.toJson(next)), file, StandardCopyOption.ATOMIC_MOVE);
     grant = next;
   }
 
   void delete() throws IOException {
     Files.deleteIfExists(file);
     grant = null;
+    isUnreadable = false;
   }
 }

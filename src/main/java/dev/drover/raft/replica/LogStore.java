@@ -110,6 +110,11 @@ public record LogStore(
     }
   }
 
+  /** Checks whether there is a previous log, or will be after {@link #keepDroppedLog}. */
+  public boolean hasPreviousLog() throws IOException {
+    return folder().previous().hasLog() || (folder().isDropped() && lastIndex(folder()) > 0);
+  }
+
   /** Returns the index of the last entry in a directory; at most 0 if it has no usable one. */
   private long lastIndex(LogFolder folder) throws IOException {
     try {

@@ -337,6 +337,11 @@ public final class RaftReplica implements AutoCloseable {
     }
   }
 
+  /** Makes {@link #recordContact} write again, because the disk no longer has its record. */
+  public void contactErased() {
+    recordedContact = null;
+  }
+
   /**
    * Checks whether this member votes, has contact with a majority, and lacks no committed entry.
    */

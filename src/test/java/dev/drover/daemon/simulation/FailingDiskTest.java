@@ -4,7 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,6 +68,118 @@ class FailingDiskTest {
       cluster.assertFenced();
       powerSupply.run();
       cluster.awaitLog("n2 is a member");
+    }
+  }
+
+  private static List<Path> promisesOf(SimulatedMachine machine) throws IOException {
+    try (Stream<Path> files = Files.walk(machine.memory.getPath("/run"))) {
+      return files.filter(file -> file.getFileName().toString().startsWith("vote-")).toList();
+    }
+  }
+
+  /** An earlier release does not read the promise, as if it were deleted. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void memberWithoutVoteWaitsIfItsPromiseIsDeletedOrUnreadable(boolean isDeleted)
+      throws IOException {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      Runnable repair = cluster.begin(Step.Kind.HANG_DISK, "n2");
+      cluster.awaitLog("n1 leads, epoch 2");
+      Runnable powerSupply = cluster.cutPower("n1");
+      repair.run();
+      Path promise = promisesOf(cluster.machine("n2")).get(0);
+      if (isDeleted) {
+        cluster.runFor(Duration.ofSeconds(20));
+        Files.delete(promise);
+      } else {
+        Files.writeString(promise, "{");
+      }
+      cluster.machine("n2").killDaemon();
+
+      cluster.runFor(Duration.ofSeconds(90));
+
+      assertFalse(cluster.isLogged("n2: fence n1"), cluster::log);
+      powerSupply.run();
+      cluster.awaitLog("n2 is a member");
+      cluster.await("no promise counts", () -> isDeleted || !Files.exists(promise));
+      cluster.runFor(Duration.ofSeconds(3));
+      cluster.cutPower("n1");
+      cluster.awaitRunning("web", "n2");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n1", "n2"})
+  void stallOfSharedStorageCostsNoVote(String firstToRecover) {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      Runnable first = cluster.begin(Step.Kind.HANG_DISK, firstToRecover);
+      Runnable second =
+          cluster.begin(Step.Kind.HANG_DISK, firstToRecover.equals("n1") ? "n2" : "n1");
+      cluster.begin(Step.Kind.SET_ATTRIBUTE, "n1");
+      cluster.runFor(Duration.ofSeconds(22));
+
+      first.run();
+      cluster.runFor(Duration.ofSeconds(4));
+      second.run();
+
+      cluster.assertFenced();
+      assertFalse(cluster.isLogged("give up its vote"), cluster::log);
+    }
+  }
+
+  @Test
+  void memberRejoinsOnlyWhenItsDiskIsFastAgain() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      Runnable resume = cluster.begin(Step.Kind.HANG_DISK, "n2");
+      cluster.awaitLog("n1 leads, epoch 2");
+      for (int round = 0; round < 4; round++) {
+        cluster.runFor(Duration.ofSeconds(15));
+        resume.run();
+        cluster.runFor(Duration.ofMillis(1500));
+        resume = cluster.begin(Step.Kind.HANG_DISK, "n2");
+      }
+      assertFalse(cluster.isLogged("drops its log"), cluster::log);
+
+      resume.run();
+
+      cluster.awaitLog("n2 is a member");
+      cluster.assertFenced();
+    }
+  }
+
+  @Test
+  void memberThatWasShutDownStartsOnADiskThatHangs() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      cluster.shutDown("n2");
+      Runnable repair = cluster.begin(Step.Kind.HANG_DISK, "n2");
+      cluster.boot("n2");
+
+      cluster.runFor(Duration.ofSeconds(25));
+
+      assertTrue(cluster.machine("n2").isRunning(), cluster::log);
+      repair.run();
+      cluster.awaitLog("n2 is a member");
+      cluster.assertFenced();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void faultyNodeThatSendsHeartbeatsCannotBeConfirmedOff(int members) {
+    try (ScriptedCluster cluster = ScriptedCluster.started(members)) {
+      cluster.breakFencing();
+      cluster.begin(Step.Kind.HANG_DISK, "n2");
+      cluster.runFor(Duration.ofSeconds(6));
+      cluster.machine("n2").pause(DaemonProcess.EVENT_LOOP, Duration.ofSeconds(29));
+      cluster.awaitLog("n2 counts as lost");
+      cluster.runFor(Duration.ofSeconds(5));
+
+      CommandResponse response = cluster.send("fence-confirm", Map.of("node", "n2"));
+
+      assertTrue(response.text().contains("`n2` is reachable"), cluster::log);
+      cluster.cutPower("n2");
+      cluster.runFor(Duration.ofSeconds(5));
+      cluster.succeed("fence-confirm", Map.of("node", "n2"));
     }
   }
 
