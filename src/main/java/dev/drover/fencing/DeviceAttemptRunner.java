@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +51,7 @@ final class DeviceAttemptRunner {
   private static final String KDUMP_AGENT = "fence_kdump";
 
   private final FencingRequest request;
-  private final BooleanSupplier isOutdated;
+  private final CallPermit permit;
   private final DeviceRunner runner;
   private final TaskTimer timer;
   private final RandomGenerator random;
@@ -60,6 +59,7 @@ final class DeviceAttemptRunner {
   private boolean isDelayDone;
   private boolean isCancelled;
   private boolean hasStarted;
+  private volatile boolean hasLevelStarted;
   private boolean wasOutdated;
   private volatile boolean isUnwanted;
   private volatile boolean isDelayShortened;
@@ -67,12 +67,12 @@ final class DeviceAttemptRunner {
 
   DeviceAttemptRunner(
       FencingRequest request,
-      BooleanSupplier isOutdated,
+      CallPermit permit,
       DeviceRunner runner,
       TaskTimer timer,
       RandomGenerator random) {
     this.request = request;
-    this.isOutdated = isOutdated;
+    this.permit = permit;
     this.runner = runner;
     this.timer = timer;
     this.random = random;
@@ -89,6 +89,7 @@ final class DeviceAttemptRunner {
    */
   boolean beginLevel(List<FencingDevice> devices) {
     level = devices;
+    hasLevelStarted = false;
     if (isUnwanted && request.action().isFencing()) {
       devices.forEach(
           device -> recordSkipped(device.id(), request.action(), "the request was cancelled"));
@@ -156,7 +157,7 @@ final class DeviceAttemptRunner {
   /** Asks a device for an action. Returns true if it succeeds. */
   CompletableFuture<Boolean> runDevice(FencingDevice device, FenceAgentAction action) {
     Duration startTime = timer.now();
-    return delayFirstDevice(device, action)
+    return delayDevice(device, action)
         .thenCompose(
             mayContinue -> {
               if (!mayContinue) {
@@ -194,23 +195,24 @@ final class DeviceAttemptRunner {
   }
 
   /**
-   * Waits before the first device, so that only one of two nodes fences the other. Returns false if
-   * the request was cancelled meanwhile.
+   * Waits before the first device, so that only one of two nodes fences the other, and before a
+   * further one after a pause of the daemon. Returns false if the request was cancelled meanwhile.
    */
-  private CompletableFuture<Boolean> delayFirstDevice(
-      FencingDevice device, FenceAgentAction action) {
-    if (!action.isFencing() || !beginDelay()) {
+  private CompletableFuture<Boolean> delayDevice(FencingDevice device, FenceAgentAction action) {
+    if (!action.isFencing()) {
       return CompletableFuture.completedFuture(isWanted());
     }
-    Duration deviceDelay = device.options().delay().delayFor(request.node(), random);
-    Duration delay = request.delay().plus(deviceDelay);
+    boolean isFirst = beginDelay();
+    Duration deviceDelay =
+        isFirst ? device.options().delay().delayFor(request.node(), random) : Duration.ZERO;
+    Duration delay = isFirst ? request.delay().plus(deviceDelay) : permit.timeToCatchUp();
     if (delay.isZero()) {
       return CompletableFuture.completedFuture(isWanted());
     }
     CompletableFuture<Boolean> delayEnded = new CompletableFuture<>();
     Runnable endDelay = () -> delayEnded.complete(isWanted());
     timer.schedule(delay, endDelay);
-    if (!request.skippableDelay().isZero()) {
+    if (isFirst && !request.skippableDelay().isZero()) {
       watchPower(() -> timer.schedule(deviceDelay, endDelay));
     }
     return delayEnded;
@@ -253,11 +255,15 @@ final class DeviceAttemptRunner {
    * turned off is turned on again even if the request is outdated.
    */
   private synchronized boolean permitCall(FenceAgentAction action) {
-    if (!isCancelled && (action.isFencing() || !hasStarted) && isOutdated.getAsBoolean()) {
+    if (isUnwanted && action.isFencing() && !hasLevelStarted) {
+      return false;
+    }
+    if (!isCancelled && (action.isFencing() || !hasStarted) && permit.isOutdated()) {
       wasOutdated = true;
       isCancelled = true;
     }
     hasStarted |= !isCancelled;
+    hasLevelStarted = true;
     return !isCancelled;
   }
 

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -115,10 +114,9 @@ public final class FencingExecutor {
   /**
    * Carries out a request like {@link #fence(FencingRequest)}, unless it is outdated by then.
    *
-   * @param isOutdated asked just before each call of a device, on any thread
+   * @param permit may delay or refuse each call of a device
    */
-  public CompletableFuture<FencingResult> fence(
-      FencingRequest request, BooleanSupplier isOutdated) {
+  public CompletableFuture<FencingResult> fence(FencingRequest request, CallPermit permit) {
     FencingProcedure procedure;
     RunningRequest runningRequest;
     synchronized (this) {
@@ -136,7 +134,7 @@ public final class FencingExecutor {
                 MAX_REQUESTS + " requests are already running"));
       }
       DeviceAttemptRunner attempts =
-          new DeviceAttemptRunner(request, isOutdated, runner, timer, random);
+          new DeviceAttemptRunner(request, permit, runner, timer, random);
       runningRequest =
           new RunningRequest(
               attempts, history.requestStarted(request), timer.now(), new CompletableFuture<>());

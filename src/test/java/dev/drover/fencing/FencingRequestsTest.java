@@ -86,6 +86,36 @@ class FencingRequestsTest {
   }
 
   @Test
+  void furtherDeviceWaitsAfterAStallAndCanBeCancelledMeanwhile() {
+    setup.addPowerSwitch("a");
+    setup.addPowerSwitch("b");
+    setup.fenceAgents.setAnswers("fence_a reboot", FakeFenceAgents.FAILURE);
+    setup.fenceAgents.setAnswers("fence_b reboot", FakeFenceAgents.successAfter(10));
+    FencingExecutor executor = setup.createExecutor();
+    FencingRequest request = FencingTestSetup.createRequest(FenceAgentAction.REBOOT);
+    CompletableFuture<FencingResult> result =
+        executor.fence(
+            request,
+            new CallPermit() {
+              @Override
+              public boolean isOutdated() {
+                return false;
+              }
+
+              @Override
+              public Duration timeToCatchUp() {
+                return Duration.ofMinutes(10);
+              }
+            });
+    setup.timer.advance(Duration.ofMinutes(5));
+
+    executor.cancelBeforeStart(request.node(), "it is reachable again");
+    setup.timer.advanceOneHour();
+
+    assertEquals(Certainty.FAILED, result.join().certainty());
+  }
+
+  @Test
   void cancelledResultDoesNotAffectOtherCallers() {
     setup.addPowerSwitch("a");
     setup.fenceAgents.setAnswers("fence_a reboot", FakeFenceAgents.successAfter(10));

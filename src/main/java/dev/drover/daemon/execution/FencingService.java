@@ -1,6 +1,7 @@
 package dev.drover.daemon.execution;
 
 import dev.drover.controller.protocol.FencingAssignment;
+import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeContext;
@@ -75,7 +76,8 @@ public final class FencingService implements AutoCloseable {
     this.monotonicClock = machine.monotonicClock();
     this.permit = new FencingPermit(monotonicClock);
     history = new FencingHistory(MAX_HISTORY, clock);
-    // Delays end on the event loop, after the cancellations that have arrived before.
+    // Delays end on the event loop, after the cancellations that have arrived before. After a
+    // stall they last longer, but only once, so that an overloaded daemon still fences.
     TaskTimer waits =
         new TaskTimer() {
           @Override
@@ -85,7 +87,9 @@ public final class FencingService implements AutoCloseable {
 
           @Override
           public void schedule(Duration delay, Runnable task) {
-            context.loop().schedule(delay, task);
+            context
+                .loop()
+                .schedule(delay, () -> context.loop().schedule(permit.timeToCatchUp(), task));
           }
         };
     runner =
@@ -172,9 +176,10 @@ public final class FencingService implements AutoCloseable {
             timeout(assignment),
             assignment.levels(),
             excludedDevices(assignment));
+    boolean isDecidedHere = assignment.token().equals(LeaderToken.NONE);
     var unused =
         fencingExecutor
-            .fence(request, () -> permit.rejects(assignment.target(), arrival))
+            .fence(request, permit.forRequest(assignment.target(), arrival, isDecidedHere))
             .thenAccept(
                 result ->
                     listener.fencingFinished(

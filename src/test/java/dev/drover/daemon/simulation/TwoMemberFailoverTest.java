@@ -374,6 +374,41 @@ class TwoMemberFailoverTest {
   }
 
   @Test
+  void shortStallAtTheEndOfTheDelayLetsTheOtherMemberReturn() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2, Setup.Feature.PRIORITY_DELAY)) {
+      Runnable reconnect = cluster.begin(Step.Kind.ISOLATE, "n1");
+      Runnable repair = cluster.breakFencing();
+      cluster.awaitLog("n2: fence n1");
+      cluster.runFor(Duration.ofMillis(14_500));
+      cluster.machine("n2").pause(DaemonProcess.EVENT_LOOP, Duration.ofMillis(2_800));
+      cluster.runFor(Duration.ofMillis(600));
+
+      reconnect.run();
+      cluster.awaitLog("n1: n2 is reachable", 2);
+      repair.run();
+
+      cluster.assertFenced();
+      assertTrue(cluster.isLogged("fencing n1 failed", "it is reachable again"), cluster::log);
+    }
+  }
+
+  @Test
+  void stallAfterAFailedCallDoesNotRepeatTheDelay() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2, Setup.Feature.PRIORITY_DELAY)) {
+      Runnable repair = cluster.breakFencing();
+      cluster.cutPower("n1");
+      cluster.awaitLog("n2: fence n1");
+      cluster.runFor(Duration.ofMillis(15_200));
+      cluster.machine("n2").pause(DaemonProcess.EVENT_LOOP, Duration.ofSeconds(6));
+
+      repair.run();
+
+      cluster.awaitRunning("web", "n2");
+      assertEquals(1, cluster.countLogLines("n2: fence n1"), cluster::log);
+    }
+  }
+
+  @Test
   void failedCommandDoesNotEndTheDaemon() {
     try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
       String leader = cluster.awaitLeader();
