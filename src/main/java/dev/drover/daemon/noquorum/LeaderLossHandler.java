@@ -184,7 +184,10 @@ public final class LeaderLossHandler {
       return;
     }
     ClusterState alone =
-        LocalController.withoutQuorum(replicatedState.current().state(), context.node());
+        LocalController.withoutQuorum(
+            replicatedState.current().state(),
+            context.node(),
+            nodeWorker.executor().daemonStartId());
     Duration gracePeriod =
         rules
             .planner()

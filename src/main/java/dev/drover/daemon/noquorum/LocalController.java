@@ -81,15 +81,20 @@ public final class LocalController implements ActionDispatcher {
 
   /**
    * Returns a state in which this node has no quorum, and all others are lost. That includes nodes
-   * that were down, because they may have started since.
+   * that were down, because they may have started services since. They cannot have done so if this
+   * daemon is online in the state, because they would have fenced it first.
    */
-  static ClusterState withoutQuorum(ClusterState state, String node) {
+  static ClusterState withoutQuorum(ClusterState state, String node, String daemonStartId) {
+    boolean isOnline =
+        state.status().nodes().stream()
+            .filter(own -> own.name().equals(node) && own.belongsToCluster())
+            .anyMatch(own -> daemonStartId.equals(own.flags().get(NodeReport.DAEMON_START_ID)));
     StatusDraft draft = new StatusDraft(state);
     draft.setQuorum(false);
     // A guest node is lost with its host. One that runs here ends only if the rules stop it.
     Map<String, String> machines = RemoteNodes.of(state.configuration()).machines();
     state.status().nodes().stream()
-        .filter(other -> !other.name().equals(node))
+        .filter(other -> !other.name().equals(node) && (other.belongsToCluster() || !isOnline))
         .filter(other -> !machines.containsKey(other.name()))
         .map(other -> draft.node(other.name()))
         .forEach(
