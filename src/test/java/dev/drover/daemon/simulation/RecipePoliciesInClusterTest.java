@@ -111,6 +111,7 @@ class RecipePoliciesInClusterTest {
     try (ScriptedCluster cluster = start(3, "x-failover-interval: 100s")) {
       cluster.cutPower("n1");
       cluster.awaitRunningElsewhere("web", "n1");
+      cluster.awaitIdle();
       Duration moved = cluster.now();
       standby(cluster, cluster.isRunning("web", "n2") ? "n2" : "n3");
 
