@@ -42,6 +42,8 @@ steps:
       - in-order: [stop web on a, stop app on a, start keys, start app on a, start web on a]
   - when:
       - reports: {node: a, name: master-db, value: -1}
+    then:
+      - happens: demote db on a
   - step: a new provider is promoted while a probe delays the stop
     when:
       - add-constraint: {order: [promote dbs, start report]}

@@ -9,13 +9,15 @@ cluster:
   resources:
     - group: site
       members:
-        - {primitive: app, agent: "systemd:app", operations: [{operation: monitor, interval: 0s, timeout: 30s}]}
-        - {primitive: web, agent: "systemd:web", operations: [{operation: monitor, interval: 0s, timeout: 45s}]}
+        - {primitive: app, agent: "systemd:app", operations: [{operation: monitor, interval: 0, timeout: 30s}]}
+        - {primitive: web, agent: "systemd:web", operations: [{operation: monitor, interval: 0, timeout: 45s}]}
   constraints:
     - {locate: site, on: a, score: 50}
 steps:
   - when:
       - loses-power: b
+    then:
+      - {node: b, is: offline}
   - when:
       - hangs: {resource: app, operation: probe, on: b, times: 8}
       - hangs: {resource: web, operation: probe, on: b, times: 8}

@@ -269,6 +269,8 @@ class LiveMigrationTest {
 
   @Test
   void stopOnTheTargetIsRepeatedOnlyWithTheFencingOfTheSource() {
+    // Otherwise the rules may wait with this stop until the source is fenced.
+    isTargetListedFirst = true;
     beginToMigrateWeb(text -> text);
     cluster.breakFencing();
     cluster.cutPower(source);
