@@ -4,6 +4,7 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.PlannedAgentCall;
+import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.NotificationRound.Instance;
@@ -65,8 +66,9 @@ public final class RemovedResourceOrder {
   }
 
   /**
-   * Returns the actions with the agent of a removed resource that could find or duplicate its
-   * service: probes on its node, which precede the starts, and starts with its parameters.
+   * Returns the actions that could find or duplicate the service of a removed resource: probes on
+   * its node, which precede the starts, and starts with its agent and parameters. Another agent may
+   * control the same service.
    */
   private static List<Action> successors(
       Action stop,
@@ -79,11 +81,14 @@ public final class RemovedResourceOrder {
         .filter(
             action -> {
               PlannedAgentCall call = calls.get(action.id());
-              return call != null
-                  && call.agent().equals(history.agent())
-                  && (action.isProbe()
-                      ? Objects.equals(action.node(), stop.node())
-                      : action.task() == Task.START && digests.contains(call.digest()));
+              if (call == null || !Claim.appliesTo(call.agent())) {
+                return false;
+              }
+              return action.isProbe()
+                  ? Objects.equals(action.node(), stop.node())
+                  : action.task() == Task.START
+                      && call.agent().equals(history.agent())
+                      && digests.contains(call.digest());
             })
         .toList();
   }

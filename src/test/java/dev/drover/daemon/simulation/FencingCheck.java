@@ -241,6 +241,8 @@ final class FencingCheck {
     if (wellMillis > RETURN_MILLIS
         && !isRetry
         && machine.isOn()
+        // These causes can begin after the last observation.
+        && !machine.cannotWork()
         && !machine.services.hasFailedToStop) {
       cluster.violate(
           Violation.Guarantee.FENCING_JUSTIFIED,

@@ -94,9 +94,13 @@ final class ProgressCheck {
     }
   }
 
-  /** Ends the present wait for an operator, if there is one. */
+  /** Ends the present wait for an operator, unless a daemon has only just started. */
   void followStatus() {
-    if (findProblem().isPresent()) {
+    boolean isStarting =
+        cluster.machines().stream()
+            .map(SimulatedMachine::process)
+            .anyMatch(process -> process != null && process.isYoung());
+    if (!isStarting && findProblem().isPresent()) {
       waits.find().ifPresent(remedies::end);
     }
   }
