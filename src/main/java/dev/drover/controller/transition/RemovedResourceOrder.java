@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Orders the stops of resources that are no longer configured: in their {@link FormerStopOrder},
@@ -54,7 +55,13 @@ public final class RemovedResourceOrder {
         (instance, history) -> {
           Action stop = endings.get(new InstanceTask(instance, Task.STOP));
           if (stop != null && stop.kind() == ExecutorKind.RESOURCE) {
-            List<Action> successors = successors(stop, history, executed, decision.agentCalls());
+            List<Action> successors =
+                successors(
+                    stop,
+                    history,
+                    digests(state, instance, history),
+                    executed,
+                    decision.agentCalls());
             List<Action> probes = successors.stream().filter(Action::isProbe).toList();
             // The stops of dependent resources come first, so they cannot wait for these probes.
             editor.awaitedBy(stop, any -> true).stream()
@@ -73,10 +80,9 @@ public final class RemovedResourceOrder {
   private static List<Action> successors(
       Action stop,
       ResourceHistory history,
+      Set<String> digests,
       List<Action> executed,
       Map<Integer, PlannedAgentCall> calls) {
-    Set<String> digests = new HashSet<>();
-    history.operations().forEach(record -> digests.add(record.attributes().get("op-digest")));
     return executed.stream()
         .filter(
             action -> {
@@ -91,5 +97,17 @@ public final class RemovedResourceOrder {
                       && digests.contains(call.digest());
             })
         .toList();
+  }
+
+  /** While a start is running, only the claim has the digest of its parameters. */
+  private static Set<String> digests(
+      ClusterState state, Instance instance, ResourceHistory history) {
+    Set<String> digests = new HashSet<>();
+    history.operations().forEach(record -> digests.add(record.attributes().get("op-digest")));
+    state.status().nodes().stream()
+        .filter(node -> node.name().equals(instance.node()))
+        .flatMap(node -> Stream.ofNullable(Claim.find(node.flags(), instance.resource())))
+        .forEach(claim -> digests.add(claim.digest()));
+    return digests;
   }
 }

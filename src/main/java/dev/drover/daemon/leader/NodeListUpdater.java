@@ -153,9 +153,9 @@ public final class NodeListUpdater {
   private Step nextDrainStep(ActiveLeader leader, String node) {
     Optional<NodeState> status = statusOf(leader.state(), node);
     String confirm = "drover fence confirm --it-is-off " + ShellCommand.quote(node);
-    if (status.filter(NodeState::hasLeftWithRunningResources).isPresent()) {
+    if (status.filter(NodeState::wentOffline).isPresent() && !runsNothing(leader.state(), node)) {
       return Step.waitFor(
-          "the end of the unmanaged services that it left running: power it off, and confirm that",
+          "the end of the unmanaged services that it may have left running: power it off, and confirm that",
           confirm);
     }
     if (!isConnected(node) || status.filter(NodeState::belongsToCluster).isEmpty()) {

@@ -95,6 +95,8 @@ final class OperatorWaits {
       return wait("fencing fails", Remedy.CONFIRMATION_OR_REPAIR, members);
     } else if (isLed && absent.stream().anyMatch(this::lacksLease)) {
       return wait("a lost node has no lease", Remedy.CONFIRMATION_OR_REPAIR, members);
+    } else if (isLed && absent.stream().anyMatch(this::wasRemovedInMaintenance)) {
+      return wait("a leaving node may run unmanaged services", Remedy.CONFIRMATION, members);
     } else if (isLed && absent.stream().anyMatch(this::keepsShutdownLock)) {
       return wait("a node that was shut down keeps its resources", Remedy.REPAIR, members);
     }
@@ -113,6 +115,11 @@ final class OperatorWaits {
     return setup.has(Feature.WATCHDOGS)
         && (cluster.history.wasBrieflyInCluster(node.name)
             || cluster.history.wasShutDownInMaintenance(node.name));
+  }
+
+  private boolean wasRemovedInMaintenance(SimulatedMachine node) {
+    return cluster.nodes.list().isIn(NodeList.Phase.LEAVING, node.name)
+        && cluster.history.wasShutDownInMaintenance(node.name);
   }
 
   private boolean keepsShutdownLock(SimulatedMachine node) {

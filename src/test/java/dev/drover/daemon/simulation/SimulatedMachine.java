@@ -301,7 +301,13 @@ final class SimulatedMachine implements Closeable {
       return;
     }
     whenDone(started, started.daemon.internalError(), this::killDaemon);
-    whenDone(started, started.daemon.stopRequested(), this::shutDown);
+    whenDone(
+        started,
+        started.daemon.stopRequested(),
+        () -> {
+          cluster.history.shutDown(name);
+          shutDown();
+        });
     daemonLifetimes.forEach(
         lifetime -> started.networkThread.after(lifetime.get(), this::killDaemon));
   }
