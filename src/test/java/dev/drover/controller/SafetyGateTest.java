@@ -298,6 +298,18 @@ class SafetyGateTest {
   }
 
   @Test
+  void removedServiceOnALostNodeHoldsEveryNewResource() throws Exception {
+    start("", "{primitive: old, agent: \"lsb:web\"}");
+    blindRules();
+    fixture.controller.nodeLost("a", NOW);
+
+    fixture.controller.configurationChanged(cluster("", WEB).configuration(), NOW);
+    fixture.finishOperations();
+
+    assertStartIsRefused();
+  }
+
+  @Test
   void failureThatACleanupHasErasedIsFollowedByAStop() throws Exception {
     start(
         "enable-startup-probes: false",

@@ -71,7 +71,10 @@ public final class SafetyGate {
     for (Claim claim :
         Claim.of(node.flags(), name -> name.equals(primitive) || !limits.isConfigured(name))) {
       boolean isSameService =
-          claim.primitive().equals(primitive) || isRenamed(claim, wanted, node.flags());
+          claim.primitive().equals(primitive)
+              || isRenamed(claim, wanted, node.flags())
+              // No probe can show there whether a new resource with other settings is that service.
+              || (node.wasLost() && isNewSinceRemoval(primitive, node.flags()));
       // A node that is still in maintenance is left to people, and a migration adds no copy.
       boolean counts =
           claim.evidence() == Claim.Evidence.UNATTENDED
@@ -94,8 +97,11 @@ public final class SafetyGate {
 
   /** Whether the claim of a removed resource may be for the same service as another one. */
   static boolean isRenamed(Claim removed, Claim other, Map<String, String> flags) {
-    return removed.isSameService(other)
-        && !NodeState.lists(flags.get(NodeState.CONFIGURED_AT_REMOVAL), other.primitive());
+    return removed.isSameService(other) && isNewSinceRemoval(other.primitive(), flags);
+  }
+
+  private static boolean isNewSinceRemoval(String primitive, Map<String, String> flags) {
+    return !NodeState.lists(flags.get(NodeState.CONFIGURED_AT_REMOVAL), primitive);
   }
 
   /** Whether a claim on a node does not count, because nothing will ever release it. */
