@@ -382,7 +382,7 @@ public final class ClusterMember
       Function<PeerIdentity, Duration> timeSinceHeartbeat,
       Function<PeerIdentity, Duration> reachableTime) {
     parts.membership.voters().useHeartbeats(reachableTime);
-    parts.membership.lossConfirmation().tick();
+    context.pauses().tick();
     parts.failureDetector.watchHeartbeats(timeSinceHeartbeat);
     parts.health.start();
     context.loop().whenComplete(parts.disk.awaitWritable(), writable -> openLogIfDecided());
@@ -398,8 +398,7 @@ public final class ClusterMember
   }
 
   private void checkLeadership() {
-    runtime.fencingService.checkForPause();
-    parts.membership.lossConfirmation().tick();
+    context.pauses().tick();
     parts.leadershipManager.checkBlockedLog(parts.blockedLog.isBlocked());
     parts.leadershipManager.checkLeaderWithoutVote(parts.membership.reachableNodes());
     parts.health.check();

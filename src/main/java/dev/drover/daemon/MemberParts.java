@@ -118,7 +118,7 @@ final class MemberParts {
         new FailureDetector(
             context::site,
             context.loop(),
-            context.monotonicClock(),
+            context.pauses(),
             environment.hostProbe(),
             context.logger(),
             faultyNodes::isFaulty,

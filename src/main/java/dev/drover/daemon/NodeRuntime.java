@@ -2,7 +2,6 @@ package dev.drover.daemon;
 
 import dev.drover.daemon.core.Closer;
 import dev.drover.daemon.core.DaemonLogger;
-import dev.drover.daemon.core.DaemonStatistics;
 import dev.drover.daemon.core.Machine;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeDirectory;
@@ -67,8 +66,7 @@ final class NodeRuntime implements AutoCloseable {
             nodes,
             parts.register(new NodeEventLoop(machine.newThread("drover"), logger)),
             machine,
-            logger,
-            new DaemonStatistics(machine.clock(), machine.monotonicClock()));
+            logger);
     this.fencingService = parts.register(new FencingService(environment.fenceAgent(), context));
     // They would change services concurrently with the probes and stops of this daemon.
     environment.endAgentsOfEarlierDaemon();

@@ -13,17 +13,25 @@ public record NodeContext(
     NodeEventLoop loop,
     Machine machine,
     DaemonLogger logger,
-    DaemonStatistics statistics) {
+    DaemonStatistics statistics,
+    PauseDetector pauses) {
 
   /** Creates the context of a daemon that has just started. */
   public NodeContext(
       SiteConfiguration site, NodeEventLoop loop, Machine machine, DaemonLogger logger) {
+    this(new NodeDirectory(site, logger), loop, machine, logger);
+  }
+
+  /** Creates the context of a daemon that has just started, and has read its list of nodes. */
+  public NodeContext(
+      NodeDirectory nodes, NodeEventLoop loop, Machine machine, DaemonLogger logger) {
     this(
-        new NodeDirectory(site, logger),
+        nodes,
         loop,
         machine,
         logger,
-        new DaemonStatistics(machine.clock(), machine.monotonicClock()));
+        new DaemonStatistics(machine.clock(), machine.monotonicClock()),
+        new PauseDetector(machine.monotonicClock()));
   }
 
   /** The site file with the present nodes. Do not keep the result, because the nodes can change. */

@@ -1,5 +1,6 @@
 package dev.drover.daemon.execution;
 
+import dev.drover.daemon.core.PauseDetector;
 import dev.drover.fencing.CallPermit;
 import java.time.Duration;
 import java.time.Instant;
@@ -7,7 +8,6 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides just before each call of a fencing device whether its request is still current. If this
@@ -16,16 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class FencingPermit {
 
-  private static final Duration MAX_PAUSE = Duration.ofSeconds(4);
-
   /** The time in which the messages of a pause have been handled. */
   private static final Duration CATCH_UP_TIME = Duration.ofSeconds(1);
-
-  /** A longer time between two ticks is a stall, after which calls wait for a while. */
-  private static final Duration MAX_TICK_INTERVAL = Duration.ofMillis(1500);
-
-  /** The time in which a node that has returned during a stall connects again. */
-  private static final Duration RECONNECT_TIME = Duration.ofSeconds(3);
 
   /** An overloaded daemon seems to be paused all the time, and must still fence. */
   static final int MAX_REJECTIONS = 3;
@@ -37,32 +29,11 @@ final class FencingPermit {
 
   private final InstantSource monotonicClock;
   private final Map<String, Rejections> rejections = new HashMap<>();
-  private @Nullable Instant lastTick;
-  private Instant caughtUp = Instant.MIN;
-  private Instant reconnected = Instant.MIN;
+  private final PauseDetector pauses;
 
-  FencingPermit(InstantSource monotonicClock) {
+  FencingPermit(InstantSource monotonicClock, PauseDetector pauses) {
     this.monotonicClock = monotonicClock;
-  }
-
-  /** Notes that the event loop is running. Must be called every second. */
-  synchronized void tick() {
-    Instant now = monotonicClock.instant();
-    if (isLate(now)) {
-      caughtUp = now.plus(CATCH_UP_TIME);
-    }
-    reconnected = now.plus(timeToCatchUp());
-    lastTick = now;
-    rejections.values().removeIf(each -> now.isAfter(each.last().plus(REJECTION_EXPIRY)));
-  }
-
-  /** Returns how long a call should wait, because the event loop stalls or has just stalled. */
-  synchronized Duration timeToCatchUp() {
-    Instant now = monotonicClock.instant();
-    if (lastTick != null && now.isAfter(lastTick.plus(MAX_TICK_INTERVAL))) {
-      return RECONNECT_TIME;
-    }
-    return now.isBefore(reconnected) ? Duration.between(now, reconnected) : Duration.ZERO;
+    this.pauses = pauses;
   }
 
   /**
@@ -81,7 +52,7 @@ final class FencingPermit {
 
       @Override
       public Duration timeToCatchUp() {
-        return FencingPermit.this.timeToCatchUp();
+        return pauses.timeToCatchUp();
       }
     };
   }
@@ -89,15 +60,13 @@ final class FencingPermit {
   /** Returns whether a request to fence a node, which arrived at the given time, is outdated. */
   synchronized boolean rejects(String node, Instant arrival) {
     Instant now = monotonicClock.instant();
+    rejections.values().removeIf(each -> now.isAfter(each.last().plus(REJECTION_EXPIRY)));
     Rejections earlier = rejections.getOrDefault(node, new Rejections(0, now));
-    if (!(arrival.isBefore(caughtUp) || isLate(now)) || earlier.count() >= MAX_REJECTIONS) {
+    if (!pauses.hadLongPauseSince(arrival.minus(CATCH_UP_TIME))
+        || earlier.count() >= MAX_REJECTIONS) {
       return false;
     }
     rejections.put(node, new Rejections(earlier.count() + 1, now));
     return true;
-  }
-
-  private boolean isLate(Instant now) {
-    return lastTick != null && now.isAfter(lastTick.plus(MAX_PAUSE));
   }
 }

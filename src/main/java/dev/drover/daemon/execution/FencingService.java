@@ -74,7 +74,7 @@ public final class FencingService implements AutoCloseable {
     this.timer = machine.newTimer("fence-timer");
     this.daemonLogger = context.logger();
     this.monotonicClock = machine.monotonicClock();
-    this.permit = new FencingPermit(monotonicClock);
+    this.permit = new FencingPermit(monotonicClock, context.pauses());
     history = new FencingHistory(MAX_HISTORY, clock);
     // Delays end on the event loop, after the cancellations that have arrived before. After a
     // stall they last longer, but only once, so that an overloaded daemon still fences.
@@ -89,7 +89,8 @@ public final class FencingService implements AutoCloseable {
           public void schedule(Duration delay, Runnable task) {
             context
                 .loop()
-                .schedule(delay, () -> context.loop().schedule(permit.timeToCatchUp(), task));
+                .schedule(
+                    delay, () -> context.loop().schedule(context.pauses().timeToCatchUp(), task));
           }
         };
     runner =
@@ -148,11 +149,6 @@ public final class FencingService implements AutoCloseable {
   private static FencingDevice device(AgentCall call) {
     return FencingDeviceReader.read(call.resource(), call.agent().type(), call.parameters())
         .device();
-  }
-
-  /** Notices whether this daemon was paused since the last call. Must be called every second. */
-  public void checkForPause() {
-    permit.tick();
   }
 
   /** Fences a node with the devices that are configured for it. */

@@ -14,6 +14,7 @@ import dev.drover.controller.protocol.OperationReport;
 import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeEventLoop;
+import dev.drover.daemon.core.PauseDetector;
 import dev.drover.daemon.membership.NodeLossConfirmation;
 import dev.drover.daemon.messaging.MessageSender;
 import dev.drover.daemon.watchdog.LeaseClock;
@@ -56,7 +57,7 @@ public final class ActiveLeader
    * @param heartbeatTimeout how long heartbeats may be missing before a node is unreachable
    * @param reportTimeout how long a node may take to report after this member was cut off
    * @param bootTimeout how long a node may take to report if it may be booting
-   * @param monotonicClock a clock that never jumps
+   * @param pauses measures the deadlines of other nodes
    * @param deviceLookup finds out whether a fencing device can fence a node
    * @param onReplicationFailure runs if a state change cannot be replicated: this leader then knows
    *     more than the log, so a new one must take its place
@@ -73,7 +74,7 @@ public final class ActiveLeader
       Duration reportTimeout,
       Duration bootTimeout,
       InstantSource clock,
-      InstantSource monotonicClock,
+      PauseDetector pauses,
       LeaseClock leaseClock,
       FencingDeviceLookup deviceLookup,
       DaemonLogger daemonLogger,
@@ -201,7 +202,7 @@ public final class ActiveLeader
 
   @Override
   public void scheduleTimeout(Duration timeout, Consumer<Instant> task) {
-    schedule(timeout, now -> schedule(dependencies.lossConfirmation().timeToCatchUp(), task));
+    schedule(timeout, now -> schedule(dependencies.pauses().timeToCatchUp(), task));
   }
 
   private void runUnlessClosed(Consumer<Instant> task) {
@@ -223,7 +224,7 @@ public final class ActiveLeader
     dependencies.loop().schedule(OperationDeadlines.CHECK_INTERVAL, this::checkDeadlines);
     OperationDeadlines.Outcome outcome =
         operationDeadlines.check(
-            clusterController.pendingOperations(), dependencies.monotonicClock().instant());
+            clusterController.pendingOperations(), dependencies.pauses().runningTime());
     outcome.nodesToAsk().forEach(this::announceLeadership);
     for (OperationAssignment expired : outcome.expired()) {
       operationUnanswered(
@@ -242,7 +243,7 @@ public final class ActiveLeader
 
   /** Returns the operations whose results are missing although their timeouts have passed. */
   public List<OperationAssignment> overdueOperations() {
-    return operationDeadlines.overdue(dependencies.monotonicClock().instant());
+    return operationDeadlines.overdue(dependencies.pauses().runningTime());
   }
 
   /** Reports whether all changes so far are committed, as soon as that is known. */
@@ -292,7 +293,7 @@ public final class ActiveLeader
             announceLeadership(report.node());
             return;
           }
-          operationDeadlines.reported(report.node(), dependencies.monotonicClock().instant());
+          operationDeadlines.reported(report.node(), dependencies.pauses().runningTime());
           report
               .unconfirmedResults()
               .forEach(

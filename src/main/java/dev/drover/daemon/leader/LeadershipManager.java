@@ -314,7 +314,7 @@ public final class LeadershipManager implements PausableLeadership {
               reportTimeout(),
               context.site().timeouts().boot(),
               context.clock(),
-              context.monotonicClock(),
+              context.pauses(),
               leaseClock,
               fencingService::hasDeviceFor,
               context.logger(),

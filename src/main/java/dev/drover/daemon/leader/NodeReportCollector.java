@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * Collects the reports of all nodes for a leader. The leader decides nothing about a node before
@@ -26,12 +27,12 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
 
     void declareLost(String node);
 
+    /** Runs a task after a delay, once the events that arrived meanwhile are handled. */
+    void scheduleTimeout(Duration timeout, Consumer<Instant> task);
+
     /** Handles queued events, and starts to decide if no report is missing. */
     void handleQueuedEvents();
   }
-
-  /** An overloaded leader is always late, and must still declare nodes lost. */
-  private static final int MAX_POSTPONEMENTS = 3;
 
   private final ActiveLeader.Dependencies dependencies;
   private final Leader leader;
@@ -119,31 +120,12 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
   private void scheduleCheck() {
     if (!isCheckScheduled && !isClosed && !isComplete()) {
       isCheckScheduled = true;
-      checkLater(0);
-    }
-  }
-
-  private void checkLater(int postponements) {
-    Instant due = now().plus(dependencies.heartbeatTimeout());
-    dependencies
-        .loop()
-        .schedule(dependencies.heartbeatTimeout(), () -> checkUnlessLate(due, postponements));
-  }
-
-  /** After a pause of this daemon, the signs of life that arrived meanwhile are handled first. */
-  private void checkUnlessLate(Instant due, int postponements) {
-    Duration delay = Duration.between(due, now());
-    if (delay.compareTo(dependencies.heartbeatTimeout()) > 0 && postponements < MAX_POSTPONEMENTS) {
-      deadlines.postpone(delay.plus(dependencies.heartbeatTimeout()));
-      checkLater(postponements + 1);
-    } else {
-      check();
+      leader.scheduleTimeout(dependencies.heartbeatTimeout(), now -> check());
     }
   }
 
   private void check() {
     isCheckScheduled = false;
-    leader.handleQueuedEvents();
     if (isClosed) {
       return;
     }
@@ -160,7 +142,7 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
   }
 
   private Instant now() {
-    return dependencies.monotonicClock().instant();
+    return dependencies.pauses().runningTime();
   }
 
   @Override

@@ -15,7 +15,8 @@ import java.util.TreeSet;
  * <p>The leader does not wait for a node that the majority cannot reach either. Every other node
  * has a deadline. The first answer to the leader and the first heartbeat each extend it once.
  *
- * <p>Every call passes the time of a clock that never jumps.
+ * <p>Every call passes the time of a clock that never jumps, and stands still while the leader is
+ * paused.
  */
 final class ReportDeadlines {
   /** Port: checks whether nodes are alive, apart from their reports. */
@@ -112,11 +113,6 @@ final class ReportDeadlines {
     if (deadline != null && deadline.extendedBy.add(sign) && end.isAfter(deadline.end)) {
       deadline.end = end;
     }
-  }
-
-  /** Gives every node more time, because the leader could not ask for reports. */
-  void postpone(Duration time) {
-    deadlines.values().forEach(deadline -> deadline.end = deadline.end.plus(time));
   }
 
   /** Handles a node's report. */

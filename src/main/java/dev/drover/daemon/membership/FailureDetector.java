@@ -2,13 +2,12 @@ package dev.drover.daemon.membership;
 
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeEventLoop;
+import dev.drover.daemon.core.PauseDetector;
 import dev.drover.daemon.membership.HostProbe.Result;
 import dev.drover.transport.peer.Address;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -38,11 +37,9 @@ public final class FailureDetector {
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
   private static final int MAX_HOSTS = 4;
 
-  private record Probe(Instant start, CompletableFuture<Result> result) {}
-
   private final Supplier<SiteConfiguration> site;
   private final NodeEventLoop loop;
-  private final InstantSource monotonicClock;
+  private final PauseDetector pauses;
   private final HostProbe hostProbe;
   private final DaemonLogger daemonLogger;
   private final Predicate<PeerIdentity> isFaulty;
@@ -53,7 +50,7 @@ public final class FailureDetector {
   /** The addresses from which worker nodes connected, the newest last. */
   private final Map<PeerIdentity, Set<String>> lastHosts = new HashMap<>();
 
-  private final Map<PeerIdentity, Probe> probes = new HashMap<>();
+  private final Map<PeerIdentity, CompletableFuture<Result>> probes = new HashMap<>();
 
   /** How often each node was unreachable, so that the wait of an earlier absence ends. */
   private final Map<PeerIdentity, Integer> absences = new HashMap<>();
@@ -75,7 +72,7 @@ public final class FailureDetector {
   public FailureDetector(
       Supplier<SiteConfiguration> site,
       NodeEventLoop loop,
-      InstantSource monotonicClock,
+      PauseDetector pauses,
       HostProbe hostProbe,
       DaemonLogger daemonLogger,
       Predicate<PeerIdentity> isFaulty,
@@ -83,7 +80,7 @@ public final class FailureDetector {
     this.isFaulty = isFaulty;
     this.site = site;
     this.loop = loop;
-    this.monotonicClock = monotonicClock;
+    this.pauses = pauses;
     this.hostProbe = hostProbe;
     this.daemonLogger = daemonLogger;
     this.onLost = onLost;
@@ -160,14 +157,10 @@ public final class FailureDetector {
    * the present, so that probe is repeated.
    */
   private void whenProbed(PeerIdentity peer, boolean mayRepeat, Consumer<Result> handler) {
-    Probe probe = probe(peer);
+    CompletableFuture<Result> probe = probe(peer);
     Consumer<Result> handleIfRecent =
         result -> {
-          if (mayRepeat
-              && !isClosed
-              && monotonicClock
-                  .instant()
-                  .isAfter(probe.start().plus(heartbeatTimeout.multipliedBy(2)))) {
+          if (mayRepeat && !isClosed && !pauses.timeToCatchUp().isZero()) {
             probes.remove(peer, probe);
             whenProbed(peer, false, handler);
           } else {
@@ -176,7 +169,6 @@ public final class FailureDetector {
         };
     var unused =
         probe
-            .result()
             .exceptionally(
                 error -> {
                   daemonLogger.logInternalError(error);
@@ -227,14 +219,12 @@ public final class FailureDetector {
   }
 
   /** Returns the probe that started since the last heartbeat, or starts one. */
-  private Probe probe(PeerIdentity peer) {
+  private CompletableFuture<Result> probe(PeerIdentity peer) {
     return probes.computeIfAbsent(
         peer,
         ignored ->
-            new Probe(
-                monotonicClock.instant(),
-                hostProbe.probeAll(
-                    probeAddresses(peer), heartbeatTimeout.multipliedBy(2).dividedBy(5))));
+            hostProbe.probeAll(
+                probeAddresses(peer), heartbeatTimeout.multipliedBy(2).dividedBy(5)));
   }
 
   /** Returns the addresses at which a member listens, or from which a worker node connected. */

@@ -20,6 +20,10 @@ public record Membership(
         new ReachableNodes(context::site),
         voters,
         new NodeLossConfirmation(
-            site.node(), voters, site.timeouts().boot(), context.monotonicClock()));
+            site.node(),
+            voters,
+            site.timeouts().boot(),
+            context.monotonicClock(),
+            context.pauses()));
   }
 }

@@ -2,6 +2,7 @@ package dev.drover.daemon.execution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.daemon.core.PauseDetector;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
@@ -9,7 +10,8 @@ import org.junit.jupiter.api.Test;
 class FencingPermitTest {
 
   private Instant now = Instant.EPOCH;
-  private final FencingPermit permit = new FencingPermit(() -> now);
+  private final PauseDetector pauses = new PauseDetector(() -> now);
+  private final FencingPermit permit = new FencingPermit(() -> now, pauses);
 
   @Test
   void requestWithoutPauseIsCarriedOut() {
@@ -47,14 +49,14 @@ class FencingPermitTest {
     Instant arrival = now;
     assertThat(permit.rejects("a", arrival)).isFalse();
     now = now.plusSeconds(5);
-    permit.tick();
+    pauses.tick();
     return permit.rejects("a", arrival);
   }
 
   private void runFor(long seconds) {
     for (int i = 0; i < seconds; i++) {
       now = now.plusSeconds(1);
-      permit.tick();
+      pauses.tick();
     }
   }
 }

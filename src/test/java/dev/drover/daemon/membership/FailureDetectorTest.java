@@ -6,6 +6,7 @@ import com.google.common.base.Suppliers;
 import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeEventLoop;
+import dev.drover.daemon.core.PauseDetector;
 import dev.drover.format.DaemonThreads;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
@@ -40,7 +41,7 @@ class FailureDetectorTest {
           new FailureDetector(
               Suppliers.ofInstance(site()),
               loop,
-              InstantSource.fixed(Instant.EPOCH),
+              new PauseDetector(InstantSource.fixed(Instant.EPOCH)),
               (address, timeout) -> CompletableFuture.completedFuture(HostProbe.Result.REFUSED),
               daemonLogger,
               peer -> false,

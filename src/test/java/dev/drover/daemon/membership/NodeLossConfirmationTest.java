@@ -3,8 +3,10 @@ package dev.drover.daemon.membership;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.daemon.core.PauseDetector;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +21,8 @@ class NodeLossConfirmationTest {
   private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(1);
   private final Map<String, Long> reachableSince = new HashMap<>();
   private long now;
+  private final InstantSource clock = () -> Instant.EPOCH.plusMillis(now);
+  private final PauseDetector pauses = new PauseDetector(clock);
   private final NodeLossConfirmation contact =
       new NodeLossConfirmation(
           "a",
@@ -39,7 +43,8 @@ class NodeLossConfirmationTest {
             }
           },
           Duration.ofSeconds(20),
-          () -> Instant.EPOCH.plusMillis(now));
+          clock,
+          pauses);
 
   @BeforeEach
   void allNodesAreReachable() {
@@ -82,17 +87,17 @@ class NodeLossConfirmationTest {
   @Test
   void pauseOfThisMemberIsNoTimeToConnect() {
     now = 1_000;
-    contact.tick();
+    pauses.tick();
     now = 60_000;
     nodeUnreachable("worker");
     assertFalse(contact.hadTimeToConnect("d"));
     assertFalse(contact.confirmsLossOf("worker"));
     for (; now < 78_000; now += 1_000) {
-      contact.tick();
+      pauses.tick();
       assertFalse(contact.confirmsLossOf("d"));
     }
     assertTrue(contact.confirmsLossOf("worker"));
-    now = 79_000;
+    now = 78_000;
     assertTrue(contact.confirmsLossOf("d"));
   }
 
