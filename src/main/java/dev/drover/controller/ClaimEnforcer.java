@@ -73,6 +73,12 @@ final class ClaimEnforcer {
     current.edit(status -> ClaimRecorder.configurationChanged(status, state, before, limits));
   }
 
+  /** Takes the claims of a node from its report, because the state has no record of the node. */
+  void firstReported(NodeReport report, Instant now) {
+    current.edit(
+        status -> ClaimRecorder.firstReported(status.node(report.node()), report, limits, now));
+  }
+
   /** Whether the gate lets an operation start. */
   boolean permits(PlannedOperation operation, Decision decision, Instant now) {
     List<Holder> holders =

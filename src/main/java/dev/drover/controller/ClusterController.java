@@ -357,6 +357,9 @@ public final class ClusterController {
     }
     ClusterState before = state();
     current.edit(status -> NodeStateUpdates.markOnline(status, recorded, report, isNewStart, now));
+    if (recorded == null || !recorded.flags().containsKey(NodeReport.DAEMON_START_ID)) {
+      claims.firstReported(report, now);
+    }
     stateChangedSince(before);
     for (OperationReport operationReport : report.unconfirmedResults()) {
       recordResult(operationReport, now);

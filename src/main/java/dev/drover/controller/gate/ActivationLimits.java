@@ -85,6 +85,13 @@ public final class ActivationLimits {
         .orElse(isPromoted ? 1 : UNLIMITED);
   }
 
+  boolean isPromotable(String primitive, Instant now) {
+    List<ResourceConfig> path = paths.getOrDefault(primitive, List.of());
+    return ValueParser.isTrue(options(path, now).getOrDefault("promotable", ""))
+        || path.stream()
+            .anyMatch(each -> each.container() != null && each.container().promotedMax() > 0);
+  }
+
   /** Whether a primitive may start although a node on which it may be active is not fenced. */
   boolean waivesFencing(String primitive, Instant now) {
     String requires = options(paths.getOrDefault(primitive, List.of()), now).get("requires");

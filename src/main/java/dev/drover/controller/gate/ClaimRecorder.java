@@ -18,7 +18,9 @@ import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -190,6 +192,16 @@ public final class ClaimRecorder {
         .forEach(claim -> claim.with(claim.isPromoted(), Evidence.UNVERIFIED).addTo(node.flags()));
   }
 
+  /** Claims the services that a node has started before the state had a record of it. */
+  public static void firstReported(
+      NodeDraft node, NodeReport report, ActivationLimits limits, Instant now) {
+    for (Claim claim : Objects.requireNonNullElse(report.started(), List.<Claim>of())) {
+      claim
+          .with(limits.isPromotable(claim.primitive(), now), Evidence.UNVERIFIED)
+          .addTo(node.flags());
+    }
+  }
+
   /** Replaces the claims of each node that a leader of an older release has changed since. */
   public static void adopt(StatusDraft status, ClusterState state) {
     for (NodeState node : state.status().nodes()) {
@@ -292,7 +304,7 @@ public final class ClaimRecorder {
     return status == null ? state : status.toState();
   }
 
-  private static boolean isSealed(NodeState node) {
+  static boolean isSealed(NodeState node) {
     return progressOf(node).equals(node.flags().get(NodeState.CLAIMS_CURRENT_AT));
   }
 

@@ -2,6 +2,7 @@ package dev.drover.controller.protocol;
 
 import dev.drover.model.PacemakerState;
 import dev.drover.model.StoredName;
+import dev.drover.model.status.Claim;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     earlier one from now on. Null from an older node
  * @param lastSerial the serial number of the node's latest result; null from an older node
  * @param pacemaker the state of Pacemaker on the node's machine; null from an older node
+ * @param started the services that the node has started and not stopped; null from an older node
  */
 public record NodeReport(
     String node,
@@ -27,7 +29,8 @@ public record NodeReport(
     @Nullable String machineStartId,
     @Nullable LeaderToken latestToken,
     @Nullable Long lastSerial,
-    @Nullable PacemakerState pacemaker) {
+    @Nullable PacemakerState pacemaker,
+    @Nullable List<Claim> started) {
   /** The flag of a node that holds the latest {@link #daemonStartId}. */
   public static final String DAEMON_START_ID = "boot";
 
@@ -69,6 +72,7 @@ public record NodeReport(
         machineStartId,
         latestToken,
         lastSerial,
+        null,
         null);
   }
 
@@ -91,11 +95,12 @@ public record NodeReport(
         newMachineStartId,
         latestToken,
         lastSerial,
-        pacemaker);
+        pacemaker,
+        started);
   }
 
-  /** Returns the report with the state of Pacemaker. */
-  public NodeReport withPacemaker(@Nullable PacemakerState state) {
+  /** Returns the report with the state of Pacemaker, and the services of the machine. */
+  public NodeReport withMachine(@Nullable PacemakerState state, List<Claim> services) {
     return new NodeReport(
         node,
         daemonStartId,
@@ -104,6 +109,7 @@ public record NodeReport(
         machineStartId,
         latestToken,
         lastSerial,
-        state);
+        state,
+        services);
   }
 }

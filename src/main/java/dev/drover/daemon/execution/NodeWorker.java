@@ -293,7 +293,9 @@ public final class NodeWorker implements AutoCloseable {
   /** Returns the running operations and unconfirmed results of this node. */
   public NodeReport createReport() {
     NodeReport report = executor.createReport();
-    return report.with(machineStartId, report.unconfirmedResults()).withPacemaker(pacemaker);
+    return report
+        .with(machineStartId, report.unconfirmedResults())
+        .withMachine(pacemaker, startRecords.claims());
   }
 
   /** Records the state of Pacemaker on this machine, and reports a change. Called on any thread. */

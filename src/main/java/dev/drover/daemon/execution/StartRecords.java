@@ -4,16 +4,19 @@ import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.executor.StartRecord;
 import dev.drover.model.plan.PlannedAgentCall;
+import dev.drover.model.status.Claim;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +71,22 @@ public final class StartRecords {
   /** Returns the resources that were started, and not stopped since. */
   synchronized Set<String> resources() {
     return Set.copyOf(records.keySet());
+  }
+
+  /** Returns the services among them, for a leader that has no record of this node. */
+  synchronized List<Claim> claims() {
+    return new TreeMap<>(records)
+        .values().stream()
+            .filter(each -> Claim.appliesTo(each.agent()))
+            .map(
+                each ->
+                    new Claim(
+                        each.resource(),
+                        false,
+                        Claim.Evidence.UNVERIFIED,
+                        each.agent(),
+                        each.digest()))
+            .toList();
   }
 
   /**

@@ -5,6 +5,7 @@ import dev.drover.controller.ClusterController;
 import dev.drover.controller.EventLine;
 import dev.drover.controller.PreviousLeaderFencing;
 import dev.drover.controller.TransitionPlanner;
+import dev.drover.controller.gate.LostChanges;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.controller.protocol.LeaderToken;
@@ -23,6 +24,7 @@ import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.FencingDeviceAccess;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ReportedClusterStatus;
+import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.NodeList;
 import java.time.Duration;
@@ -129,7 +131,12 @@ public final class ActiveLeader
             dependencies.fencingMembers(),
             this::deviceAccess,
             dependencies.messageSender()::send);
-    this.clusterController = new ClusterController(transitionPlanner, this, token, state);
+    this.clusterController =
+        new ClusterController(
+            transitionPlanner,
+            this,
+            token,
+            LostChanges.discardOutdatedNodes(state, LogIdentity.lossesBefore(token.epoch())));
     this.shutdownApprover =
         new ShutdownApprover(dependencies, replica, clusterController::state, () -> isClosed);
     this.stateReplicator =

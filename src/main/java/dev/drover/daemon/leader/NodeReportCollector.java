@@ -71,7 +71,7 @@ final class NodeReportCollector implements ReportDeadlines.NodeSigns {
     state.configuration().nodes().forEach(node -> unknown.add(node.name()));
     unknown.removeAll(RemoteNodes.of(state.configuration()).machines().keySet());
     state.status().nodes().stream()
-        .filter(node -> node.session() != SessionState.UNSEEN)
+        .filter(node -> node.session() != SessionState.UNSEEN && node.membershipStatus() != null)
         .forEach(node -> unknown.remove(node.name()));
     unknown.forEach(node -> deadlines.expectBoot(node, now()));
     scheduleCheck();

@@ -53,6 +53,12 @@ final class MemberLogStates {
     return status != null && (status.epoch() < 0 || status.asksToJoin());
   }
 
+  /** Returns whether a member {@link #lacksLog}, and has no entry of an earlier one either. */
+  boolean hasNoCopy(String member) {
+    ClusterMessage.LogStatus status = latest.get(member);
+    return status != null && lacksLog(member) && Boolean.FALSE.equals(status.hasEntry());
+  }
+
   /** Returns whether no member has sent its status yet. */
   boolean isEmpty() {
     return latest.isEmpty();

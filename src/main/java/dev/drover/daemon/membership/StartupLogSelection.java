@@ -272,6 +272,8 @@ public final class StartupLogSelection implements OpenLog {
       daemonLogger.warn(
           "`%s` has a different log of the same epoch `%d`: no log is opened%nhint: if one of them was restored from a backup, empty its directory `%s`"
               .formatted(highestStatus.get().node(), ownLog.epoch(), store.folder().folder()));
+    } else if (isPartnerWithoutCopy() && storedPeerContact() == PeerContactSinceBoot.NONE) {
+      unopenedLog = UnopenedLog.lastCopy(otherNames().get(0));
     } else if (knowsLatestEpoch() || storedPeerContact() != PeerContactSinceBoot.NONE) {
       continuesKilledProcess = storedPeerContact() == PeerContactSinceBoot.ESTABLISHED;
       open(store.open());
@@ -281,6 +283,15 @@ public final class StartupLogSelection implements OpenLog {
           "waiting for one of %s: another member may have continued while this one was down"
               .formatted(awaitedNames()));
     }
+  }
+
+  /** Whether the other of two members cannot tell any more if it has continued without this one. */
+  private boolean isPartnerWithoutCopy() throws IOException {
+    List<String> others = otherNames();
+    return others.size() == 1
+        && !site.get().nodeList().isChanging(others.get(0))
+        && otherMembers.hasNoCopy(others.get(0))
+        && hasEntry();
   }
 
   /**

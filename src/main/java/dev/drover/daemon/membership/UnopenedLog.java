@@ -16,7 +16,7 @@ public record UnopenedLog(Reason reason, List<String> members, String detail) {
     NEW_CLUSTER,
     /** Other members may have continued while this machine was down. */
     MAYBE_OUTDATED,
-    /** The other of two members has lost its log, and this one has only its previous log. */
+    /** The other of two members has lost its log, and that of this one may be outdated. */
     LAST_COPY,
     /** Another member has a log of the same epoch with another origin. */
     DIFFERENT_ORIGIN,

@@ -76,6 +76,7 @@ public final class PowerOffConfirmation {
     if (logSelection.replica() == null && !logSelection.awaitedNames().equals(List.of(node))) {
       return null;
     }
+    boolean wasOpen = logSelection.replica() != null;
     RaftReplica replica = isLossAccepted ? openLogWithoutOthers() : logSelection.replica();
     if (replica == null) {
       return CommandResponse.unavailable(
@@ -85,7 +86,8 @@ public final class PowerOffConfirmation {
                   .formatted(node)));
     }
     if (isLossAccepted && replica.isOnlyVoter()) {
-      return CommandResponse.ok(""); // the open log lets this member lead
+      // The open log lets this member lead, but the other one may have had a later one.
+      return wasOpen ? CommandResponse.ok("") : continueAlone(node, by, true);
     }
     boolean isChangingPair = replica.isChangingPairWith(node);
     if (!isChangingPair && (!replica.isTwoMemberCluster() || !replica.hasVote(node))) {
@@ -98,10 +100,13 @@ public final class PowerOffConfirmation {
     if (problem.isPresent() && !isLossAccepted) {
       throw new IllegalArgumentException(rejectionMessage(node, problem.get()));
     }
+    return continueAlone(node, by, problem.isPresent());
+  }
+
+  private CommandResponse continueAlone(String node, String by, boolean mayLose) {
     fencingService.confirmNodeOff(node, by);
     leadership.stopDeciding();
-    failover.continueAlone(
-        node, "off", reason(node, by, problem.isPresent()), true, problem.isPresent());
+    failover.continueAlone(node, "off", reason(node, by, mayLose), true, mayLose);
     return CommandResponse.ok("");
   }
 

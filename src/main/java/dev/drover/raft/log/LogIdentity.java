@@ -51,6 +51,11 @@ public record LogIdentity(long epoch, UUID id) {
     return successor((epoch / LOSSY_EPOCH_STEP + 1) * LOSSY_EPOCH_STEP, survivor);
   }
 
+  /** Counts the calls of {@link #afterLossyFailover} that have led to an epoch. */
+  public static long lossesBefore(long epoch) {
+    return epoch / LOSSY_EPOCH_STEP;
+  }
+
   private LogIdentity successor(long newEpoch, String survivor) {
     return new LogIdentity(newEpoch, toUuid(id + " " + newEpoch + " " + survivor));
   }

@@ -398,8 +398,8 @@ public final class RaftReplica implements AutoCloseable {
     try {
       GroupView previousGroup = group();
       Optional<String> problem = continueAloneProblem();
-      boolean leavesChangingPair = isLossAccepted && isChangingPairWith(fenced);
-      if (leavesChangingPair) {
+      boolean isAnyOtherAccepted = isLossAccepted && (isOnlyVoter() || isChangingPairWith(fenced));
+      if (isAnyOtherAccepted) {
         problem = Optional.empty();
       } else if (previousGroup != null && problem.isPresent() && isLossAccepted) {
         problem = ContinueAloneCheck.problemDespiteLoss(previousGroup, replicaDependencies.self());
@@ -408,8 +408,10 @@ public final class RaftReplica implements AutoCloseable {
         throw new IllegalStateException(problem.orElse(CLOSED_MESSAGE));
       }
       String otherMember =
-          ContinueAloneCheck.otherMember(previousGroup, replicaDependencies.self()).name();
-      if (!otherMember.equals(fenced) && !leavesChangingPair) {
+          isAnyOtherAccepted
+              ? fenced
+              : ContinueAloneCheck.otherMember(previousGroup, replicaDependencies.self()).name();
+      if (!otherMember.equals(fenced)) {
         throw new IllegalStateException(
             "`" + fenced + "` was fenced, expected `" + otherMember + "`");
       }

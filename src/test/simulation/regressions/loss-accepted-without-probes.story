@@ -1,0 +1,8 @@
+# No probe finds web on the worker node, where a lost leader has started it. The node's own record shows it.
+seed 1, members 2, workers 1
+20s configure n1 enable-startup-probes=false
+30s move n2 web
+60s power-loss n2 for 60s
+80s move w1 web
+100s power-loss n1 for 300s
+140s confirm-accepting-loss n1
