@@ -28,7 +28,6 @@ import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationResult;
-import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.time.Instant;
@@ -392,11 +391,6 @@ public final class ClusterController {
     if (recorded == null || !recorded.belongsToCluster()) {
       return;
     }
-    if (recorded.attributes().containsKey("shutdown")
-        && (isMigrationTarget(recorded) || needsProbe(node, now))) {
-      // A node that was leaving is fenced only for what its history shows, which is incomplete.
-      current.edit(status -> status.node(node).attributes().remove("shutdown"));
-    }
     operationTracker.removeOperationsOf(node);
     current.addEvent(
         recorded.session() == SessionState.READY && recorded.activeResources().isEmpty()
@@ -405,17 +399,6 @@ public final class ClusterController {
     current.edit(status -> status.node(node).markLost());
     needsPlan = true;
     planAndDispatch(now);
-  }
-
-  private static boolean isMigrationTarget(NodeState node) {
-    return node.history().stream()
-        .anyMatch(history -> history.attributes().containsKey(ResourceHistory.MIGRATION_SOURCE));
-  }
-
-  /** Whether the state of a resource on a node is unknown. */
-  private boolean needsProbe(String node, Instant now) {
-    return transitionPlanner.plan(state(), now).decision().transition().executedActions().stream()
-        .anyMatch(action -> action.isProbe() && node.equals(action.node()));
   }
 
   /** Handles the result of an operation, or a changed result of a recurring monitor. */
