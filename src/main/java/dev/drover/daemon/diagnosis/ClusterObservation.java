@@ -85,6 +85,19 @@ public record ClusterObservation(
         : " for " + describe(Duration.ofMillis(now.toEpochMilli() - changedAt));
   }
 
+  /** Returns the latest fencing of a node. */
+  Optional<FencingReportEntry> latestFencing(String node) {
+    return fencingHistory.stream()
+        .filter(fencing -> fencing.target().equals(node))
+        .reduce((earlier, later) -> later);
+  }
+
+  boolean isBeingFenced(String node) {
+    return latestFencing(node)
+        .filter(entry -> entry.state() == FencingReportEntry.State.PENDING)
+        .isPresent();
+  }
+
   /** Lists names as in a sentence, such as {@code a, b and c}. Of many names it shows the first. */
   static String join(List<String> names) {
     int last = names.size() <= MAX_NAMES ? names.size() - 1 : MAX_NAMES - 1;

@@ -97,13 +97,9 @@ final class NodeProblems {
       return;
     }
     String name = node.name();
-    Optional<FencingReportEntry> latest =
-        observation.fencingHistory().stream()
-            .filter(fencing -> fencing.target().equals(name))
-            .reduce((earlier, later) -> later);
-    boolean isPending =
-        latest.filter(entry -> entry.state() == FencingReportEntry.State.PENDING).isPresent();
-    Optional<FencingReportEntry> lastFailure = isPending ? recentFailure(name) : latest;
+    boolean isPending = observation.isBeingFenced(name);
+    Optional<FencingReportEntry> lastFailure =
+        isPending ? recentFailure(name) : observation.latestFencing(name);
     if (isPending && lastFailure.isEmpty()) {
       problems.add(
           ClusterProblem.error(

@@ -166,7 +166,11 @@ final class ResourceProblems {
     String text =
         "%s %s on %s%s: %s."
             .formatted(consequence, whatFailed(failed), nodes, time, reason(failed.result()));
-    String command = "drover resource cleanup " + ShellCommand.quote(name);
+    // A cleanup would cancel the fencing, which is the recovery from that failure.
+    String command =
+        hasFailedOnNodeBeingFenced(name)
+            ? null
+            : "drover resource cleanup " + ShellCommand.quote(name);
     if (isRemoved) {
       problems.add(
           ClusterProblem.error(
@@ -180,6 +184,12 @@ final class ResourceProblems {
         isBlocked || isStopped
             ? ClusterProblem.error(name, text, command)
             : ClusterProblem.warning(name, text, command));
+  }
+
+  private boolean hasFailedOnNodeBeingFenced(String name) {
+    return FailedOperation.of(observation.state().status()).stream()
+        .filter(failed -> ResourceHistory.withoutInstanceNumber(failed.resource()).equals(name))
+        .anyMatch(failed -> observation.isBeingFenced(failed.node()));
   }
 
   /** Returns the same text for failures that are reported together. */
