@@ -69,7 +69,7 @@ final class ClusterFile {
       return "power";
     }
     return resource.endsWith(RENAMED)
-        ? resource.substring(0, resource.length() - RENAMED.length())
+        ? serviceOf(resource.substring(0, resource.length() - RENAMED.length()))
         : resource;
   }
 
