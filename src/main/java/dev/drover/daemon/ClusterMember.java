@@ -261,6 +261,7 @@ public final class ClusterMember
   private void logStatusReceived(PeerIdentity peer, ClusterMessage.LogStatus status) {
     String from = peer.name();
     parts.health.sendTo(from);
+    parts.leadershipManager.logStatusReceived(from, status);
     // The status may make this member write to its disk, or restart. It is repeated.
     if (!parts.disk.isWritable()
         || parts.voteHandover.postponesRestart(parts.nodeWorker.isChangingResources())) {

@@ -1,6 +1,7 @@
 package dev.drover.daemon.leader;
 
 import dev.drover.controller.EventLine;
+import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
@@ -47,6 +48,9 @@ public final class LeadershipManager implements PausableLeadership {
 
   /** The other member that leads according to the log, even if it is not followed at present. */
   private @Nullable String leaderInLog;
+
+  /** Whether that member has reported since that it has no log. */
+  private boolean hasLeaderLostLog;
 
   /** The term in which this member leads, as the replication sees it; null if it does not lead. */
   private @Nullable EpochAndTerm epochAndTerm;
@@ -165,13 +169,21 @@ public final class LeadershipManager implements PausableLeadership {
   /** Handles that the replication follows another leader, or none if the name is null. */
   public void leaderChanged(@Nullable String name) {
     leaderInLog = name;
+    hasLeaderLostLog = false;
     isLogBlocked = false;
     follow(name);
   }
 
+  /** Handles the status of another member's log, which shows whether that member can lead. */
+  public void logStatusReceived(String from, ClusterMessage.LogStatus status) {
+    if (from.equals(leaderInLog)) {
+      hasLeaderLostLog = status.epoch() < 0 || status.asksToJoin();
+    }
+  }
+
   /**
-   * Lets a member without a vote follow its leader only while that is reachable. Its log has no
-   * election timer, and would name the last leader for ever.
+   * Lets a member without a vote follow its leader only while that is reachable and has a log. The
+   * member's log has no election timer, and would name the last leader for ever.
    */
   public void checkLeaderWithoutVote(ReachableNodes reachableNodes) {
     RaftReplica replica = log.replica();
@@ -179,7 +191,7 @@ public final class LeadershipManager implements PausableLeadership {
       return;
     }
     boolean mayFollow =
-        reachableNodes.contains(leaderInLog)
+        (reachableNodes.contains(leaderInLog) && !hasLeaderLostLog)
             || replica.members().stream().anyMatch(voter -> voter.name().equals(context.node()));
     if (mayFollow != (leader != null)) {
       follow(mayFollow ? leaderInLog : null);
