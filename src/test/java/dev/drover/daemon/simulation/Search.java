@@ -1,11 +1,14 @@
 package dev.drover.daemon.simulation;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -61,6 +64,13 @@ final class Search implements Callable<Integer> {
 
   @Option(names = "--trace", description = "Print the log of all machines.")
   boolean isTraced;
+
+  @Option(
+      names = "--keep-traces",
+      paramLabel = "DIR",
+      description =
+          "Save the log of each seed that has a violation, or a refusal of the safety gate.")
+  @Nullable Path traceFolder;
 
   @Option(names = "--digest", description = "Print a checksum of each seed's log.")
   boolean printsDigest;
@@ -134,18 +144,16 @@ final class Search implements Callable<Integer> {
     return Math.min(1, violations.get());
   }
 
-  private void run(String name, Story given, Duration length) {
+  private void run(String name, Story given, Duration length) throws IOException {
     Story story = new Story(withOptions(given.setup()), given.steps());
-    AtomicInteger refusalCount = new AtomicInteger();
+    List<String> trace = new ArrayList<>();
     CRC32 digest = new CRC32();
     Optional<Violation> violation =
         story.run(
             length,
             line -> {
               digest.update(line.getBytes(StandardCharsets.UTF_8));
-              if (line.contains(REFUSAL)) {
-                refusalCount.incrementAndGet();
-              }
+              trace.add(line);
               if (isTraced) {
                 print(line);
               }
@@ -157,9 +165,13 @@ final class Search implements Callable<Integer> {
     if (printsDigest) {
       print("%s: %08x".formatted(name, digest.getValue()));
     }
-    if (refusalCount.get() > 0) {
-      refusals.addAndGet(refusalCount.get());
-      print("# %s: %d refusals of the safety gate".formatted(name, refusalCount.get()));
+    List<String> refused = trace.stream().filter(line -> line.contains(REFUSAL)).toList();
+    refusals.addAndGet(refused.size());
+    refused.forEach(line -> print("# %s: %s".formatted(name, line)));
+    if (traceFolder != null && (violation.isPresent() || !refused.isEmpty())) {
+      trace.add(0, story.toString());
+      Files.write(
+          Files.createDirectories(traceFolder).resolve(story.setup().seed() + ".log"), trace);
     }
     if (violation.isPresent()) {
       violations.incrementAndGet();
