@@ -1,5 +1,6 @@
 package dev.drover.controller;
 
+import java.time.temporal.ChronoUnit;
 import dev.drover.controller.OperationTracker.PendingOperation;
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.controller.protocol.LeaderToken;
@@ -58,6 +59,8 @@ public final class ClusterController {
   private static final int MAX_TRANSITIONS = 50;
 
   private static final Duration MAX_RECHECK_INTERVAL = Duration.ofMinutes(1);
+
+  private static final Duration FAILED_DECISION_DELAY = Duration.ofSeconds(2);
 
   private final ActionDispatcher dispatcher;
   private final TransitionListener listener;
@@ -207,7 +210,12 @@ public final class ClusterController {
   }
 
   private void recordStopOrder(Configuration next, Instant now) {
-    current.set(FormerStopOrder.record(state(), next, () -> transitionPlanner.plan(state(), now)));
+    try {
+      current.set(
+          FormerStopOrder.record(state(), next, () -> transitionPlanner.plan(state(), now)));
+    } catch (DecisionFailedException reported) {
+      // The change must not be refused, because it may remove the cause.
+    }
   }
 
   /** Replaces the planner after the rules have changed, and plans a new transition with it. */
@@ -289,7 +297,12 @@ public final class ClusterController {
     } else {
       StatusDraft lost = new StatusDraft(state());
       lost.node(node).markLost();
-      decision = transitionPlanner.plan(lost.toState(), now).decision();
+      try {
+        decision = transitionPlanner.plan(lost.toState(), now).decision();
+      } catch (DecisionFailedException reported) {
+        memoryRecorder.recordFencing(node, reason == null ? "" : reason, result, isByOperator, now);
+        return;
+      }
       planned =
           new PlannedNotifications(
               decision, new RecordedResourceNames(decision.assessment()), token.logText() + node);
@@ -566,6 +579,24 @@ public final class ClusterController {
     if (isBatching) {
       return;
     }
+    try {
+      runTransitions(now);
+    } catch (DecisionFailedException reported) {
+      // The last plan may be outdated: the node that it fences, for example, may have returned.
+      activeTransition = null;
+      needsPlan = true;
+      operationTracker.detachActions();
+      if (operationTracker.cancelUnwantedFencing(node -> false, dispatcher)) {
+        current.messageQueued();
+      }
+      waitTimer.set(now.plus(FAILED_DECISION_DELAY).truncatedTo(ChronoUnit.MILLIS), now);
+    }
+    memoryRecorder.recordAttributes(now);
+    claims.seal();
+    current.replicate(dispatcher);
+  }
+
+  private void runTransitions(Instant now) {
     if (isPlanning && needsCheck) {
       needsCheck = false;
       needsSequel |= activeTransition == null;
@@ -622,9 +653,6 @@ public final class ClusterController {
         break;
       }
     }
-    memoryRecorder.recordAttributes(now);
-    claims.seal();
-    current.replicate(dispatcher);
   }
 
   /**

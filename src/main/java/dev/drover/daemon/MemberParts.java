@@ -91,6 +91,7 @@ final class MemberParts {
             RulesTrialMarker.in(site.dataFolder(), context.logger()),
             runtime.parts.register(new DecisionRecorder(context)),
             context.statistics(),
+            context.logger(),
             member::rulesFailed);
     messaging = Messaging.create(context, member, RESPONSE_TIMEOUT);
     MessageSender sender = messaging.sender();

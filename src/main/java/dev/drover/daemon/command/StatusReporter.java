@@ -1,5 +1,6 @@
 package dev.drover.daemon.command;
 
+import dev.drover.controller.DecisionFailedException;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.controller.protocol.ResponseData;
@@ -24,6 +25,7 @@ import dev.drover.format.report.ProblemReport;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.DecisionExplanation;
+import dev.drover.model.status.ClusterProblem;
 import dev.drover.model.status.ClusterState;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Instant;
@@ -71,12 +73,20 @@ final class StatusReporter {
             ? observer.stateWithoutLeader()
             : activeLeader.clusterController().state();
     Supplier<ClusterStatusData> data = statusData(command, state, activeLeader);
-    queryThread.answer(
-        () -> format(command, data.get(), state).withData(ResponseData.EMPTY), respond);
+    queryThread.answer(() -> format(command, data, state).withData(ResponseData.EMPTY), respond);
   }
 
   private static CommandResponse format(
-      ShowStatus command, ClusterStatusData data, ClusterState state) {
+      ShowStatus command, Supplier<ClusterStatusData> findData, ClusterState state) {
+    ClusterStatusData data;
+    try {
+      data = findData.get();
+    } catch (DecisionFailedException failure) {
+      String text = String.valueOf(failure.getMessage());
+      return formatProblems(
+          command,
+          List.of(ClusterProblem.error(ClusterProblem.CLUSTER, text, "journalctl -u drover")));
+    }
     if (command.isXml()) {
       String xml = MonitoringStatusXml.of(data, state, ReaderResponseMasking.secrets(state));
       return xml.length() <= AgentQueryHandler.MAX_LENGTH
@@ -86,11 +96,7 @@ final class StatusReporter {
                   .formatted(AgentQueryHandler.MAX_LENGTH));
     }
     if (command.showsOnlyProblems()) {
-      return CommandResponse.of(
-          data.problems().isEmpty() ? CommandResponse.OK : CommandResponse.REJECTED,
-          command.isJson()
-              ? ClusterStatusJson.ofProblems(data.problems())
-              : ProblemReport.of(data.problems()));
+      return formatProblems(command, data.problems());
     }
     if (command.isJson()) {
       return CommandResponse.ok(ClusterStatusJson.of(data));
@@ -104,6 +110,12 @@ final class StatusReporter {
             ? EnumSet.allOf(ClusterStatusReport.Detail.class)
             : EnumSet.noneOf(ClusterStatusReport.Detail.class);
     return CommandResponse.ok(ClusterStatusReport.of(data, details));
+  }
+
+  private static CommandResponse formatProblems(ShowStatus command, List<ClusterProblem> problems) {
+    return CommandResponse.of(
+        problems.isEmpty() ? CommandResponse.OK : CommandResponse.REJECTED,
+        command.isJson() ? ClusterStatusJson.ofProblems(problems) : ProblemReport.of(problems));
   }
 
   /**

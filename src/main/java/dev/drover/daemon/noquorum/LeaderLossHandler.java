@@ -1,5 +1,6 @@
 package dev.drover.daemon.noquorum;
 
+import dev.drover.controller.DecisionFailedException;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
@@ -153,7 +154,11 @@ public final class LeaderLossHandler {
     } else if (state.localController() == null) {
       state = new FollowerState.Leaderless();
       replicatedState.assumeEntriesOf(log.replica(), context.logger());
-      applyNoQuorumPolicy();
+      try {
+        applyNoQuorumPolicy();
+      } catch (DecisionFailedException reported) {
+        // The next check tries again.
+      }
     }
     long announcements = announcementCount;
     context.loop().schedule(ANNOUNCEMENT_TIMEOUT, () -> checkLeaderless(count, announcements));
@@ -190,7 +195,7 @@ public final class LeaderLossHandler {
             nodeWorker.executor().daemonStartId());
     Duration gracePeriod =
         rules
-            .planner()
+            .planner(Decider.WITHOUT_QUORUM)
             .plan(alone, context.clock().instant())
             .decision()
             .executionPolicy()

@@ -1,5 +1,6 @@
 package dev.drover.daemon.noquorum;
 
+import dev.drover.controller.DecisionFailedException;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.controller.protocol.LeaderToken;
@@ -86,7 +87,13 @@ final class TwoMemberFencing {
     if (isEnded) {
       return;
     }
-    Decision decision = planner.plan(state, context.clock().instant()).decision();
+    Decision decision;
+    try {
+      decision = planner.plan(state, context.clock().instant()).decision();
+    } catch (DecisionFailedException reported) {
+      context.loop().schedule(FIRST_RETRY_INTERVAL, () -> retryWhenReachable.accept(this::start));
+      return;
+    }
     Optional<Action> fencingAction = fencingAction(decision.transition().executedActions());
     if (fencingAction.isEmpty()) {
       context

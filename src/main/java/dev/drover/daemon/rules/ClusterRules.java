@@ -1,5 +1,6 @@
 package dev.drover.daemon.rules;
 
+import dev.drover.controller.DecisionFailedException;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.core.DaemonLogger;
@@ -32,6 +33,10 @@ public final class ClusterRules {
   private final RulesWithFallback rules;
   private final DecisionRecorder recorder;
   private final DaemonStatistics statistics;
+  private final DaemonLogger logger;
+
+  /** Whether the last decision has failed. Each series of failures is logged once. */
+  private volatile boolean isFailing;
 
   /** The latest rules that were compiled before the cluster switched to them. */
   private Map<String, String> compiledFiles = Map.of();
@@ -55,7 +60,9 @@ public final class ClusterRules {
       RulesTrialMarker trialMarker,
       DecisionRecorder recorder,
       DaemonStatistics statistics,
+      DaemonLogger logger,
       Consumer<String> onFailure) {
+    this.logger = logger;
     this.statistics = statistics;
     this.recorder = recorder;
     this.replicatedState = replicatedState;
@@ -76,8 +83,26 @@ public final class ClusterRules {
   public TransitionPlanner planner(Decider decider) {
     return recorder.record(
         decider,
-        decider == Decider.LEADER ? statistics.measure(planner()) : planner(),
+        reportFailures(decider == Decider.LEADER ? statistics.measure(planner()) : planner()),
         rules::provenFiles);
+  }
+
+  /** Returns a planner that logs its failure, and throws {@link DecisionFailedException}. */
+  private TransitionPlanner reportFailures(TransitionPlanner planner) {
+    return (state, now) -> {
+      try {
+        ExecutableDecision decision = planner.plan(state, now);
+        isFailing = false;
+        return decision;
+      } catch (RuntimeException | StackOverflowError error) {
+        DecisionFailedException failure = new DecisionFailedException(error);
+        if (!isFailing) {
+          logger.logInternalError(failure);
+        }
+        isFailing = true;
+        throw failure;
+      }
+    };
   }
 
   /**
@@ -91,7 +116,7 @@ public final class ClusterRules {
       return () -> first;
     }
     TransitionPlanner proven = rules.provenRules();
-    TransitionPlanner builtIn = rules.shippedRules();
+    TransitionPlanner builtIn = reportFailures(rules.shippedRules());
     return () -> {
       try {
         return proven.plan(state, now);

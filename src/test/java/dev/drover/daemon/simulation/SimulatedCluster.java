@@ -5,6 +5,7 @@ import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.rules.PlannerLoader;
+import dev.drover.model.status.ClusterState;
 import dev.drover.raft.model.ModelRaft;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.virtual.VirtualTime;
@@ -23,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -68,12 +70,15 @@ final class SimulatedCluster implements AutoCloseable {
   /** Whether the next decision of any member throws an exception. */
   boolean failsNextDecision;
 
+  /** The states about which every decision throws an exception. */
+  Predicate<ClusterState> failsDecisionAbout = state -> false;
+
   /** Loads the rules of daemons that start from now on. */
   PlannerLoader.RuleLoader ruleLoader =
       folder -> {
         Scheduler loaded = folder.equals(RULES) ? scheduler : SchedulerLoader.create(folder);
         return (state, now) -> {
-          if (this.failsNextDecision) {
+          if (this.failsNextDecision || this.failsDecisionAbout.test(state)) {
             this.failsNextDecision = false;
             RuntimeException error = new IllegalStateException(INJECTED_ERROR);
             error.setStackTrace(new StackTraceElement[0]); // keeps the trace short and repeatable
