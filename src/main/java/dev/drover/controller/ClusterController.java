@@ -1,6 +1,5 @@
 package dev.drover.controller;
 
-import java.time.temporal.ChronoUnit;
 import dev.drover.controller.OperationTracker.PendingOperation;
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.controller.protocol.LeaderToken;
@@ -32,6 +31,7 @@ import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

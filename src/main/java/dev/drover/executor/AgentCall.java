@@ -44,6 +44,17 @@ public record AgentCall(
         agent, resource, newTask, interval, timeout, parameters, metaAttributes, startDelay);
   }
 
+  /** Returns this call for another agent. */
+  AgentCall withAgent(AgentId other) {
+    return new AgentCall(other, resource, task, interval, timeout, parameters, metaAttributes);
+  }
+
+  /** Returns a single call of another task, which has the rest of this call's timeout. */
+  AgentCall followUp(TaskName newTask, Duration elapsed) {
+    Duration rest = Duration.ofMillis(Math.max(1, timeout.minus(elapsed).toMillis()));
+    return new AgentCall(agent, resource, newTask, Duration.ZERO, rest, parameters, metaAttributes);
+  }
+
   /** Returns this call without its start delay. */
   AgentCall withoutStartDelay() {
     return new AgentCall(agent, resource, task, interval, timeout, parameters, metaAttributes);

@@ -51,6 +51,11 @@ public record AgentResult(
         operationResult, output, text, duration, nonReloadableParameters, startRecord);
   }
 
+  /** Returns this output with the result of a further step, which took some more time. */
+  AgentResult followedBy(OperationResult result, Duration time) {
+    return new AgentResult(result, output, errorOutput, duration.plus(time), null, null);
+  }
+
   /** Returns this result with the parameters that take effect only after a restart. */
   AgentResult withNonReloadable(NonReloadableParameters parameters) {
     return new AgentResult(operationResult, output, errorOutput, duration, parameters, startRecord);

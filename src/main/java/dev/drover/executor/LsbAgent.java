@@ -5,12 +5,15 @@ import dev.drover.executor.process.ProgramRunner.Program;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
 import dev.drover.model.AgentId;
 import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Runs LSB init scripts as resource agents.
@@ -18,6 +21,9 @@ import java.util.function.Consumer;
  * <p>Init scripts support {@code start}, {@code stop} and {@code status}, which is used for
  * monitors. They take no parameters. An unsupported task gives exit code 3 with status 3. A missing
  * script gives exit code 5 with status 7 (not installed).
+ *
+ * <p>A script that passes its tasks to {@code systemctl} reports a stop whatever the unit's stop
+ * commands did. So the unit of the same name must confirm each stop and each "not running".
  */
 public final class LsbAgent implements ResourceAgent {
   private static final Map<TaskName, String> SCRIPT_ARGUMENTS =
@@ -25,19 +31,89 @@ public final class LsbAgent implements ResourceAgent {
 
   private final Path folder;
   private final AgentScriptRunner scriptRunner;
+  private final ResourceAgent systemdUnits;
 
   /**
    * Creates an agent for the scripts in a directory.
    *
    * @param folder an absolute path; {@code /etc/init.d} on most machines
+   * @param systemdUnits runs the units of these scripts; succeeds at once if there is no systemd
    */
-  public LsbAgent(Path folder, ProgramRunner programRunner) {
+  public LsbAgent(Path folder, ProgramRunner programRunner, ResourceAgent systemdUnits) {
+    this.systemdUnits = systemdUnits;
     this.folder = folder;
     this.scriptRunner = new AgentScriptRunner(programRunner);
   }
 
   @Override
   public RunningCall start(AgentCall call, Consumer<AgentResult> whenEnded) {
+    ResourceAgent agent = this::runScript;
+    if (call.task() == Task.STOP) {
+      agent = confirm(agent, OcfExitCode.OK, this::runUnit, Task.STOP, result -> result);
+      agent = confirm(agent, OcfExitCode.OK, this::runScript, Task.STATUS, LsbAgent::toStopResult);
+    } else if (call.task() != Task.START) {
+      agent =
+          confirm(
+              agent, OcfExitCode.NOT_RUNNING, this::runUnit, Task.STATUS, LsbAgent::toStatusResult);
+    }
+    return agent.start(call, whenEnded);
+  }
+
+  /** Returns an agent that has one exit code of another confirmed, within the same timeout. */
+  private static ResourceAgent confirm(
+      ResourceAgent agent,
+      int exitCode,
+      ResourceAgent checker,
+      Task task,
+      UnaryOperator<OperationResult> convert) {
+    return (call, whenEnded) -> {
+      CompletableFuture<Void> cancelled = new CompletableFuture<>();
+      Consumer<AgentResult> check =
+          first -> {
+            if (first.operationResult().exitCode() != exitCode) {
+              whenEnded.accept(first);
+              return;
+            }
+            Consumer<AgentResult> finish =
+                second ->
+                    whenEnded.accept(
+                        first.followedBy(
+                            convert.apply(second.operationResult()), second.duration()));
+            var unused =
+                cancelled.thenRun(
+                    checker.start(call.followUp(task, first.duration()), finish)::cancel);
+          };
+      var unused = cancelled.thenRun(agent.start(call, check)::cancel);
+      return () -> cancelled.complete(null);
+    };
+  }
+
+  private static OperationResult toStopResult(OperationResult status) {
+    if (status.status() != OperationResult.DONE) {
+      return status;
+    }
+    return status.exitCode() == OcfExitCode.NOT_RUNNING
+            || status.exitCode() == OcfExitCode.NOT_INSTALLED
+        ? OperationResult.exited(OcfExitCode.OK)
+        : new OperationResult(
+            OperationResult.ERROR,
+            OcfExitCode.GENERIC_ERROR,
+            "the script's `stop` succeeded, but its `status` does not report a stopped service");
+  }
+
+  /** Only a doubt counts: a unit stays active if its script was stopped without systemd. */
+  private static OperationResult toStatusResult(OperationResult unit) {
+    return unit.exitCode() == OcfExitCode.GENERIC_ERROR
+        ? unit
+        : OperationResult.exited(OcfExitCode.NOT_RUNNING);
+  }
+
+  private RunningCall runUnit(AgentCall call, Consumer<AgentResult> whenEnded) {
+    String unit = call.agent().type().replaceFirst("\\.sh$", "") + ".service";
+    return systemdUnits.start(call.withAgent(new AgentId("systemd", null, unit)), whenEnded);
+  }
+
+  private RunningCall runScript(AgentCall call, Consumer<AgentResult> whenEnded) {
     String argument = SCRIPT_ARGUMENTS.get(call.task());
     if (argument == null) {
       return ResourceAgent.completeWithoutRunning(

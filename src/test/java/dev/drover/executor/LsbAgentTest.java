@@ -6,6 +6,9 @@ import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.model.status.OperationResult;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +20,15 @@ class LsbAgentTest {
   @TempDir Path folder;
 
   private final LocalProgramRunner supervisor = new LocalProgramRunner(TestPrograms.LIMITS);
+
+  private final List<String> unitCalls = new ArrayList<>();
+  private int unitExitCode;
+  private final ResourceAgent systemdUnits =
+      (call, whenEnded) -> {
+        unitCalls.add(call.task() + " " + call.agent());
+        return ResourceAgent.completeWithoutRunning(
+            AgentResult.completed(unitExitCode, "", Duration.ZERO), whenEnded);
+      };
 
   @AfterEach
   void close() {
@@ -47,6 +59,28 @@ class LsbAgentTest {
     assertEquals(OperationResult.exited(rc), runScript("exit " + code, "start").operationResult());
   }
 
+  @ParameterizedTest
+  @CsvSource({"0,1", "1,0", "3,0", "4,1", "150,0", "151,1"})
+  void stopSucceedsOnlyIfStatusConfirmsIt(int status, int rc) {
+    assertEquals(
+        rc, runScript("[ $1 = stop ] || exit " + status, "stop").operationResult().exitCode());
+  }
+
+  @Test
+  void stopFailsIfTheUnitDoesNotStop() {
+    unitExitCode = 1;
+    assertEquals(
+        OperationResult.exited(1), runScript("[ $1 = stop ] || exit 3", "stop").operationResult());
+    assertEquals(List.of("stop systemd:thing.service"), unitCalls);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0,7", "1,1", "5,7", "7,7"})
+  void stoppedServiceFailsItsMonitorIfTheUnitLeavesADoubt(int unit, int rc) {
+    unitExitCode = unit;
+    assertEquals(OperationResult.exited(rc), runScript("exit 3", "monitor").operationResult());
+  }
+
   @Test
   void reportsErrorWhenSignalEndsScript() {
     assertEquals(
@@ -75,6 +109,7 @@ class LsbAgentTest {
 
   private AgentResult runTask(String task) {
     return TestAgentCalls.runAndWait(
-        new LsbAgent(folder, supervisor), TestAgentCalls.create(TestAgentCalls.LSB, task));
+        new LsbAgent(folder, supervisor, systemdUnits),
+        TestAgentCalls.create(TestAgentCalls.LSB, task));
   }
 }

@@ -40,7 +40,8 @@ class ServiceAgentTest {
 
   private OperationResult monitorService(String name) {
     try (LocalProgramRunner supervisor = new LocalProgramRunner(TestPrograms.LIMITS)) {
-      ServiceAgent agent = new ServiceAgent(new LsbAgent(folder, supervisor), systemdUnits);
+      ServiceAgent agent =
+          new ServiceAgent(new LsbAgent(folder, supervisor, systemdUnits), systemdUnits);
       return TestAgentCalls.runAndWait(
               agent, TestAgentCalls.create(new AgentId("service", null, name), "monitor"))
           .operationResult();

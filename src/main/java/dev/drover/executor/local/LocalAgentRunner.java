@@ -16,9 +16,11 @@ import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.process.ProgramRegistry;
 import dev.drover.executor.systemd.SystemdAgent;
+import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -105,10 +107,16 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
     ReloadSupportCache reloadSupportCache =
         metadataReader == null ? null : createReloadSupportCache(metadataReader, logger, limits);
     PacemakerToolCheck toolCheck = toolFolder == null ? null : new PacemakerToolCheck(toolFolder);
+    ResourceAgent unitsOfScripts =
+        (call, whenEnded) ->
+            initScriptFolder.equals(INIT_SCRIPTS) && SystemdAgent.isAvailable()
+                ? systemdAgent.start(call, whenEnded)
+                : ResourceAgent.completeWithoutRunning(
+                    AgentResult.completed(OcfExitCode.OK, "", Duration.ZERO), whenEnded);
     Function<LocalProgramRunner, Map<String, ResourceAgent>> createAgents =
         supervisor -> {
           supervisors.add(supervisor);
-          LsbAgent lsbAgent = new LsbAgent(initScriptFolder, supervisor);
+          LsbAgent lsbAgent = new LsbAgent(initScriptFolder, supervisor, unitsOfScripts);
           return Map.of(
               "ocf", new OcfAgent(ocfRoot, toolCheck, supervisor, reloadSupportCache),
               "lsb", lsbAgent,

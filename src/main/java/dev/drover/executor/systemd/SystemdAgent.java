@@ -8,6 +8,7 @@ import dev.drover.executor.systemd.SystemdConnection.UnitJobType;
 import dev.drover.format.DaemonThreads;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.task.Task;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -39,8 +40,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Results are reported on the agent's only thread, so {@code whenEnded} must not block.
  */
 public final class SystemdAgent implements ResourceAgent, AutoCloseable {
+  private static final Path BUS_SOCKET = Path.of("/run/dbus/system_bus_socket");
+
   /** The address of the system bus on a machine with systemd. */
-  public static final String SYSTEM_BUS = "unix:path=/run/dbus/system_bus_socket";
+  public static final String SYSTEM_BUS = "unix:path=" + BUS_SOCKET;
 
   /** How long D-Bus may be unreachable, such as during a restart, before operations fail. */
   public static final Duration DEFAULT_RECONNECT_TIMEOUT = Duration.ofSeconds(2);
@@ -81,6 +84,11 @@ public final class SystemdAgent implements ResourceAgent, AutoCloseable {
             reconnectTimeout,
             new UnitDropIns(dropInFolder),
             runningOperations::remove);
+  }
+
+  /** Checks whether this machine was booted with systemd, and has a system bus. */
+  public static boolean isAvailable() {
+    return Files.isDirectory(DROP_IN_FOLDER) && Files.exists(BUS_SOCKET);
   }
 
   @Override

@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.drover.executor.AgentResult;
+import dev.drover.executor.LsbAgent;
+import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.model.status.OperationResult;
 import java.io.IOException;
@@ -17,11 +20,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,6 +48,7 @@ class UnitStopLabTest {
   private static int units;
 
   private String unit;
+  private ResourceAgent testedAgent = agent;
 
   @BeforeAll
   static void startSystemd() throws IOException {
@@ -210,6 +216,57 @@ class UnitStopLabTest {
     assertFalse(isUp());
   }
 
+  /** The script passes its tasks to systemctl, which runs it again through a generated unit. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          UP             | DOWN                        | true
+          UP             | exit 1                      | false
+          UP; exit 1     | DOWN                        | true
+          UP; exit 1     | exit 1                      | false
+          UP; sleep 99 & | DOWN                        | false
+          UP; sleep 99 & echo $! >/run/pid | DOWN; kill $(cat /run/pid) | true
+          """)
+  void initScriptIsStoppedOnlyIfSystemdAgrees(
+      String start, String stop, boolean isStopped, @TempDir Path folder) throws Exception {
+    TestPrograms.writeExecutable(
+        run.resolveSibling("etc/init.d").resolve(unit),
+        """
+        #!/bin/sh
+        . /lib/lsb/init-functions
+        case $1 in
+          start) %s
+            ;;
+          stop) %s ;;
+        esac
+        """
+            .formatted(start, stop)
+            .replace("UP", "touch /run/" + unit)
+            .replace("DOWN", "rm -f /run/" + unit));
+    runInside(
+        "sh",
+        "-ec",
+        "mkdir /run/$0.d; /lib/systemd/system-generators/systemd-sysv-generator /run/$0.d /run/$0.d /run/$0.d; (cat /run/$0.d/$0.service; printf '[Unit]\\nDefaultDependencies=no\\n') >/run/systemd/system/$0.service",
+        unit);
+    systemctl("daemon-reload");
+    TestPrograms.writeExecutable(
+        folder.resolve(unit),
+        "#!/bin/sh\nexec nsenter -t %s -m -p /etc/init.d/%s $1\n".formatted(pid, unit));
+    try (LocalProgramRunner programs = new LocalProgramRunner(TestPrograms.LIMITS)) {
+      testedAgent = new LsbAgent(folder, programs, agent);
+      assertEquals(7, runTask("monitor").exitCode());
+      runTask("start");
+      assertTrue(isUp());
+      runInside("/etc/init.d/" + unit, "stop"); // the script alone always reports success
+
+      assertEquals(isStopped, succeeds("stop"));
+      assertEquals(isStopped ? 7 : 1, runTask("monitor").exitCode());
+      assertFalse(isStopped && isUp());
+    }
+  }
+
   private void prepare(String steps, String settings) throws Exception {
     write(unit + ".service", settings);
     systemctl("daemon-reload");
@@ -242,7 +299,11 @@ class UnitStopLabTest {
   }
 
   private static void systemctl(String... arguments) throws Exception {
-    List<String> command = new ArrayList<>(List.of("nsenter", "-t", pid, "-m", "-p", "systemctl"));
+    runInside(Stream.concat(Stream.of("systemctl"), Stream.of(arguments)).toArray(String[]::new));
+  }
+
+  private static void runInside(String... arguments) throws Exception {
+    List<String> command = new ArrayList<>(List.of("nsenter", "-t", pid, "-m", "-p"));
     command.addAll(List.of(arguments));
     assertEquals(0, new ProcessBuilder(command).inheritIO().start().waitFor());
   }
@@ -253,7 +314,7 @@ class UnitStopLabTest {
 
   private OperationResult runTask(String task) {
     CompletableFuture<AgentResult> result = new CompletableFuture<>();
-    agent.start(SystemdAgentTest.createCall(unit, task, TIMEOUT), result::complete);
+    testedAgent.start(SystemdAgentTest.createCall(unit, task, TIMEOUT), result::complete);
     return TestPrograms.await(result).operationResult();
   }
 }
