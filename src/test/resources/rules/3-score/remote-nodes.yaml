@@ -22,6 +22,14 @@
     - with: {BundleReplica: {bundle: box, container: machine, connection: vm}}
     - changed: {Node: {kind: MEMBER}}
 
+"No resource waits again for a node whose daemon did not connect in time":
+  fires:
+    given: [{ConnectionTimedOut: vm}, {Resource: web}]
+    concludes: [{Ban: [web, vm, its daemon not having connected in time]}]
+  silent:
+    - without: ConnectionTimedOut
+    - changed: {Resource: {parent: stack}}
+
 "A resource inside a connection runs on the node that the connection leads to":
   fires:
     given: [{RunsInside: [web, far]}, {Resource: web}, {RemoteConnection: [far, far]}, {Node: n1}]

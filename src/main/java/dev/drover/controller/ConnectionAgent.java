@@ -58,7 +58,16 @@ final class ConnectionAgent {
       String reason =
           "the daemon of %s has not connected within %d s"
               .formatted(entry.resource(), timeout.toSeconds());
-      dispatcher.scheduleTimeout(timeout, now -> timeoutListener.timedOut(assignment, reason, now));
+      dispatcher.scheduleTimeout(timeout, now -> startTimedOut(assignment, reason, now));
+    }
+  }
+
+  /** Also marks the node, because the failure may expire or be cleaned up while it boots again. */
+  private void startTimedOut(OperationAssignment start, String reason, Instant now) {
+    if (operationTracker.assignmentsOfLeader().contains(start)) {
+      String name = start.operation().entry().resource();
+      current.edit(status -> status.node(name).flags().put(NodeState.CONNECTION_TIMED_OUT, "1"));
+      timeoutListener.timedOut(start, reason, now);
     }
   }
 

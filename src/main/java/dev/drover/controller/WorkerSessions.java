@@ -169,6 +169,11 @@ final class WorkerSessions {
   private void updateSession(String name, Instant now) {
     NodeState node = NodeStateUpdates.findNode(current.state(), name);
     SessionState recorded = node == null ? null : node.session();
+    if (node != null
+        && node.belongsToCluster()
+        && node.flags().containsKey(NodeState.CONNECTION_TIMED_OUT)) {
+      current.edit(status -> status.node(name).flags().remove(NodeState.CONNECTION_TIMED_OUT));
+    }
     if (node == null || node.membershipStatus() == null) {
       setSession(name, recorded, isGuest(name) ? SessionState.ABSENT : SessionState.UNSEEN);
     } else if (isOrdinaryAgain(name)) {

@@ -94,6 +94,9 @@ public record NodeState(
   /** The flag with the {@link SessionState} of a remote or guest node in a running cluster. */
   public static final String SESSION = "session";
 
+  /** The flag of a remote or guest node whose daemon has not connected in time, until it does. */
+  public static final String CONNECTION_TIMED_OUT = "connection-timed-out";
+
   /** The flag that is {@code 1} if a remote node was fenced, and has not been connected since. */
   public static final String FENCED = "node_fenced";
 

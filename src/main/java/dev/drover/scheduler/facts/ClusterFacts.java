@@ -5,6 +5,7 @@ import dev.drover.model.PacemakerState;
 import dev.drover.model.SessionState;
 import dev.drover.model.config.FencingTargetOptions.FencingCoverage;
 import dev.drover.model.fact.ClusterOption;
+import dev.drover.model.fact.ConnectionTimedOut;
 import dev.drover.model.fact.CurrentTime;
 import dev.drover.model.fact.FencingFailed;
 import dev.drover.model.fact.Leader;
@@ -75,6 +76,9 @@ final class ClusterFacts {
           report == null || node.kind() == NodeKind.MEMBER ? null : sessionOf(report);
       if (session != null) {
         facts.add(new WorkerSession(node.id(), session));
+      }
+      if (report != null && report.flags().containsKey(NodeState.CONNECTION_TIMED_OUT)) {
+        facts.add(new ConnectionTimedOut(node.id()));
       }
       if (session == SessionState.UNSEEN) {
         continue;

@@ -124,6 +124,7 @@ final class RemoteNodeCauseCheck {
     if (!hasCause
         && !isInMaintenance
         && cluster.setup.services().stream()
+            .filter(cluster.changes.file()::manages)
             .anyMatch(service -> guest.services.state(service).isActive())) {
       violate("fences", host);
     }
