@@ -97,11 +97,12 @@ final class NodeRuntime implements AutoCloseable {
         context
             .nodes()
             .removed()
-            .thenRun(
+            .thenRunAsync(
                 () -> {
                   created.allowShutdown();
                   stopRequests.stop();
-                });
+                },
+                context.loop());
     return created;
   }
 

@@ -33,6 +33,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +68,10 @@ public final class WorkerDaemon implements Daemon {
   private final DaemonLogger daemonLogger;
   private final NodeContext context;
   private final NodeWorker nodeWorker;
+
+  /** Writes the files that are synced, so that a disk that hangs does not block the event loop. */
+  private final Executor fileWriter;
+
   private final LatestLeaderFile latestLeaderFile;
   private final LastContactFile lastContactFile;
 
@@ -114,12 +119,13 @@ public final class WorkerDaemon implements Daemon {
     this.context = runtime.context;
 
     Machine machine = context.machine();
+    fileWriter = machine.newThread("files");
     Messaging messaging = Messaging.create(context, new MemberListener(), RESPONSE_TIMEOUT);
     messageSender = messaging.sender();
     pendingRequests = messaging.pendingRequests();
 
     nodeWorker = runtime.parts.register(runtime.createWorker(messageSender, OperationLog.NONE));
-    latestLeaderFile = new LatestLeaderFile(site.dataFolder(), daemonLogger);
+    latestLeaderFile = new LatestLeaderFile(site.dataFolder(), fileWriter, daemonLogger);
     lastContactFile =
         new LastContactFile(
             site.dataFolder(),
@@ -188,7 +194,7 @@ public final class WorkerDaemon implements Daemon {
           (from, connection, message) -> commandReceived(from, message));
       handlers.register(
           ClusterMessage.NodeListMessage.class,
-          (from, connection, message) -> context.nodes().adopt(message.nodes()));
+          (from, connection, message) -> context.nodes().adopt(message.nodes(), fileWriter));
       register(ClusterMessage.LeaseGrant.class);
       register(ClusterMessage.LeaderAnnouncement.class);
       register(ClusterMessage.OperationAssignmentMessage.class);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
@@ -20,7 +21,7 @@ public final class NodeDirectory {
   private final List<Consumer<NodeList>> listeners = new CopyOnWriteArrayList<>();
   private final CompletableFuture<Void> removed = new CompletableFuture<>();
   private volatile SiteConfiguration site;
-  private boolean isStored = true;
+  private volatile boolean isStored = true;
 
   /** Creates a directory that has read no file. */
   NodeDirectory(SiteConfiguration site, DaemonLogger logger) {
@@ -86,24 +87,32 @@ public final class NodeDirectory {
     listeners.add(listener);
   }
 
-  /** Completes when this node learns that it was removed. No resource runs on it then. */
+  /**
+   * Completes when this node learns that it was removed, on any thread. No resource runs on it
+   * then.
+   */
   public CompletableFuture<Void> removed() {
     return removed;
   }
 
   /** Uses a committed list unless this node has a later one. */
   public void adopt(NodeList list) {
+    adopt(list, Runnable::run);
+  }
+
+  /** The same, but the list is stored by a writer that runs one task after the other. */
+  public void adopt(NodeList list, Executor writer) {
     NodeList present = site.nodeList();
     if (list.version() <= present.version() || removed.isDone()) {
       return;
     }
-    store(list);
+    writer.execute(() -> store(list));
     if (list.keeps(site.node(), present)) {
       site = site.withNodes(list);
       listeners.forEach(listener -> listener.accept(list));
     } else {
       logger.warn(describeRemoval(site));
-      removed.complete(null);
+      writer.execute(() -> removed.complete(null));
     }
   }
 

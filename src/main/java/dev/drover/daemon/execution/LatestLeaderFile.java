@@ -8,12 +8,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Stores the latest leader term that a worker node has obeyed. After a restart, the node rejects
- * older leaders, even if a message of one of them arrives first.
+ * older leaders, even if a message of one of them arrives first. A disk that hangs stops only the
+ * thread that writes.
  */
 public final class LatestLeaderFile {
   private static final String FILE_NAME = "newest-leader";
@@ -21,10 +24,17 @@ public final class LatestLeaderFile {
 
   private final Path file;
   private final DaemonLogger daemonLogger;
-  private LeaderToken latestToken;
+  private final Executor writer;
+  private final AtomicBoolean isWriteQueued = new AtomicBoolean();
+  private volatile LeaderToken latestToken;
 
-  /** Reads the file in a node's data directory. */
-  public LatestLeaderFile(Path data, DaemonLogger daemonLogger) {
+  /**
+   * Reads the file in a node's data directory.
+   *
+   * @param writer changes the file, one task after the other
+   */
+  public LatestLeaderFile(Path data, Executor writer, DaemonLogger daemonLogger) {
+    this.writer = writer;
     this.file = data.resolve(FILE_NAME);
     this.daemonLogger = daemonLogger;
     this.latestToken = read();
@@ -59,6 +69,14 @@ public final class LatestLeaderFile {
       return;
     }
     latestToken = token;
+    if (!isWriteQueued.getAndSet(true)) {
+      writer.execute(this::write);
+    }
+  }
+
+  private void write() {
+    isWriteQueued.set(false);
+    LeaderToken token = latestToken;
     try {
       Files.createDirectories(file.resolveSibling("."));
       String text = "epoch %d term %d%n".formatted(token.epoch(), token.term());

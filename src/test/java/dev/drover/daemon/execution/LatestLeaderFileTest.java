@@ -19,18 +19,19 @@ class LatestLeaderFileTest {
 
   @Test
   void keepsLatestTerm() {
-    LatestLeaderFile first = new LatestLeaderFile(data, daemonLogger);
+    LatestLeaderFile first = new LatestLeaderFile(data, Runnable::run, daemonLogger);
     assertEquals(LeaderToken.NONE, first.token());
     first.update(new LeaderToken(2, 7, 41));
     first.update(new LeaderToken(1, 9, 0));
-    assertEquals(new LeaderToken(2, 7, 0), new LatestLeaderFile(data, daemonLogger).token());
+    assertEquals(
+        new LeaderToken(2, 7, 0), new LatestLeaderFile(data, Runnable::run, daemonLogger).token());
     assertEquals("", log.toString());
   }
 
   @Test
   void logsInvalidContent() throws Exception {
     Files.writeString(data.resolve("newest-leader"), "nobody");
-    assertEquals(LeaderToken.NONE, new LatestLeaderFile(data, daemonLogger).token());
+    assertEquals(LeaderToken.NONE, new LatestLeaderFile(data, Runnable::run, daemonLogger).token());
     assertEquals(
         data.resolve("newest-leader") + ": found `nobody`, expected `epoch N term N`\n",
         log.toString());
