@@ -123,7 +123,8 @@ public final class ClusterObserver {
     ReplicationState replication = replication(activeLeader != null);
     List<ClusterProblem> otherProblems = new ArrayList<>();
     dependencies.nodeListUpdater().describeChange().ifPresent(otherProblems::add);
-    otherProblems.addAll(HealthProblems.find(context.site(), dependencies.health()));
+    otherProblems.addAll(
+        HealthProblems.find(context.site(), dependencies.health(), activeLeader != null));
     return decision -> {
       Map<String, NodeCondition> nodeConditions = new HashMap<>(otherConditions);
       nodeConditions.put(context.node(), conditions.own());
@@ -165,7 +166,20 @@ public final class ClusterObserver {
         addresses,
         replica == null || !isLeader ? List.of() : silentMembers(replica),
         dependencies.failover().memberWithoutLog(),
+        replica == null ? null : lostPartner(replica),
         context.site().nodeList().isIn(NodeList.Phase.LEAVING, context.node()));
+  }
+
+  private @Nullable String lostPartner(RaftReplica replica) {
+    return context.site().members().stream()
+        .map(SiteConfiguration.Member::name)
+        .filter(name -> !name.equals(context.node()) && replica.isChangingPairWith(name))
+        .filter(
+            name ->
+                !dependencies.messaging().linkStates().isAnyUp(name)
+                    || dependencies.membership().log().lacksLog(name))
+        .findFirst()
+        .orElse(null);
   }
 
   /** Returns the voters whose heartbeats arrive here, but no answers to the log. */

@@ -8,18 +8,31 @@ import dev.drover.transport.peer.SiteConfiguration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Describes disks that have failed, and daemons that keep restarting. */
+/**
+ * Describes disks that have failed, a log that commits nothing, and daemons that keep restarting.
+ */
 public final class HealthProblems {
+  /** Far longer than a commit or an election takes. */
+  private static final int MAX_SECONDS_WITHOUT_COMMIT = 10;
+
   private HealthProblems() {}
 
   /** Returns the problems that this member knows. On the event loop only. */
-  public static List<ClusterProblem> find(SiteConfiguration site, HealthExchange health) {
+  public static List<ClusterProblem> find(
+      SiteConfiguration site, HealthExchange health, boolean isLeader) {
     List<ClusterProblem> problems = new ArrayList<>();
     for (SiteConfiguration.Member member : site.members()) {
       DiskProblem problem = health.problemOf(member.name());
       if (problem != null) {
         problems.add(ofDisk(member.name(), problem));
       }
+    }
+    if (isLeader && health.secondsWithoutCommit() > MAX_SECONDS_WITHOUT_COMMIT) {
+      problems.add(
+          ClusterProblem.error(
+              ClusterProblem.CLUSTER,
+              "Too few members can store the cluster state: no node is fenced, and no service is started, moved or recovered, until more members are back or their disks work.",
+              null));
     }
     health.restartingNodes().forEach(node -> problems.add(ofRestarts(node)));
     return problems;

@@ -40,6 +40,11 @@ final class LeadershipProblems {
           "%1$s has lost its copy of the cluster state, and cannot vote: %2$s until it is fenced. If fencing fails, power it off and confirm that it is off."
               .formatted(replication.memberWithoutLog(), NOTHING_HAPPENS),
           "drover fence confirm --it-is-off " + ShellCommand.quote(replication.memberWithoutLog()));
+    } else if (replication.lostPartner() != null) {
+      addError(
+          "%1$s failed while a third member was gaining or losing its vote: %2$s until it is back with its copy of the cluster state. If it or that copy is lost for good, power %1$s off, and continue on %3$s without the changes that only the others have."
+              .formatted(replication.lostPartner(), NOTHING_HAPPENS, replication.node()),
+          confirmLossCommand(replication.lostPartner()));
     } else if (observation.votes().present() >= observation.votes().majority()) {
       addMissingLeader();
     } else {

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param addresses the address for replication of each other member
  * @param silentMembers the reachable members that do not answer this leader's log
  * @param memberWithoutLog the other of two members if it has lost its log; otherwise null
+ * @param lostPartner the other one of a pair that was growing or shrinking, if it is unreachable or
+ *     has lost its log; otherwise null
  * @param isLeaving whether the removal of this member has begun, as far as it knows
  */
 public record ReplicationState(
@@ -28,4 +30,5 @@ public record ReplicationState(
     Map<String, Address> addresses,
     List<String> silentMembers,
     @Nullable String memberWithoutLog,
+    @Nullable String lostPartner,
     boolean isLeaving) {}

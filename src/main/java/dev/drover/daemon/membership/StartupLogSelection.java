@@ -176,6 +176,11 @@ public final class StartupLogSelection implements OpenLog {
     return joining && !isMember();
   }
 
+  /** Returns whether the last status of another member has said that it has no complete log. */
+  public boolean lacksLog(String member) {
+    return otherMembers.lacksLog(member);
+  }
+
   /** Handles the status of another member's log, and opens this member's log if that decides it. */
   void logStatusReceived(ClusterMessage.LogStatus other) throws IOException {
     otherMembers.update(other);

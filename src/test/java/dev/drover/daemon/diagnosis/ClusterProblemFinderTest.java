@@ -115,6 +115,7 @@ class ClusterProblemFinderTest {
         Map.of("b", new Address("10.0.0.2", 7801), "w", new Address("10.0.0.3", 7801)),
         List.of(),
         null,
+        null,
         false);
   }
 
@@ -288,7 +289,7 @@ class ClusterProblemFinderTest {
   void memberWithoutCopyOfState() {
     replication =
         new ReplicationState(
-            "a", null, null, List.of(), replication.addresses(), List.of("b"), null, false);
+            "a", null, null, List.of(), replication.addresses(), List.of("b"), null, null, false);
     assertProblems(
         "WARNING b: b is reachable, but does not receive the cluster state, so its vote is missing. Check whether a firewall blocks 10.0.0.2:7801. $ nc -zv 10.0.0.2 7801");
   }
@@ -363,6 +364,7 @@ class ClusterProblemFinderTest {
             List.of(new Address("10.0.0.254", 53)),
             replication.addresses(),
             List.of(),
+            null,
             null,
             false);
     assertEquals(
@@ -605,7 +607,8 @@ class ClusterProblemFinderTest {
   @Test
   void memberOfPairHasNoLog() {
     leader = null;
-    replication = new ReplicationState("a", null, null, List.of(), Map.of(), List.of(), "b", false);
+    replication =
+        new ReplicationState("a", null, null, List.of(), Map.of(), List.of(), "b", null, false);
 
     assertTrue(
         problems().get(0).contains("b has lost its copy of the cluster state"),

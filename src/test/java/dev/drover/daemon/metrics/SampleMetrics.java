@@ -186,7 +186,7 @@ final class SampleMetrics implements AutoCloseable {
                         "a",
                         new Votes(2, 3),
                         new ReplicationState(
-                            "a", null, null, List.of(), Map.of(), List.of(), null, false),
+                            "a", null, null, List.of(), Map.of(), List.of(), null, null, false),
                         state,
                         decision,
                         List.of(),

@@ -34,6 +34,25 @@ class FailingDiskTest {
   }
 
   @Test
+  void statusSaysThatTheLeaderCannotCommit() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3)) {
+      List<String> followers =
+          Stream.of("n1", "n2", "n3")
+              .filter(name -> cluster.machine(name).member().orElseThrow().activeLeader() == null)
+              .toList();
+      Runnable repair = cluster.begin(Step.Kind.HANG_DISK, followers.get(0));
+      cluster.begin(Step.Kind.POWER_LOSS, followers.get(1));
+      cluster.awaitStatus("Too few members can store the cluster state");
+
+      repair.run();
+
+      cluster.awaitLog("fencing succeeded");
+      cluster.runFor(Duration.ofSeconds(2));
+      assertFalse(cluster.status().contains("Too few members"), cluster::status);
+    }
+  }
+
+  @Test
   void slowDiskCostsNoVote() {
     try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
       for (int round = 0; round < 4; round++) {

@@ -126,6 +126,10 @@ final class MemberHistory {
     bootsWithContact.remove(name);
   }
 
+  boolean isWiped(String name) {
+    return wipedMembers.contains(name);
+  }
+
   /** Whether a member has had a log, and no fault has destroyed it. It may be outdated. */
   boolean mustHaveLog(String name) {
     return formerVoters.contains(name) && !wipedMembers.contains(name);

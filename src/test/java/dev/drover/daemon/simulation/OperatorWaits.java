@@ -1,10 +1,12 @@
 package dev.drover.daemon.simulation;
 
+import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.Step.Kind;
 import dev.drover.transport.peer.NodeList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Finds, in the true state of the machines, the waits for an operator that docs/guarantees.md
@@ -38,7 +40,11 @@ final class OperatorWaits {
 
   Optional<Wait> find() {
     List<SimulatedMachine> group = partitions.survivors().orElse(null);
-    if (group == null || partitions.areOverlapping()) {
+    List<SimulatedMachine> survivors =
+        partitions.healthyMachines().stream().filter(this::hasLostChangingPartner).toList();
+    if (group == null && !survivors.isEmpty()) {
+      return wait("one of a pair was lost in a change of voters", Remedy.CONFIRMATION, survivors);
+    } else if (group == null || partitions.areOverlapping()) {
       String reason = group == null ? "votes are missing" : "the partitions overlap";
       return Optional.of(new Wait(reason, Remedy.REPAIR, List.of()));
     }
@@ -76,6 +82,8 @@ final class OperatorWaits {
             || !partitions.reachesPowerSwitch(isAlone ? withLog : group);
     if (faults.has(Kind.AGENT_FAILS, Kind.AGENT_HANGS)) {
       return wait("an agent keeps failing", Remedy.REPAIR, members);
+    } else if (isLed && !cluster.nodes.isPair() && needsHungDisk(group, impaired)) {
+      return wait("the leader needs a member whose disk hangs", Remedy.REPAIR, members);
     } else if (isAlone && !cluster.history.hasHadContact(withLog.get(0))) {
       return wait(
           "one of a pair has not been in the cluster",
@@ -105,6 +113,24 @@ final class OperatorWaits {
 
   private static Optional<Wait> wait(String reason, Remedy remedy, List<SimulatedMachine> members) {
     return Optional.of(new Wait(reason, remedy, members));
+  }
+
+  /** Whether a member's log is amid a change of voters, and its partner is off or has no log. */
+  private boolean hasLostChangingPartner(SimulatedMachine machine) {
+    return machine.member().map(ClusterMember::replica).stream()
+        .anyMatch(
+            replica ->
+                cluster.machines().stream()
+                    .filter(other -> other != machine && replica.isChangingPairWith(other.name))
+                    .anyMatch(other -> !other.isOn() || cluster.history.isWiped(other.name)));
+  }
+
+  /** A member whose disk hangs keeps the leader in its term, but stores no entry. */
+  private boolean needsHungDisk(List<SimulatedMachine> group, List<SimulatedMachine> impaired) {
+    Stream<SimulatedMachine> writing = impaired.stream().filter(machine -> !machine.isDiskHung());
+    return impaired.stream().anyMatch(SimulatedMachine::isDiskHung)
+        && !cluster.raft.isMajority(
+            Partitions.namesOf(Stream.concat(group.stream(), writing).toList()));
   }
 
   /**
