@@ -266,7 +266,9 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
         List.of(),
         null,
         workerNames,
-        metricsAddresses.get(name));
+        metricsAddresses.get(name),
+        SiteConfiguration.RecordingLimits.DEFAULT,
+        null);
   }
 
   /** Starts the daemons of these nodes. */

@@ -244,7 +244,9 @@ public final class NewClusterNodes {
         List.of(),
         null,
         List.of(),
-        SiteConfiguration.DEFAULT_METRICS_ADDRESS);
+        SiteConfiguration.DEFAULT_METRICS_ADDRESS,
+        SiteConfiguration.RecordingLimits.DEFAULT,
+        null);
   }
 
   static SiteConfiguration.TlsFiles tlsFiles(String name) {
@@ -273,6 +275,8 @@ public final class NewClusterNodes {
         role == PeerRole.MEMBER ? networkCheckAddresses : List.of(),
         null,
         role == PeerRole.MEMBER || role == PeerRole.WITNESS ? workers : List.of(),
-        SiteConfiguration.DEFAULT_METRICS_ADDRESS);
+        SiteConfiguration.DEFAULT_METRICS_ADDRESS,
+        SiteConfiguration.RecordingLimits.DEFAULT,
+        null);
   }
 }

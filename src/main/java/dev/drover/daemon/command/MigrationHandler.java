@@ -14,6 +14,7 @@ import dev.drover.controller.state.ListedNodes;
 import dev.drover.controller.state.LogEntry;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
+import dev.drover.daemon.core.SnapshotCopies;
 import dev.drover.daemon.execution.AgentQuestionHandler;
 import dev.drover.format.report.ChangeSummary;
 import dev.drover.model.config.Configuration;
@@ -110,19 +111,7 @@ final class MigrationHandler {
             status.node(question.node()).flags().put(ExportMigrationState.UPTIME, uptime.text()));
     ClusterStateSnapshot stored = snapshot();
     ClusterStateSnapshot exported =
-        new ClusterStateSnapshot(
-            stored.index(),
-            stored.configurationIndex(),
-            stored.configurationName(),
-            stored.configurationText(),
-            stored.overrides(),
-            stored.rulesIndex(),
-            stored.rules(),
-            status.toState().status(),
-            List.of(),
-            List.of(),
-            stored.lastChange(),
-            stored.nodes());
+        SnapshotCopies.withoutHistory(stored, stored.rules(), status.toState().status());
     request.respondOk(new String(MessageCodec.encode(exported), StandardCharsets.UTF_8));
   }
 

@@ -7,6 +7,7 @@ import dev.drover.controller.protocol.OperatorRequest.ShowState;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.core.SnapshotCopies;
 import dev.drover.daemon.recording.RecordingFormat;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.model.status.ReportedClusterStatus;
@@ -32,20 +33,11 @@ final class StateExporter {
     ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
     ReportedClusterStatus status = snapshot.status();
     ClusterStateSnapshot exported =
-        new ClusterStateSnapshot(
-            snapshot.index(),
-            snapshot.configurationIndex(),
-            snapshot.configurationName(),
-            snapshot.configurationText(),
-            snapshot.overrides(),
-            snapshot.rulesIndex(),
+        SnapshotCopies.withoutHistory(
+            snapshot,
             snapshot.rules(),
             new ReportedClusterStatus(
-                status.quorate(), status.leader(), null, List.of(), status.tickets()),
-            List.of(),
-            List.of(),
-            snapshot.lastChange(),
-            snapshot.nodes());
+                status.quorate(), status.leader(), null, List.of(), status.tickets()));
     request.respondOk(new String(MessageCodec.encode(exported), StandardCharsets.UTF_8));
   }
 

@@ -5,6 +5,7 @@ import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.state.ClusterStateMachine;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.core.ConfigurationTextReader;
+import dev.drover.daemon.core.SnapshotCopies;
 import dev.drover.daemon.rules.RulesComparison.RulesChanges;
 import dev.drover.executor.process.TimeLimitedProgram;
 import dev.drover.format.DaemonThreads;
@@ -107,19 +108,7 @@ public final class RulesTrial {
   /** Returns a snapshot with other rules, and without the history, which no decision needs. */
   public static ClusterStateSnapshot withRules(
       ClusterStateSnapshot snapshot, Map<String, String> rules) {
-    return new ClusterStateSnapshot(
-        snapshot.index(),
-        snapshot.configurationIndex(),
-        snapshot.configurationName(),
-        snapshot.configurationText(),
-        snapshot.overrides(),
-        snapshot.rulesIndex(),
-        rules,
-        snapshot.status(),
-        List.of(),
-        List.of(),
-        snapshot.lastChange(),
-        snapshot.nodes());
+    return SnapshotCopies.withoutHistory(snapshot, rules, snapshot.status());
   }
 
   private static TimeLimitedProgram.Result run(

@@ -1,12 +1,6 @@
 package dev.drover.executor.systemd;
 
-import dev.drover.executor.UnitName;
 import dev.drover.executor.process.ProgramRunner;
-import dev.drover.executor.process.ProgramRunner.Program;
-import dev.drover.executor.process.ProgramRunner.ProgramResult;
-import dev.drover.executor.process.ProgramRunner.ProgramResult.EndKind;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -27,9 +21,6 @@ public final class EnabledUnitFinder {
   /** Keeps the answer shorter than the output that is kept of a program. */
   private static final int MAX_UNITS = 200;
 
-  /** As long as members wait for the answer of a node. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
-
   private static final Pattern INIT_SCRIPT = Pattern.compile("/etc/.*init\\.d/.+");
 
   private final ProgramRunner programRunner;
@@ -46,37 +37,18 @@ public final class EnabledUnitFinder {
    *     not answer
    */
   public void find(Collection<String> units, Consumer<Optional<Set<String>>> whenFound) {
-    List<String> known =
-        units.stream()
-            .filter(unit -> UnitName.findProblem(unit) == null)
-            .sorted()
-            .limit(MAX_UNITS)
-            .toList();
-    if (known.isEmpty()) {
-      whenFound.accept(Optional.of(Set.of()));
-      return;
-    }
+    List<String> asked = UnitDefinitions.select(units, MAX_UNITS);
     // `is-enabled` calls an alias only `alias`, and lists init scripts first.
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                "/usr/bin/systemctl",
-                "show",
-                "--no-pager",
-                "--property=Names,UnitFileState,SourcePath,WantedBy",
-                "--"));
-    command.addAll(known);
-    programRunner.start(
-        new Program(command, Map.of("PATH", Program.PATH), "", TIMEOUT),
-        result -> whenFound.accept(read(result, known)));
+    UnitDefinitions.show(
+        programRunner,
+        asked,
+        "Names,UnitFileState,SourcePath,WantedBy",
+        answer -> whenFound.accept(answer.map(text -> read(text, asked))));
   }
 
-  private static Optional<Set<String>> read(ProgramResult result, List<String> units) {
-    if (result.endKind() != EndKind.EXITED || result.exitCode() != 0) {
-      return Optional.empty();
-    }
+  private static Set<String> read(String answer, List<String> units) {
     Set<String> enabled = new TreeSet<>();
-    for (String block : result.output().split("\n\n")) {
+    for (String block : answer.split("\n\n")) {
       Map<String, String> properties = new HashMap<>();
       block
           .lines()
@@ -88,7 +60,7 @@ public final class EnabledUnitFinder {
       }
     }
     enabled.retainAll(units);
-    return Optional.of(enabled);
+    return enabled;
   }
 
   private static boolean isEnabled(Map<String, String> properties) {

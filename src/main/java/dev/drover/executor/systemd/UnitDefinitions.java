@@ -23,7 +23,9 @@ public final class UnitDefinitions {
   /** The most units in one query, which keeps the answer shorter than a program's kept output. */
   public static final int MAX_UNITS = 20;
 
+  /** As long as members wait for the answer of a node. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
   private static final Pattern ARGUMENTS = Pattern.compile("argv\\[]=(.*?) ; ignore_errors=");
 
   /** The lines of each property by its name, for each name of a unit. */
@@ -54,24 +56,39 @@ public final class UnitDefinitions {
    */
   public static void query(
       ProgramRunner runner, Collection<String> units, Consumer<Optional<String>> whenAnswered) {
-    List<String> valid =
-        units.stream()
-            .filter(unit -> UnitName.findProblem(unit) == null)
-            .sorted()
-            .limit(MAX_UNITS)
-            .toList();
+    show(
+        runner,
+        select(units, MAX_UNITS),
+        "Names,LoadState,Type,RemainAfterExit,TimeoutStopUSec,ExecStartPre,ExecStart,ExecStartPost,ExecStop,ExecStopPost",
+        whenAnswered);
+  }
+
+  /** Returns the first valid names, in alphabetical order. */
+  static List<String> select(Collection<String> units, int limit) {
+    return units.stream()
+        .filter(unit -> UnitName.findProblem(unit) == null)
+        .sorted()
+        .limit(limit)
+        .toList();
+  }
+
+  /**
+   * Asks systemd for some properties of units, as {@link #query} does.
+   *
+   * @param properties their names, separated by commas
+   */
+  static void show(
+      ProgramRunner runner,
+      List<String> valid,
+      String properties,
+      Consumer<Optional<String>> whenAnswered) {
     if (valid.isEmpty()) {
       whenAnswered.accept(Optional.of(""));
       return;
     }
     List<String> command =
         new ArrayList<>(
-            List.of(
-                "/usr/bin/systemctl",
-                "show",
-                "--no-pager",
-                "--property=Names,LoadState,Type,RemainAfterExit,TimeoutStopUSec,ExecStartPre,ExecStart,ExecStartPost,ExecStop,ExecStopPost",
-                "--"));
+            List.of("/usr/bin/systemctl", "show", "--no-pager", "--property=" + properties, "--"));
     command.addAll(valid);
     runner.start(
         new Program(command, Map.of("PATH", Program.PATH), "", TIMEOUT),

@@ -108,40 +108,7 @@ public record SiteConfiguration(
         networkCheckAddresses,
         watchdogDevice,
         workerNodes,
-        null);
-  }
-
-  /** Creates the configuration of a node with the default limits for recordings. */
-  public SiteConfiguration(
-      String cluster,
-      String node,
-      PeerRole role,
-      Path dataFolder,
-      List<Member> members,
-      TlsFiles tls,
-      Heartbeat heartbeat,
-      ElectionTimeout electionTimeout,
-      Timeouts timeouts,
-      ResourceAgents resourceAgents,
-      List<Address> networkCheckAddresses,
-      @Nullable Path watchdogDevice,
-      List<String> workerNodes,
-      @Nullable Address metricsAddress) {
-    this(
-        cluster,
-        node,
-        role,
-        dataFolder,
-        members,
-        tls,
-        heartbeat,
-        electionTimeout,
-        timeouts,
-        resourceAgents,
-        networkCheckAddresses,
-        watchdogDevice,
-        workerNodes,
-        metricsAddress,
+        null,
         RecordingLimits.DEFAULT,
         null);
   }
@@ -279,23 +246,7 @@ public record SiteConfiguration(
 
   /** Returns the site file of an operator who knows only one member. */
   public SiteConfiguration withOnlyMember(Member member) {
-    return new SiteConfiguration(
-        cluster,
-        node,
-        role,
-        dataFolder,
-        List.of(member),
-        tls,
-        heartbeat,
-        electionTimeout,
-        timeouts,
-        resourceAgents,
-        networkCheckAddresses,
-        watchdogDevice,
-        workerNodes,
-        metricsAddress,
-        recordingLimits,
-        replicatedNodes);
+    return withNodes(List.of(member), workerNodes, replicatedNodes);
   }
 
   /** Finds a member by its name. */
@@ -312,12 +263,17 @@ public record SiteConfiguration(
 
   /** Returns the configuration with the nodes of a replicated list. */
   public SiteConfiguration withNodes(NodeList nodes) {
+    return withNodes(nodes.members(), nodes.workerNodes(), nodes);
+  }
+
+  private SiteConfiguration withNodes(
+      List<Member> newMembers, List<String> newWorkerNodes, @Nullable NodeList nodes) {
     return new SiteConfiguration(
         cluster,
         node,
         role,
         dataFolder,
-        nodes.members(),
+        newMembers,
         tls,
         heartbeat,
         electionTimeout,
@@ -325,7 +281,7 @@ public record SiteConfiguration(
         resourceAgents,
         networkCheckAddresses,
         watchdogDevice,
-        nodes.workerNodes(),
+        newWorkerNodes,
         metricsAddress,
         recordingLimits,
         nodes);

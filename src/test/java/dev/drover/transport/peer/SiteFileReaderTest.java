@@ -78,7 +78,9 @@ class SiteFileReaderTest {
           List.of(new Address("10.0.0.254", 7), new Address("gate.example", 53)),
           Path.of("/dev/watchdog0"),
           List.of("box1", "box2"),
-          new Address("10.0.0.3", 9664));
+          new Address("10.0.0.3", 9664),
+          SiteConfiguration.RecordingLimits.DEFAULT,
+          null);
 
   @Test
   void readsAllKeys() throws InputException {
@@ -175,7 +177,9 @@ class SiteFileReaderTest {
             List.of(),
             null,
             List.of(),
-            new Address("127.0.0.1", 9664)),
+            new Address("127.0.0.1", 9664),
+            SiteConfiguration.RecordingLimits.DEFAULT,
+            null),
         site);
     assertEquals(new PeerIdentity("shop", PeerRole.MEMBER, "alice"), site.identity());
     assertEquals(site.identity(), site.identityOf(site.member("alice").orElseThrow()));

@@ -1,0 +1,29 @@
+package dev.drover.daemon.core;
+
+import dev.drover.controller.state.ClusterStateSnapshot;
+import dev.drover.model.status.ReportedClusterStatus;
+import java.util.List;
+import java.util.Map;
+
+/** Copies the replicated state for use outside the daemon. */
+public final class SnapshotCopies {
+  private SnapshotCopies() {}
+
+  /** Returns a snapshot with these rules and this status, and without events and fencings. */
+  public static ClusterStateSnapshot withoutHistory(
+      ClusterStateSnapshot snapshot, Map<String, String> rules, ReportedClusterStatus status) {
+    return new ClusterStateSnapshot(
+        snapshot.index(),
+        snapshot.configurationIndex(),
+        snapshot.configurationName(),
+        snapshot.configurationText(),
+        snapshot.overrides(),
+        snapshot.rulesIndex(),
+        rules,
+        status,
+        List.of(),
+        List.of(),
+        snapshot.lastChange(),
+        snapshot.nodes());
+  }
+}
