@@ -95,3 +95,13 @@
   silent:
     - changed: {ClusterOption: {value: 0}}
     - without: {LeftWithRunningServices: n1}
+
+"A pair that has lost a member has no majority, however many worker nodes are online":
+  fires:
+    given:
+      - ClusterOption: [priority-fencing-delay, 15s]
+      - NodeAttribute: {node: n1, name: "#vote-needed", value: "true"}
+    concludes: [{MemberNodeCount: [2, 1]}]
+  silent:
+    - without: NodeAttribute
+    - without: ClusterOption

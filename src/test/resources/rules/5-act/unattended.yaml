@@ -47,3 +47,12 @@
   silent:
     - without: MayHaveChangedManually
     - with: {Operation: {resource: web, name: monitor, intervalMs: 10000}}
+
+"Where people may start services, a node is probed even without startup probes":
+  fires:
+    given: [{ClusterOption: [enable-startup-probes, false]}, {UnmanagedNode: n1}, {Online: n1}]
+    concludes: [{NodeToProbe: n1}]
+  silent:
+    - without: UnmanagedNode
+    - without: Online
+    - with: {Unclean: n1}

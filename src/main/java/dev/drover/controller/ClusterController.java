@@ -195,7 +195,7 @@ public final class ClusterController {
   /** Replaces the configuration. */
   public void configurationChanged(Configuration configuration, Instant now) {
     ClusterState before = state();
-    recordStopOrder(configuration, now);
+    recordOutgoingConfiguration(configuration, now);
     current.setConfiguration(configuration);
     claims.configurationChanged();
     operationTracker.endRetryPauses();
@@ -205,14 +205,19 @@ public final class ClusterController {
 
   /** Replicates what a later leader needs if this one fails just after a change is committed. */
   public void prepareConfiguration(Configuration configuration, Instant now) {
-    recordStopOrder(configuration, now);
+    recordOutgoingConfiguration(configuration, now);
     current.replicate(dispatcher);
   }
 
-  private void recordStopOrder(Configuration next, Instant now) {
+  private void recordOutgoingConfiguration(Configuration next, Instant now) {
     try {
       current.set(
           FormerStopOrder.record(state(), next, () -> transitionPlanner.plan(state(), now)));
+      if ((!isPlanning || needsPlan) && !state().configuration().resources().isEmpty()) {
+        // A maintenance may end that no plan has seen.
+        ExecutionPolicy policy = transitionPlanner.plan(state(), now).decision().executionPolicy();
+        current.set(UnmanagedResourceRecorder.update(state(), policy.unmanaged()));
+      }
     } catch (DecisionFailedException reported) {
       // The change must not be refused, because it may remove the cause.
     }

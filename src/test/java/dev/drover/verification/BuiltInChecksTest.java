@@ -110,6 +110,7 @@ class BuiltInChecksTest {
           reports("quorum-ignored", "", "option: no-quorum-policy: ignore")
               .fixed()
               .butNot("option: no-quorum-policy: freeze"),
+          reports("startup-probes-disabled", "", "option: enable-startup-probes: false").fixed(),
           reports("startup-fencing-disabled", "", "option: startup-fencing: false").fixed(),
           reports("fencing-not-awaited", "web", ofWeb("requires: quorum")).fixed(),
           reports("failed-stop-blocks", "", NO_FENCING).fixed(),

@@ -1,5 +1,6 @@
 package dev.drover.controller.transition;
 
+import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision.ExecutableDecision;
@@ -10,6 +11,7 @@ import dev.drover.model.status.NodeState;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,6 +70,9 @@ public final class RemovedResourceOrder {
                 .filter(earlier -> !earlier.task().isStartOrPromote())
                 .forEach(earlier -> editor.release(earlier, probes));
             editor.order(stop, successors);
+            List<Action> starts = startsOfNewResources(state, instance.node(), executed);
+            starts.removeAll(editor.awaitedBy(stop, any -> true));
+            editor.order(stop, starts);
           }
         });
   }
@@ -97,6 +102,21 @@ public final class RemovedResourceOrder {
                       && digests.contains(call.digest());
             })
         .toList();
+  }
+
+  /** A new resource may be the service of a removed one, even if it is not probed on its node. */
+  private static List<Action> startsOfNewResources(
+      ClusterState state, String node, List<Action> executed) {
+    String known = new StatusDraft(state).node(node).flags().get(NodeState.CONFIGURED_AT_REMOVAL);
+    List<Action> starts = new ArrayList<>(known == null ? List.of() : executed);
+    starts.removeIf(
+        action ->
+            action.task() != Task.START
+                || action.kind() != ExecutorKind.RESOURCE
+                || NodeState.lists(
+                    known,
+                    ResourceHistory.withoutInstanceNumber(String.valueOf(action.resource()))));
+    return starts;
   }
 
   /** While a start is running, only the claim has the digest of its parameters. */

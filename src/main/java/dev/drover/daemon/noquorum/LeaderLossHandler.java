@@ -185,7 +185,10 @@ public final class LeaderLossHandler {
         replica != null && replica.members().isEmpty()
             ? context.site().members().size() <= 2
             : failover.isTwoMemberCluster();
-    if (isPair || hasNoEntry || context.site().role() == PeerRole.WITNESS) {
+    if (isPair
+        || failover.isTakingOver()
+        || hasNoEntry
+        || context.site().role() == PeerRole.WITNESS) {
       return;
     }
     ClusterState alone =

@@ -368,7 +368,6 @@ final class FaultInjector {
     ClusterFile file = cluster.changes.file();
     if (!file.manages(service)
         && file.wants(service)
-        && file.option("enable-startup-probes", "true").equals("true")
         && cluster.changes.millisSinceFileChange() > 3_000
         && cluster.setup.nodeNames().contains(target.name)
         && cluster.nodes.isListed(target)

@@ -319,7 +319,7 @@ class TwoMemberFailoverTest {
 
       cluster.cutPower("n1");
       cluster.runFor(Duration.ofSeconds(5));
-      assertEquals(BAD_DATA, cluster.send("fence-confirm", FIRST).exitCode());
+      assertEquals(UNAVAILABLE, cluster.send("fence-confirm", FIRST).exitCode());
       cluster.succeed("fence-confirm", Map.of("node", "n1", "lose", "true"));
 
       cluster.awaitRunning("web", "n2");
