@@ -3,6 +3,7 @@ package dev.drover.cli.common;
 import dev.drover.daemon.recording.RecordingList;
 import dev.drover.daemon.recording.RecordingSummary;
 import dev.drover.format.PrintableText;
+import dev.drover.format.report.DecisionJson;
 import dev.drover.format.report.JsonObjectWriter;
 import java.io.IOException;
 import java.time.ZoneOffset;
@@ -66,7 +67,7 @@ public final class HistoryReport {
     json.writeText("id", summary.id());
     json.writeText("time", TIME.format(summary.time()));
     json.writeText("node", summary.node());
-    json.writeText("decider", toKebabCase(summary.decider()));
+    json.writeText("decider", DecisionJson.toKebabCase(summary.decider()));
     json.writeText("transition", summary.transition());
     json.writeList(
         "changes",
@@ -87,13 +88,9 @@ public final class HistoryReport {
         "gaps",
         gaps,
         gap -> {
-          json.writeText("kind", toKebabCase(gap.kind()));
+          json.writeText("kind", DecisionJson.toKebabCase(gap.kind()));
           json.writeText("node", gap.node());
           json.writeText("text", gap.text());
         });
-  }
-
-  private static String toKebabCase(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

@@ -44,11 +44,6 @@ public final class WatchdogLeaseRequester {
     this.send = send;
   }
 
-  /** Returns the clock that creates this node's timestamps. */
-  public LeaseClock leaseClock() {
-    return leaseClock;
-  }
-
   /**
    * Handles a message of another member.
    *

@@ -160,7 +160,7 @@ public final class DecisionJson {
   }
 
   /** Converts the name of a constant: {@code SHUT_DOWN} becomes {@code shut-down}. */
-  static String toKebabCase(Enum<?> constant) {
+  public static String toKebabCase(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

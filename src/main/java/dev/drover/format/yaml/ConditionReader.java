@@ -75,12 +75,8 @@ public final class ConditionReader {
       case "agent" -> readAgentTest(node);
       case "operation" -> readOperationTest(node);
       default -> {
-        String first = map.entries().keySet().stream().findFirst().orElse("nothing");
-        problems.addUnknownWord(
-            map.position(),
-            first,
-            "a condition with one of " + String.join(", ", CONDITION_KEYS),
-            CONDITION_KEYS);
+        problems.addUnknownKind(
+            map.position(), map.entries().keySet(), "a condition", CONDITION_KEYS);
         yield new ConditionExpression.All(List.of());
       }
     };

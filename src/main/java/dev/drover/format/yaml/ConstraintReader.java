@@ -90,14 +90,9 @@ public final class ConstraintReader {
         orders.add(order);
       }
       case "ticket" -> tickets.add(readTicket(node));
-      default -> {
-        String first = map.entries().keySet().stream().findFirst().orElse("nothing");
-        problems.addUnknownWord(
-            node.position(),
-            first,
-            "a constraint with one of " + String.join(", ", CONSTRAINT_KEYS),
-            CONSTRAINT_KEYS);
-      }
+      default ->
+          problems.addUnknownKind(
+              node.position(), map.entries().keySet(), "a constraint", CONSTRAINT_KEYS);
     }
   }
 

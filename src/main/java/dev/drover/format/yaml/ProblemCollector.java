@@ -88,6 +88,17 @@ public final class ProblemCollector {
     add(position, word, expected, SpellingSuggestion.hint(word, known));
   }
 
+  /**
+   * Adds the problem that a map has none of the keys that tell its kind.
+   *
+   * @param what such as {@code a constraint}
+   */
+  public void addUnknownKind(
+      TextPosition position, Collection<String> keys, String what, List<String> kinds) {
+    String first = keys.stream().findFirst().orElse("nothing");
+    addUnknownWord(position, first, what + " with one of " + String.join(", ", kinds), kinds);
+  }
+
   /** Adds a last problem, and returns an exception with all of them. */
   public InputException stopWith(TextPosition position, String found, String expected) {
     return stopWith(position, found, expected, null);

@@ -12,6 +12,7 @@ import dev.drover.simulator.scenario.ScenarioEvent.NodeEvent;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes findings as scenario files.
@@ -117,6 +118,10 @@ public record ScenarioWriter(
         YamlNodes.list(step.events().stream().map(ScenarioWriter::toYaml).toList()));
   }
 
+  private static YamlNode operation(String resource, String operation, @Nullable String node) {
+    return map("resource", resource, "operation", operation, "on", Objects.requireNonNull(node));
+  }
+
   /** Converts the events that a search creates. */
   private static YamlNode toYaml(ScenarioEvent event) {
     if (event instanceof NodeEvent.LosesPower loss) {
@@ -144,25 +149,9 @@ public record ScenarioWriter(
     } else if (event instanceof ScenarioEvent.During during) {
       return entry("during", toYaml(during));
     } else if (event instanceof AgentEvent.OperationFails fails) {
-      return entry(
-          "fails",
-          map(
-              "resource",
-              fails.resource(),
-              "operation",
-              fails.operation(),
-              "on",
-              Objects.requireNonNull(fails.node())));
+      return entry("fails", operation(fails.resource(), fails.operation(), fails.node()));
     } else if (event instanceof AgentEvent.OperationHangs hangs) {
-      return entry(
-          "hangs",
-          map(
-              "resource",
-              hangs.resource(),
-              "operation",
-              hangs.operation(),
-              "on",
-              Objects.requireNonNull(hangs.node())));
+      return entry("hangs", operation(hangs.resource(), hangs.operation(), hangs.node()));
     } else if (event instanceof AgentEvent.ServiceDies dies) {
       return entry(
           "dies", map("resource", dies.resource(), "on", Objects.requireNonNull(dies.node())));

@@ -68,12 +68,8 @@ final class ExpectationReader {
             .findFirst()
             .orElse("");
     if (type.isEmpty()) {
-      String first = map.entries().keySet().stream().findFirst().orElse("nothing");
-      problemCollector.addUnknownWord(
-          node.position(),
-          first,
-          "an expectation with one of " + String.join(", ", knownTypes),
-          knownTypes);
+      problemCollector.addUnknownKind(
+          node.position(), map.entries().keySet(), "an expectation", knownTypes);
       return List.of();
     }
     List<String> keys = Stream.concat(Stream.of(type), furtherKeys(type).stream()).toList();
