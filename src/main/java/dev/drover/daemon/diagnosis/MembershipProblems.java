@@ -85,6 +85,9 @@ final class MembershipProblems {
         continue; // reported as missing
       }
       Address address = observation.replication().addresses().get(node);
+      // A daemon does not start on a disk that has failed.
+      boolean hasOtherCause =
+          observation.otherProblems().stream().anyMatch(other -> other.subject().equals(node));
       problems.add(
           ClusterProblem.warning(
               node,
@@ -95,7 +98,7 @@ final class MembershipProblems {
                           ? ""
                           : " If its disk works and this persists, check whether a firewall blocks %s."
                               .formatted(address)),
-              ShellCommand.onNode(node, "systemctl restart drover")));
+              hasOtherCause ? null : ShellCommand.onNode(node, "systemctl restart drover")));
     }
   }
 

@@ -71,7 +71,8 @@ final class SafetyGateProblems {
             () ->
                 ClusterProblem.error(
                     resource,
-                    text + " If this lasts, stop it there yourself, and clean it up.",
+                    text
+                        + " If this lasts, end the maintenance there if there is one; or stop it there yourself, and clean it up.",
                     "drover resource cleanup " + ShellCommand.quote(resource)));
   }
 

@@ -18,6 +18,8 @@ import dev.drover.model.plan.TransitionGraph;
 import dev.drover.model.plan.TransitionGraph.ActionDependency;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.Refusal;
+import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.explanation.DecisionTracer.DecisionTrace;
 import dev.drover.scheduler.facts.NodeTable.NodeEntry;
@@ -103,6 +105,18 @@ final class ExplanationContext {
     this.ownRules = new OwnRuleWording(tracer, conclusions, wording);
     readTransition(decision.transition());
     this.usableNodes = findUsableNodes();
+  }
+
+  /** Finds the safety gate's refusal of an action. */
+  Optional<Refusal> findRefusal(Action action) {
+    String resource = ResourceHistory.withoutInstanceNumber(String.valueOf(action.resource()));
+    return trace.state().status().nodes().stream()
+        .filter(node -> node.name().equals(action.node()))
+        .flatMap(node -> Refusal.of(node).stream())
+        .filter(
+            refusal -> resource.equals(ResourceHistory.withoutInstanceNumber(refusal.resource())))
+        .filter(refusal -> refusal.task().equals(action.task()))
+        .findFirst();
   }
 
   /** Finds the actions of each resource, and what actions wait for. */

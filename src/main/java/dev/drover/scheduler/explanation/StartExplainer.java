@@ -52,6 +52,15 @@ final class StartExplainer {
                     .filter(action -> action.kind() == Action.ExecutorKind.FENCE)
                     .findFirst()
                     .map(unfencing -> Reason.of(unfencing.node() + " has to be unfenced first")))
+        .or(
+            () ->
+                context
+                    .findRefusal(start)
+                    .map(
+                        refusal ->
+                            Reason.of(
+                                "the safety gate refuses to start it, because it may be active on "
+                                    + String.join(", ", refusal.holders()))))
         .orElse(direct);
   }
 

@@ -32,6 +32,8 @@ class GateRefusalTest {
       cluster.awaitLog("start refused by the safety gate (it may be active on n1)");
       assertThat(cluster.status())
           .containsIgnoringWhitespaces("the safety gate refuses that", CONFIRMATION);
+      assertThat(cluster.status())
+          .containsIgnoringWhitespaces("does not run yet: the safety gate refuses to start it");
       assertThat(cluster.events()).contains("start refused by the safety gate");
       cluster.assertFenced();
 

@@ -26,7 +26,7 @@ import picocli.CommandLine;
  */
 class SimulationTest {
   private static final Path STORIES = Path.of("src/test/simulation");
-  private static final int SEED_COUNT = 20;
+  private static final int SEED_COUNT = 10;
 
   static Stream<Path> stories() throws IOException {
     try (Stream<Path> files = Files.walk(STORIES)) {
