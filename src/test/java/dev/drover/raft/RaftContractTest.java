@@ -445,6 +445,25 @@ class RaftContractTest {
   }
 
   @Test
+  void onlyVoterAcceptsALossRightAfterItHasOpenedItsLog() throws Exception {
+    TestNode survivor = start(2);
+    TestNode other = cluster.followers().get(0);
+    survivor.appendAndWait("one");
+    other.stop();
+    survivor.replica().continueAlone(other.name(), false);
+    survivor.awaitNotification("leads 2");
+    survivor.appendAndWait("two");
+    survivor.stop();
+
+    survivor.open();
+    assertEquals(1000, survivor.replica().continueAlone(other.name(), true).epoch());
+
+    survivor.awaitNotification("leads 1000");
+    survivor.appendAndWait("three");
+    assertEquals(List.of("one", "two", "three"), survivor.stateMachine.entries());
+  }
+
+  @Test
   void continuesAloneOnlyAfterContactAndFencingOfOtherMember() throws Exception {
     TestNode one = start(2);
     TestNode other = cluster.followers().get(0);
