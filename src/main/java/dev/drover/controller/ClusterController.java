@@ -89,6 +89,7 @@ public final class ClusterController {
   /** Whether the active transition has continued after a change, which the next plan must see. */
   private boolean hasDeferredChange;
 
+  private boolean hasDecisionFailed;
   private boolean isPlanning;
   private boolean isBatching;
 
@@ -152,7 +153,9 @@ public final class ClusterController {
     NodeState recorded = NodeStateUpdates.findNode(state(), node);
     return recorded != null
         && recorded.belongsToCluster()
-        && (latestTransition == null || !latestTransition.uncleanNodes().contains(node))
+        && (latestTransition == null
+            || hasDecisionFailed
+            || !latestTransition.uncleanNodes().contains(node))
         && !operationTracker.isFencing(node);
   }
 
@@ -589,6 +592,7 @@ public final class ClusterController {
     } catch (DecisionFailedException reported) {
       // The last plan may be outdated: the node that it fences, for example, may have returned.
       activeTransition = null;
+      hasDecisionFailed = true;
       needsPlan = true;
       operationTracker.detachActions();
       if (operationTracker.cancelUnwantedFencing(node -> false, dispatcher)) {
@@ -759,6 +763,7 @@ public final class ClusterController {
     current.set(operationTracker.forgetFailures(state(), transition::includesFencing));
     activeTransition = transition;
     latestTransition = transition;
+    hasDecisionFailed = false;
     needsPlan = false;
     needsSequel = false;
     hasDeferredChange = false;

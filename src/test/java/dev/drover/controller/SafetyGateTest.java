@@ -4,6 +4,7 @@ import static dev.drover.controller.ControllerFixture.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.drover.controller.gate.LostChanges;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.state.StatusDraft;
@@ -107,6 +108,48 @@ class SafetyGateTest {
     fixture.finishOperations();
     assertThat(fixture.events).contains(resource + " on b: start succeeded");
     assertThat(Refusal.of(node("b"))).isEmpty();
+  }
+
+  @Test
+  void recordsAreDiscardedOnceAfterALoss() throws Exception {
+    start("", WEB);
+    ClusterState discarded = LostChanges.discardOutdatedNodes(fixture.controller.state(), 1, false);
+    assertThat(discarded.status().nodes()).hasSize(2).noneMatch(NodeState::belongsToCluster);
+
+    fixture = new ControllerFixture(discarded, new LeaderToken(1000, 1, 0));
+    report("a", "first", "boot-1");
+    ClusterState later = fixture.controller.state();
+
+    assertThat(LostChanges.discardOutdatedNodes(later, 1, false)).isEqualTo(later);
+  }
+
+  @Test
+  void recordsOfAnOlderLeaderAreDiscardedOnlyByTheLeaderThatAcceptsTheLoss() throws Exception {
+    start("", WEB);
+    StatusDraft older = new StatusDraft(fixture.controller.state());
+    older.node("a").flags().remove(NodeState.CLAIMS_CURRENT_AT);
+
+    assertThat(LostChanges.discardOutdatedNodes(older.toState(), 1, false).status().nodes())
+        .allMatch(NodeState::belongsToCluster);
+    assertThat(LostChanges.discardOutdatedNodes(older.toState(), 1, true).status().nodes())
+        .noneMatch(NodeState::belongsToCluster);
+  }
+
+  @Test
+  void nodeThatHasReturnedGetsItsLeaseWhileDecisionsFail() throws Exception {
+    start("", WEB);
+    fixture.controller.nodeLost("a", NOW);
+    fixture.controller.rulesChanged(
+        (state, now) -> {
+          throw new DecisionFailedException(new IllegalStateException());
+        },
+        NOW);
+    fixture.controller.fencingFinished(
+        fixture.pendingFencings.values().iterator().next(), false, "cancelled", NOW);
+
+    report("a", "first", "boot-1");
+
+    assertThat(fixture.controller.mayRenewLease("a")).isTrue();
   }
 
   @Test

@@ -22,8 +22,10 @@ public final class LostChanges {
    * Returns the state with which a leader begins.
    *
    * @param losses how often the leader's log has been continued despite a loss
+   * @param isJustAccepted whether the last loss has led to this leader
    */
-  public static ClusterState discardOutdatedNodes(ClusterState state, long losses) {
+  public static ClusterState discardOutdatedNodes(
+      ClusterState state, long losses, boolean isJustAccepted) {
     if (losses == 0) {
       return state;
     }
@@ -31,7 +33,7 @@ public final class LostChanges {
     // A leader of an older release has not noted its losses, and has decided since.
     boolean isOutdated =
         nodes.stream().allMatch(node -> node.failureCount(LOSSES) < losses)
-            && nodes.stream().allMatch(ClaimRecorder::isSealed);
+            && (isJustAccepted || nodes.stream().allMatch(ClaimRecorder::isSealed));
     StatusDraft status = new StatusDraft(state);
     for (NodeState node : nodes) {
       if (isOutdated && !node.hasLeftWithRunningResources()) {

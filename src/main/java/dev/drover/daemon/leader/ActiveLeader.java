@@ -120,7 +120,8 @@ public final class ActiveLeader
       RaftReplica replica,
       TransitionPlanner transitionPlanner,
       LeaderToken token,
-      ClusterState state) {
+      ClusterState state,
+      boolean isLossJustAccepted) {
     this.dependencies = dependencies;
     this.replica = replica;
     this.sentToken = token;
@@ -136,7 +137,8 @@ public final class ActiveLeader
             transitionPlanner,
             this,
             token,
-            LostChanges.discardOutdatedNodes(state, LogIdentity.lossesBefore(token.epoch())));
+            LostChanges.discardOutdatedNodes(
+                state, LogIdentity.lossesBefore(token.epoch()), isLossJustAccepted));
     this.shutdownApprover =
         new ShutdownApprover(dependencies, replica, clusterController::state, () -> isClosed);
     this.stateReplicator =

@@ -1,5 +1,7 @@
 package dev.drover.daemon.leader;
 
+import static dev.drover.raft.log.LogIdentity.lossesBefore;
+
 import dev.drover.controller.EventLine;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.LeaderToken;
@@ -138,6 +140,7 @@ public final class LeadershipManager implements PausableLeadership {
         leaderFactory.create(
             replica,
             latestToken.isSameTerm(first) ? latestToken.next() : first,
+            lostMember != null && lossesBefore(lostMember.epoch()) < lossesBefore(term.epoch()),
             () -> restartDeciding(term));
     activeLeader = next;
 
@@ -311,7 +314,11 @@ public final class LeadershipManager implements PausableLeadership {
      * @param onReplicationFailure runs if a state change cannot be replicated: the leader then
      *     knows more than the log, so a new one must take its place
      */
-    ActiveLeader create(RaftReplica replica, LeaderToken token, Runnable onReplicationFailure) {
+    ActiveLeader create(
+        RaftReplica replica,
+        LeaderToken token,
+        boolean isLossJustAccepted,
+        Runnable onReplicationFailure) {
       fencingService.useConfiguration(replicatedState.current().state());
       ActiveLeader.Dependencies dependencies =
           new ActiveLeader.Dependencies(
@@ -336,7 +343,8 @@ public final class LeadershipManager implements PausableLeadership {
           replica,
           rules.planner(Decider.LEADER),
           token,
-          replicatedState.current().state());
+          replicatedState.current().state(),
+          isLossJustAccepted);
     }
 
     /** Returns the time in which a node that was cut off can connect again and report. */

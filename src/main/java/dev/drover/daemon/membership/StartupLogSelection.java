@@ -18,6 +18,7 @@ import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
 import java.net.BindException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -296,7 +297,13 @@ public final class StartupLogSelection implements OpenLog {
     return others.size() == 1
         && !site.get().nodeList().isChanging(others.get(0))
         && otherMembers.hasNoCopy(others.get(0))
+        && Files.exists(openedMarker())
         && hasEntry();
+  }
+
+  /** Is missing after release 0.3.0 or earlier, in which a member deleted its log at a shutdown. */
+  private Path openedMarker() {
+    return site.get().dataFolder().resolve("log-opened");
   }
 
   /**
@@ -356,6 +363,11 @@ public final class StartupLogSelection implements OpenLog {
 
   private void open(RaftReplica openedReplica) {
     replica = openedReplica;
+    try {
+      Files.createFile(openedMarker());
+    } catch (IOException existsOrIsReportedAsDiskProblem) {
+      // The next start tries again.
+    }
     if (!openedReplica.missingListenAddresses().isEmpty()) {
       daemonLogger.warn(
           "replication cannot listen at %s: it is unreachable over that link until the daemon restarts%nhint: check that this machine has the address, and that no other process uses the port"

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -323,6 +324,26 @@ class TwoMemberFailoverTest {
       cluster.succeed("fence-confirm", Map.of("node", "n1", "lose", "true"));
 
       cluster.awaitRunning("web", "n2");
+    }
+  }
+
+  @Test
+  void pairStartsAfterBothWereStoppedByAReleaseThatDeletedTheLogOfTheFirst() throws Exception {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      for (String name : List.of("n2", "n1")) {
+        cluster.machine(name).shutDown();
+        cluster.await("the daemon has exited", () -> cluster.machine(name).process() == null);
+        cluster.cutPower(name);
+      }
+      cluster.machine("n2").wipeDisk();
+      Files.delete(cluster.machine("n1").site.dataFolder().resolve("log-opened"));
+
+      cluster.boot("n2");
+      cluster.boot("n1");
+
+      cluster.awaitAllOnline();
+      cluster.awaitRunning("web", "n1");
+      cluster.assertFenced();
     }
   }
 
