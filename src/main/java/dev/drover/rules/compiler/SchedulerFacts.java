@@ -96,6 +96,7 @@ final class SchedulerFacts {
               "FencingRevoked",
               "GuestNodeDown",
               "LockedToNode",
+              "ManuallyOperatedResource",
               "Migrate",
               "MigrationAllowed",
               "NodePending",
@@ -112,6 +113,7 @@ final class SchedulerFacts {
               "StopForAgentChange",
               "UnconditionalStop",
               "Unclean",
+              "UnmanagedNode",
               "UnrecoverableRemoteNode"));
 
   /** The facts that exist only for the checks of {@code cluster verify}. */
