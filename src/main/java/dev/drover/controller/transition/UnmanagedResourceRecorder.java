@@ -5,6 +5,7 @@ import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.plan.ExecutionPolicy.UnmanagedResources;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.ResourceHistory;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -35,9 +36,15 @@ public final class UnmanagedResourceRecorder {
           draft.flags().put(NodeState.UNMANAGED_RESOURCES, after);
         }
         Set<String> previous = Set.copyOf(List.of(before.split(" ")));
-        draft.historyNames().stream()
-            .filter(resource -> matches(previous, resource) && !matches(resources, resource))
-            .forEach(draft::requestProbe);
+        for (NodeState other : state.status().nodes()) {
+          // People may have moved a service to a node that stays in maintenance.
+          if (other.name().equals(node.name()) || unmanaged.nodes().contains(other.name())) {
+            other.history().stream()
+                .map(ResourceHistory::resource)
+                .filter(resource -> matches(previous, resource) && !matches(resources, resource))
+                .forEach(resource -> status.node(other.name()).requestProbe(resource));
+          }
+        }
         changed = true;
       }
     }
