@@ -16,9 +16,13 @@ steps:
       - {runs: web, on: a}
   - when:
       - enters-maintenance: cluster
+    then:
+      - {resource: web, is: unmanaged}
   - when:
       - dies: web
       - started-manually: {resource: web, on: b}
+    then:
+      - happens: nothing
   - when:
       - leaves-maintenance: cluster
     then:
