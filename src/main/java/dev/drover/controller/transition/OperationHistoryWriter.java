@@ -11,6 +11,7 @@ import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -19,10 +20,9 @@ import org.jspecify.annotations.Nullable;
  * Writes operation results into a node's operation history, in the form in which nodes report them.
  */
 public final class OperationHistoryWriter {
-  private static final int PENDING = -1;
-
-  /** The exit code that is recorded for a pending operation. */
-  private static final int PENDING_EXIT_CODE = 193;
+  /** What is recorded for an operation until it ends. */
+  private static final OperationResult PENDING =
+      new OperationResult(OperationResult.PENDING, 193, "");
 
   /**
    * Tasks that may activate a service, and are recorded when they start. While any other task is
@@ -33,7 +33,7 @@ public final class OperationHistoryWriter {
 
   /** Tasks that are only run on a service that may be active. */
   private static final Set<TaskName> CHANGES_RUNNING_RESOURCE =
-      Set.of(Task.STOP, Task.PROMOTE, Task.DEMOTE);
+      Set.of(Task.STOP, Task.PROMOTE, Task.DEMOTE, Task.RELOAD, Task.RELOAD_AGENT);
 
   // Simulated actions belong to no real transition.
   private static final String UNKNOWN_TRANSITION = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
@@ -94,7 +94,7 @@ public final class OperationHistoryWriter {
   }
 
   /**
-   * Records a result.
+   * Records a result as the newest one of its history. A notification always counts as delivered.
    *
    * @param digests of the operation's parameters, by the names under which the history keeps them
    */
@@ -104,51 +104,40 @@ public final class OperationHistoryWriter {
       OperationResult result,
       Map<String, String> digests,
       Instant now) {
-    // After a reload the service runs with its new parameters, just as after a start.
-    boolean reload = entry.task == Task.RELOAD || entry.task == Task.RELOAD_AGENT;
-    TaskName task =
-        reload ? result.status() == OperationResult.DONE ? Task.START : Task.MONITOR : entry.task;
-    String lastId = entry.resource + "_last_0";
-    String key = entry.resource + "_" + task + "_" + entry.intervalMs;
-    // A pending operation has no call id yet, but ran before this one.
-    int latest =
+    OperationResult recorded =
+        entry.task == Task.NOTIFY ? OperationResult.exited(OcfExitCode.OK) : result;
+    int callId =
         node.operations(entry.historyName).stream()
-            .mapToInt(OperationRecord::callId)
-            .max()
-            .orElse(0);
-    int callId = 1 + Math.max(0, latest);
-    if (entry.notification != null) {
-      String id = entry.resource + "_" + entry.notification + "_0";
-      putRecord(
-          node, entry, id, key, task, callId, OperationResult.exited(OcfExitCode.OK), digests, now);
-    } else if (task.isMigration()) {
-      putRecord(node, entry, key, key, task, callId, result, digests, now);
-    } else if (isFailure(result, entry.expectedRc)) {
-      putRecord(
-          node,
-          entry,
-          entry.resource + OperationRecord.LAST_FAILURE_SUFFIX,
-          key,
-          task,
-          callId,
-          result,
-          digests,
-          now);
-      if (entry.intervalMs == 0 && !keepsPreviousRecord(task, result)) {
-        putRecord(node, entry, lastId, key, task, callId, result, digests, now);
-      }
-    } else {
-      putRecord(
-          node,
-          entry,
-          entry.intervalMs > 0 ? key : lastId,
-          key,
-          task,
-          callId,
-          result,
-          digests,
-          now);
+            .map(earlier -> earlier.callId() + 1)
+            .reduce(1, Math::max);
+    for (String id : recordIds(entry, recorded)) {
+      putRecord(node, entry, id, callId, recorded, digests, now);
     }
+  }
+
+  /**
+   * Returns the records that a result replaces. A failure is kept as the last failure, where later
+   * successes do not overwrite it. A migration has only one record, which the rules pair with that
+   * of the other node.
+   */
+  private static List<String> recordIds(HistoryEntry entry, OperationResult result) {
+    if (entry.task.isMigration() || !isFailure(result, entry.expectedRc)) {
+      return List.of(recordId(entry));
+    }
+    String lastFailure = entry.resource + OperationRecord.LAST_FAILURE_SUFFIX;
+    return keepsPreviousRecord(entry, result)
+        ? List.of(lastFailure)
+        : List.of(lastFailure, recordId(entry));
+  }
+
+  /** Returns the id of an operation's record. Starts, stops, role changes and probes share one. */
+  private static String recordId(HistoryEntry entry) {
+    if (entry.notification != null) {
+      return entry.resource + "_" + entry.notification + "_0";
+    }
+    return entry.intervalMs > 0 || entry.task.isMigration()
+        ? entry.resource + "_" + entry.task + "_" + entry.intervalMs
+        : entry.resource + "_last_0";
   }
 
   /**
@@ -159,19 +148,15 @@ public final class OperationHistoryWriter {
   public static void recordStart(NodeDraft node, HistoryEntry entry, Instant now) {
     if (entry.task.isStopOrDemote()) {
       node.operations(entry.historyName).stream()
-          .filter(last -> last.id().equals(entry.resource + "_last_0"))
+          .filter(last -> last.id().equals(recordId(entry)))
           .forEach(
               last ->
                   node.recordOperation(
                       entry.historyName, entry.agent, last.followedBy(entry.task)));
     }
-    if (!ACTIVATING.contains(entry.task)) {
-      return;
+    if (ACTIVATING.contains(entry.task)) {
+      putRecord(node, entry, recordId(entry), -1, PENDING, Map.of(), now);
     }
-    String key = entry.resource + "_" + entry.task + "_" + entry.intervalMs;
-    String id = entry.task.isMigration() ? key : entry.resource + "_last_0";
-    OperationResult pending = new OperationResult(PENDING, PENDING_EXIT_CODE, "");
-    putRecord(node, entry, id, key, entry.task, -1, pending, Map.of(), now);
   }
 
   /**
@@ -202,10 +187,14 @@ public final class OperationHistoryWriter {
     }
   }
 
-  /** Whether the previous record still describes the service, because the agent did not run. */
-  private static boolean keepsPreviousRecord(TaskName task, OperationResult result) {
-    return result.status() == OperationResult.NOT_INSTALLED
-        && CHANGES_RUNNING_RESOURCE.contains(task);
+  /**
+   * Whether the previous record is still needed after a failure. That of a recurring monitor shows
+   * that the monitor is scheduled. Any other still describes the service if the agent did not run.
+   */
+  private static boolean keepsPreviousRecord(HistoryEntry entry, OperationResult result) {
+    return entry.intervalMs > 0
+        || (result.status() == OperationResult.NOT_INSTALLED
+            && CHANGES_RUNNING_RESOURCE.contains(entry.task));
   }
 
   /** Whether the status lists the result as a failure. Degraded results are listed, too. */
@@ -218,19 +207,20 @@ public final class OperationHistoryWriter {
       NodeDraft node,
       HistoryEntry entry,
       String id,
-      String key,
-      TaskName task,
       int callId,
       OperationResult result,
       Map<String, String> digests,
       Instant now) {
+    // After a reload, the service runs as if it had been started with the new parameters.
+    boolean isReload = entry.task == Task.RELOAD || entry.task == Task.RELOAD_AGENT;
+    TaskName task = isReload ? Task.START : entry.task;
     Map<String, String> attributes = new LinkedHashMap<>(digests);
     attributes.put("on_node", node.name());
     String transition = "%d:-1:%d:%s".formatted(callId, entry.expectedRc, UNKNOWN_TRANSITION);
     OperationRecord operation =
         new OperationRecord(
             id,
-            key,
+            entry.resource + "_" + task + "_" + entry.intervalMs,
             task,
             entry.intervalMs,
             callId,

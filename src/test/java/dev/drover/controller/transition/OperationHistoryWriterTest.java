@@ -123,6 +123,20 @@ class OperationHistoryWriterTest {
   }
 
   @Test
+  void reloadWithoutAgentKeepsRecordOfRunningService() {
+    recordResult("start", 0, 0, 0);
+    OperationHistoryWriter.recordResult(
+        node,
+        HistoryEntry.simple("shop", "shop", null, Task.RELOAD_AGENT, 0, 0),
+        new OperationResult(OperationResult.NOT_INSTALLED, 5, ""),
+        NOW);
+    assertEquals(
+        List.of(
+            "shop_last_0 shop_start_0 1 rc=0 of 0", "shop_last_failure_0 shop_start_0 2 rc=5 of 0"),
+        recordedOperations());
+  }
+
+  @Test
   void migrationRecordsSourceAndTarget() {
     HistoryEntry entry =
         new HistoryEntry("shop", "shop", null, Task.MIGRATE_TO, 0, 0, null, "quay", "dock");
