@@ -57,6 +57,13 @@
     - changed: {ClusterOption: [fencing-enabled, true]}
     - with: {ToleratedFailure: [*h]}
 
+"An interrupted operation is no failure of the service, so its on-fail option does not apply":
+  fires:
+    given: [{ClassifiedResult: [&i {resource: web, operation: start, status: 4, rc: 1, interrupted: true}, FAILURE]}]
+    concludes: [{ToleratedFailure: [*i]}]
+  silent:
+    - given: [{ClassifiedResult: [{resource: web, operation: start, status: 4, rc: 1}, FAILURE]}]
+
 "A tolerated failure leads to a restart":
   fires:
     given:

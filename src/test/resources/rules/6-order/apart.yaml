@@ -21,7 +21,7 @@
     given: [{AntiColocation: {first: web, next: db, nextRole: PROMOTED, nodeAttribute: rack}}]
     concludes: [{TaskOrderInSamePlace: [web, monitor, db, promote, rack, [ORDERED]]}]
   silent:
-    - changed: {AntiColocation: {nodeAttribute: "#uname"}}
+    - without: AntiColocation
 
 "A resource migrates only after an anti-colocated resource has left the target, or restarts if both would wait":
   fires:

@@ -286,9 +286,16 @@ final class ActiveTransition {
         action ->
             operationTracker.mayStart(action)
                 && (operationTracker.isRunning(action)
+                    || isOfConnection(action)
                     || limits.allows(action, operationTracker.runningOperations()))
                 && isSafe.test(action),
         isSafe);
+  }
+
+  /** No limit may delay these: a node is fenced if its connection is lost while it migrates. */
+  private boolean isOfConnection(Action action) {
+    PlannedAgentCall call = agentCalls.get(action.id());
+    return call != null && call.agent().isRemoteConnection();
   }
 
   void finish(Action action, boolean asExpected) {

@@ -18,6 +18,7 @@ import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.Claim.Evidence;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.Interruption;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OcfExitCode;
@@ -217,10 +218,8 @@ final class ClaimEnforcer {
   private static void writeHistory(NodeDraft node, NodeState before, Claim claim, Instant now) {
     // A failure would expire, and only matters where a stop can follow.
     boolean needsStop = claim.evidence() != Evidence.RUNNING && before.belongsToCluster();
-    String reason =
-        claim.evidence() == Evidence.FAILED
-            ? "it has not been stopped since an earlier failure"
-            : NodeReport.INTERRUPTED;
+    Interruption reason =
+        claim.evidence() == Evidence.FAILED ? Interruption.RECOVERY : Interruption.OPERATION;
     OperationHistoryWriter.recordResult(
         node,
         HistoryEntry.simple(
@@ -230,12 +229,10 @@ final class ClaimEnforcer {
             claim.isPromoted() ? Task.PROMOTE : Task.START,
             0,
             OcfExitCode.OK),
-        needsStop
-            ? new OperationResult(OperationResult.ERROR, OcfExitCode.GENERIC_ERROR, reason)
-            : OperationResult.exited(OcfExitCode.OK),
+        needsStop ? reason.result() : OperationResult.exited(OcfExitCode.OK),
         claim.digest().isEmpty() ? Map.of() : Map.of("op-digest", claim.digest()),
         now);
-    if (claim.evidence() == Evidence.UNATTENDED) {
+    if (claim.evidence().isManual()) {
       claim.with(false, Evidence.UNVERIFIED).addTo(node.flags());
     }
     if (before.wentOffline()) {

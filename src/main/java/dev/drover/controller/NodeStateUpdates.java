@@ -9,10 +9,10 @@ import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.model.PacemakerState;
 import dev.drover.model.SessionState;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.Interruption;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
-import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
@@ -20,16 +20,10 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and updates what nodes have reported about themselves. */
 final class NodeStateUpdates {
-  private static final String DEMOTION_INTERRUPTED = "its demotion was interrupted";
-
-  private static final Set<String> INTERRUPTIONS =
-      Set.of(NodeReport.INTERRUPTED, NodeReport.STOP_INTERRUPTED, DEMOTION_INTERRUPTED);
-
   private NodeStateUpdates() {}
 
   /** Finds the state of a node; returns null if the node has never reported. */
@@ -105,12 +99,11 @@ final class NodeStateUpdates {
         TaskName task = Objects.requireNonNullElse(operation.runningTask(), Task.OTHER);
         switch (task.known()) {
           case START, PROMOTE ->
-              recordFailure(node, history, resource, task, NodeReport.INTERRUPTED, now);
+              recordFailure(node, history, resource, task, Interruption.OPERATION, now);
           // A failed stop would have the node fenced.
-          case STOP ->
-              recordFailure(node, history, resource, Task.START, NodeReport.STOP_INTERRUPTED, now);
+          case STOP -> recordFailure(node, history, resource, Task.START, Interruption.STOP, now);
           case DEMOTE ->
-              recordFailure(node, history, resource, Task.PROMOTE, DEMOTION_INTERRUPTED, now);
+              recordFailure(node, history, resource, Task.PROMOTE, Interruption.DEMOTION, now);
           default -> {}
         }
       }
@@ -120,7 +113,7 @@ final class NodeStateUpdates {
   private static boolean endsWithInterruption(ResourceHistory history) {
     return history.operations().stream()
         .max(Comparator.comparingInt(OperationRecord::callId))
-        .filter(last -> INTERRUPTIONS.contains(last.exitReason()))
+        .filter(Interruption::isReasonOf)
         .isPresent();
   }
 
@@ -129,13 +122,13 @@ final class NodeStateUpdates {
       ResourceHistory history,
       String resource,
       TaskName task,
-      String reason,
+      Interruption reason,
       Instant now) {
     OperationHistoryWriter.recordResult(
         node,
         OperationHistoryWriter.HistoryEntry.simple(
             resource, history.resource(), history.agent(), task, 0, OcfExitCode.OK),
-        new OperationResult(OperationResult.ERROR, OcfExitCode.GENERIC_ERROR, reason),
+        reason.result(),
         now);
   }
 

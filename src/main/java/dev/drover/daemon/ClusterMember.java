@@ -456,7 +456,7 @@ public final class ClusterMember
     parts.nodeWorker.disconnected(peer.name());
     repeatToolRequests(peer.name()::equals);
     if (!isConnected) {
-      parts.faultyNodes.disconnected(peer);
+      parts.faultyNodes.disconnected(peer, isClosedByPeer);
       parts.messaging.pendingRequests().disconnected(peer.name());
     }
   }

@@ -192,13 +192,16 @@ public final class ClaimRecorder {
         .forEach(claim -> claim.with(claim.isPromoted(), Evidence.UNVERIFIED).addTo(node.flags()));
   }
 
-  /** Claims the services that a node has started before the state had a record of it. */
+  /** Claims and probes the services that a node has started before the state knew the node. */
   public static void firstReported(
       NodeDraft node, NodeReport report, ActivationLimits limits, Instant now) {
     for (Claim claim : Objects.requireNonNullElse(report.started(), List.<Claim>of())) {
       claim
           .with(limits.isPromotable(claim.primitive(), now), Evidence.UNVERIFIED)
           .addTo(node.flags());
+      if (limits.isConfigured(claim.primitive())) {
+        node.requestProbe(claim.resource(), claim.agent());
+      }
     }
   }
 

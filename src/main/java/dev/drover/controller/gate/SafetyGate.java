@@ -76,10 +76,12 @@ public final class SafetyGate {
               // No probe can show there whether a new resource with other settings is that service.
               || (node.wasLost() && isNewSinceRemoval(primitive, node.flags()));
       // A node that is still in maintenance is left to people, and a migration adds no copy.
-      boolean counts =
+      boolean isLeftToPeople =
           claim.evidence() == Claim.Evidence.UNATTENDED
-              ? !isMigration
-                  && !NodeState.lists(node.flags().get(NodeState.UNMANAGED_RESOURCES), primitive)
+              && NodeState.lists(node.flags().get(NodeState.UNMANAGED_RESOURCES), primitive);
+      boolean counts =
+          claim.evidence().isManual()
+              ? !isMigration && !isLeftToPeople
               : claim.isPromoted() || !wanted.isPromoted();
       if (isSameService && counts) {
         holders.add(new Holder(node.name(), claim));

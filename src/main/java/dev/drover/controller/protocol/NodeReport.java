@@ -49,12 +49,6 @@ public record NodeReport(
   /** The flag of a node that holds the serial number of its latest recorded result. */
   public static final String LAST_RECORDED_SERIAL = "taken-up";
 
-  /** The reason of an operation whose daemon ended, or discarded it, before it had a result. */
-  public static final String INTERRUPTED = "the operation was interrupted";
-
-  /** The reason of a failure that stands for a stop without a result. */
-  public static final String STOP_INTERRUPTED = "its stop was interrupted";
-
   /** Creates a report that says nothing of Pacemaker. */
   public NodeReport(
       String node,

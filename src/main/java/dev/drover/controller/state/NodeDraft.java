@@ -102,6 +102,12 @@ public final class NodeDraft {
   public void markLost() {
     node = node.withMembership(ReportedMembership.LOST);
     forgetThatPacemakerIsStopped();
+    claimUnattendedAfterLoss();
+  }
+
+  /** Claims the services that people may start on this node, which is lost and not fenced. */
+  public void claimUnattendedAfterLoss() {
+    toState().history().forEach(history -> claimIfUnattended(history, true));
   }
 
   /** Pacemaker may be started unnoticed on a machine that no longer reports. */
@@ -218,6 +224,12 @@ public final class NodeDraft {
     }
   }
 
+  /** Marks a resource to be probed, even if it has no history and startup probes are disabled. */
+  public void requestProbe(String resource, AgentId agent) {
+    histories.putIfAbsent(resource, new History(agent, Map.of()));
+    requestProbe(resource);
+  }
+
   /** Removes the mark to probe a resource again; returns false if there was none. */
   public boolean clearProbeRequest(String resource) {
     History history = histories.get(resource);
@@ -274,7 +286,7 @@ public final class NodeDraft {
   public void markShutDown(Set<String> running) {
     markOffline();
     forgetThatPacemakerIsStopped();
-    toState().history().forEach(this::claimIfUnmanaged);
+    toState().history().forEach(history -> claimIfUnattended(history, false));
     if (running.isEmpty()) {
       clearExceptLocked();
       return;
@@ -288,13 +300,17 @@ public final class NodeDraft {
     flags.put(NodeState.LEFT_RUNNING, "1");
   }
 
-  /** People may start an unmanaged service wherever its agent can run, unseen from now on. */
-  private void claimIfUnmanaged(ResourceHistory history) {
+  /**
+   * People may start an unmanaged service wherever its agent can run, unseen from now on. A lost
+   * node also misses the probe that follows a maintenance.
+   */
+  private void claimIfUnattended(ResourceHistory history, boolean isLost) {
     AgentId agent = history.agent();
     String primitive = ResourceHistory.withoutInstanceNumber(history.resource());
     if (agent != null
         && Claim.appliesTo(agent)
-        && NodeState.lists(flags.get(NodeState.UNMANAGED_RESOURCES), primitive)
+        && (NodeState.lists(flags.get(NodeState.UNMANAGED_RESOURCES), primitive)
+            || (isLost && history.attributes().containsKey(ResourceHistory.PROBE_AGAIN)))
         && Claim.find(flags, history.resource()) == null
         && history
             .latestOperation()

@@ -109,6 +109,10 @@ public record FormerStopOrder(InstanceTask first, InstanceTask next) {
     return pairs;
   }
 
+  static boolean isStoredIn(ResourceHistory history) {
+    return history.attributes().containsKey(ATTRIBUTE);
+  }
+
   /** Returns the pairs that are stored in the history of a removed resource. */
   static List<FormerStopOrder> of(ResourceHistory history) {
     String[] words = history.attributes().getOrDefault(ATTRIBUTE, "").split(" ", -1);

@@ -7,11 +7,12 @@ import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ResourceHistory;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -46,15 +47,22 @@ public final class ResourceCleanup {
             .filter(node -> !absentNodes.contains(node))
             .toList();
     Set<String> guests = RemoteNodes.of(state.configuration()).machines().keySet();
-    Map<String, NodeState> connectedGuests =
-        state.status().nodes().stream()
-            .filter(
-                node -> guests.contains(node.name()) && node.session() == SessionState.CONNECTED)
-            .collect(Collectors.toMap(NodeState::name, node -> node));
+    Set<Instance> kept = new HashSet<>();
+    for (NodeState node : state.status().nodes()) {
+      boolean isGuest = guests.contains(node.name()) && node.session() == SessionState.CONNECTED;
+      String unmanaged = node.flags().get(NodeState.UNMANAGED_RESOURCES);
+      node.history().stream()
+          .filter(ResourceCleanup::isWorking)
+          .filter(
+              history ->
+                  isGuest
+                      || (FormerStopOrder.isStoredIn(history)
+                          && !NodeState.lists(unmanaged, history.resource())))
+          .forEach(history -> kept.add(new Instance(history.resource(), node.name())));
+    }
     Set<String> migrating = MigrationTargets.migrating(state);
     return status ->
-        nodes.forEach(
-            node -> forget(status.node(node), historyNames, migrating, connectedGuests.get(node)));
+        nodes.forEach(node -> forget(status.node(node), historyNames, migrating, kept));
   }
 
   /** Whether services stay on a remote node whose connection is stopped, so that none is probed. */
@@ -63,19 +71,18 @@ public final class ResourceCleanup {
   }
 
   /**
-   * Cleans up one node. A guest node is not probed if its machine is about to stop, so it keeps the
-   * history of a service that works; else that service would not be stopped in order.
+   * Cleans up one node.
    *
    * @param migrating these keep their histories too, because a probe may come before their arrival
-   * @param guest the node's state if it is a connected guest node
+   * @param kept the working services that would not be stopped in order without their histories:
+   *     removed ones, and those on a guest node, which is not probed if its machine is about to
+   *     stop
    */
   private static void forget(
-      NodeDraft node, Set<String> historyNames, Set<String> migrating, @Nullable NodeState guest) {
+      NodeDraft node, Set<String> historyNames, Set<String> migrating, Set<Instance> kept) {
     for (String name : historyNames) {
       ClusterActionEffects.clearFailures(node, name);
-      if (migrating.contains(name)
-          || (guest != null
-              && guest.findHistory(name).filter(ResourceCleanup::isWorking).isPresent())) {
+      if (migrating.contains(name) || kept.contains(new Instance(name, node.name()))) {
         node.removeOperations(name, OperationRecord::recordsLastFailure);
         node.requestProbe(name);
       } else {

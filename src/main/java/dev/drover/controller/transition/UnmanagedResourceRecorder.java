@@ -3,12 +3,13 @@ package dev.drover.controller.transition;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.plan.ExecutionPolicy.UnmanagedResources;
+import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
-import dev.drover.model.status.ResourceHistory;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Records for each node which resources the cluster does not manage at present. When the cluster
@@ -35,20 +36,30 @@ public final class UnmanagedResourceRecorder {
         } else {
           draft.flags().put(NodeState.UNMANAGED_RESOURCES, after);
         }
+        if (node.wasLost()) {
+          draft.claimUnattendedAfterLoss();
+        }
         Set<String> previous = Set.copyOf(List.of(before.split(" ")));
         for (NodeState other : state.status().nodes()) {
           // People may have moved a service to a node that stays in maintenance.
           if (other.name().equals(node.name()) || unmanaged.nodes().contains(other.name())) {
-            other.history().stream()
-                .map(ResourceHistory::resource)
-                .filter(resource -> matches(previous, resource) && !matches(resources, resource))
-                .forEach(resource -> status.node(other.name()).requestProbe(resource));
+            check(
+                status.node(other.name()),
+                name -> matches(previous, name) && !matches(resources, name));
           }
         }
         changed = true;
       }
     }
     return changed ? status.toState() : state;
+  }
+
+  /** Has the resources that are managed again probed on a node, or claimed if it has left. */
+  private static void check(NodeDraft node, Predicate<String> isManagedAgain) {
+    node.historyNames().stream().filter(isManagedAgain).forEach(node::requestProbe);
+    Claim.of(node.flags(), isManagedAgain).stream()
+        .filter(claim -> claim.evidence().isManual())
+        .forEach(claim -> claim.with(false, Claim.Evidence.UNCHECKED).addTo(node.flags()));
   }
 
   private static boolean matches(Set<String> names, String resource) {

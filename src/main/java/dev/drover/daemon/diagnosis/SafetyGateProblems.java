@@ -33,7 +33,7 @@ final class SafetyGateProblems {
                           && !NodeState.lists(
                               node.flags().get(NodeState.UNMANAGED_RESOURCES), name))
               .stream()
-              .anyMatch(claim -> claim.evidence() == Claim.Evidence.UNATTENDED)
+              .anyMatch(claim -> claim.evidence().isManual())
           && !node.hasLeftWithRunningResources()) {
         problems.add(
             ClusterProblem.warning(

@@ -9,6 +9,7 @@ import dev.drover.executor.AgentResult;
 import dev.drover.executor.ProcessWatch;
 import dev.drover.executor.RecurringMonitors;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.model.status.Interruption;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
@@ -308,9 +309,7 @@ public final class OperationExecutor {
     if (isLast) {
       startRecords.forgetInterruptedStop(entry.resource());
     }
-    OperationResult failure =
-        new OperationResult(
-            OperationResult.ERROR, OcfExitCode.GENERIC_ERROR, NodeReport.STOP_INTERRUPTED);
+    OperationResult failure = Interruption.STOP.result();
     addResult(new OperationReport(++lastSerial, false, assignment, failure, null, null, true));
     return true;
   }

@@ -56,7 +56,7 @@ public final class MemberAdmission {
     if (activeLeader == null || replica == null) {
       return;
     }
-    if (isVoter(replica, status) || hasDiskProblem.test(from) || membersWithoutLog.contains(from)) {
+    if (isVoter(replica, status) || hasDiskProblem.test(from) || status.asksToJoin()) {
       // The member's own copy of the log does not show which member leads.
       activeLeader.announceLeadership(from);
     }

@@ -32,6 +32,9 @@ public final class FaultyNodes {
     @Nullable Instant disconnectedAt;
     boolean isExitPlanned;
 
+    /** Whether the other side has closed the last connection; a daemon that hangs does not. */
+    boolean hasClosed;
+
     /** The exits before the present daemon, with only short-lived daemons between them. */
     int exitsInARow;
 
@@ -95,8 +98,9 @@ public final class FaultyNodes {
   }
 
   /** Handles the end of the last connection to a node. */
-  public void disconnected(PeerIdentity peer) {
+  public void disconnected(PeerIdentity peer, boolean isClosedByPeer) {
     Node node = node(peer);
+    node.hasClosed = isClosedByPeer || (node.hasClosed && node.disconnectedAt != null);
     if (node.disconnectedAt == null && !node.daemonId.isEmpty()) {
       node.disconnectedAt = context.monotonicClock().instant();
     }
@@ -117,7 +121,7 @@ public final class FaultyNodes {
       }
       return false;
     }
-    boolean hasCrashed = node.disconnectedAt != null && !node.isExitPlanned;
+    boolean hasCrashed = node.disconnectedAt != null && node.hasClosed && !node.isExitPlanned;
     return isShortLived(node) && node.exitsInARow + (hasCrashed ? 1 : 0) >= MAX_RESTARTS;
   }
 

@@ -30,6 +30,7 @@ import dev.drover.model.task.Task;
  * @param inBundle whether it ran inside a bundle's container
  * @param operationToRepeat the operation to repeat if the parameters changed
  * @param change how the parameters have changed since the operation ran
+ * @param interrupted whether no agent has reported this failure, which only calls for a stop
  */
 @FormerName("Happened")
 public record RecordedResult(
@@ -48,7 +49,8 @@ public record RecordedResult(
     boolean lastFailure,
     @FormerName("bundled") boolean inBundle,
     @FormerName("affected") String operationToRepeat,
-    ParameterChange change) {
+    ParameterChange change,
+    boolean interrupted) {
   /** Uses only the number, which is unique, because facts are looked up very often. */
   @Override
   public int hashCode() {

@@ -25,10 +25,17 @@ public record Claim(
   public enum Evidence {
     /** An operation has begun that may start or find the service. */
     UNVERIFIED,
-    /** The node was shut down while people may have started or promoted the service by hand. */
+    /** The node has left while people may have started or promoted the service by hand. */
     UNATTENDED,
+    /** The same, and the resource has been managed again since, at least on other nodes. */
+    UNCHECKED,
     RUNNING,
     FAILED;
+
+    /** Whether only people can have started the service. */
+    public boolean isManual() {
+      return this == UNATTENDED || this == UNCHECKED;
+    }
 
     /** Whether an operation has found or left the service active. */
     public boolean isObserved() {

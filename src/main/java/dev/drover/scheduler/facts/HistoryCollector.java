@@ -6,6 +6,7 @@ import dev.drover.model.fact.OperationResultCodes;
 import dev.drover.model.fact.RecordedResult;
 import dev.drover.model.status.ClockLag;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.Interruption;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ResourceHistory;
@@ -92,10 +93,11 @@ final class HistoryCollector {
     return distinctOutcomes.outcomes();
   }
 
-  /** Adds a history. A history without results is added only if it contains a shutdown lock. */
+  /** Adds a history, unless it has no result, no shutdown lock and no request for a probe. */
   private void add(String node, ResourceHistory history) {
     if (history.operations().isEmpty()
-        && !history.attributes().containsKey(ResourceHistory.SHUTDOWN_LOCK)) {
+        && !history.attributes().containsKey(ResourceHistory.SHUTDOWN_LOCK)
+        && !history.attributes().containsKey(ResourceHistory.PROBE_AGAIN)) {
       return;
     }
     HistoryOwner owner = ownerOf(history);
@@ -220,6 +222,7 @@ final class HistoryCollector {
         record.recordsLastFailure(),
         owner.isBundled,
         ParameterDigests.operationToRepeat(record),
-        parameters.compareWithRecord(owner.primitive, record, history.node()));
+        parameters.compareWithRecord(owner.primitive, record, history.node()),
+        Interruption.isReasonOf(record));
   }
 }

@@ -31,7 +31,7 @@ class FaultyNodesTest {
 
   private void exitAfter(int seconds) {
     runFor(seconds);
-    nodes.disconnected(PEER);
+    nodes.disconnected(PEER, true);
     nodes.heartbeatsChanged(PEER, false);
     runFor(2);
   }

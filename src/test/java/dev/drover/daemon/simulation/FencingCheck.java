@@ -27,6 +27,9 @@ final class FencingCheck {
   /** The delay of {@link Setup.Feature#PRIORITY_DELAY}, less the inaccuracy of observations. */
   private static final long PRIORITY_DELAY_MILLIS = 14_000;
 
+  /** The 5 s that a daemon on a bad disk may stand still, less the inaccuracy of observations. */
+  private static final long BAD_DISK_PATIENCE_MILLIS = 4_000;
+
   private static final SiteConfiguration.Timeouts PATIENCE = SiteConfiguration.Timeouts.DEFAULT;
 
   /** The time in which a daemon did not run although its machine did. */
@@ -185,9 +188,10 @@ final class FencingCheck {
     if (absence.hasEnded && machine.isPortOpen() && elapsed < restart) {
       absence.portOpenMillis += INTERVAL.toMillis();
     }
+    boolean hasBadDisk = machine.isDiskHung() || machine.rejectsWrites();
     long allowed =
         !absence.hasEnded
-            ? PATIENCE.unresponsive().toMillis()
+            ? hasBadDisk ? BAD_DISK_PATIENCE_MILLIS : PATIENCE.unresponsive().toMillis()
             : absence.portOpenMillis >= 1_500 ? PATIENCE.boot().toMillis() - 1_000 : restart;
     boolean isOnlyFault =
         cluster.network.replicationBlocks.isEmpty()

@@ -1,0 +1,5 @@
+# A cleanup does not erase the order in which the members of a removed group stop.
+seed 1, members 2, workers 0, slow-agents, validator
+60s configure leader remove
+60.3s cleanup leader web
+60.4s kill-daemon leader

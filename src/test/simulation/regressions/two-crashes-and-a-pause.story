@@ -1,0 +1,5 @@
+# A daemon that stands still after two exits has not exited a third time.
+seed 1000644, members 2, workers 0, group
+69.7s lose-packets bystander for 16.2s
+485.5s crash-loop bystander
+494.1s pause-daemon bystander for 31s
