@@ -70,7 +70,7 @@ public final class RemovedResourceOrder {
                 .filter(earlier -> !earlier.task().isStartOrPromote())
                 .forEach(earlier -> editor.release(earlier, probes));
             editor.order(stop, successors);
-            List<Action> starts = actionsOfNewResources(state, instance.node(), executed);
+            List<Action> starts = startsOfNewResources(state, instance.node(), executed);
             starts.removeAll(editor.awaitedBy(stop, any -> true));
             editor.order(stop, starts);
           }
@@ -104,18 +104,14 @@ public final class RemovedResourceOrder {
         .toList();
   }
 
-  /**
-   * Returns the starts of new resources, and their monitors on a node. One may be the service of a
-   * removed resource, even if it is not probed there, or was found running during a maintenance.
-   */
-  private static List<Action> actionsOfNewResources(
+  /** A new resource may be the service of a removed one, even if it is not probed on its node. */
+  private static List<Action> startsOfNewResources(
       ClusterState state, String node, List<Action> executed) {
     String known = new StatusDraft(state).node(node).flags().get(NodeState.CONFIGURED_AT_REMOVAL);
     List<Action> starts = new ArrayList<>(known == null ? List.of() : executed);
     starts.removeIf(
         action ->
-            !(action.task() == Task.START
-                    || (action.task() == Task.MONITOR && node.equals(action.node())))
+            action.task() != Task.START
                 || action.kind() != ExecutorKind.RESOURCE
                 || NodeState.lists(
                     known,

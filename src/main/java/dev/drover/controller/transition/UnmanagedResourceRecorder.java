@@ -2,10 +2,12 @@ package dev.drover.controller.transition;
 
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
+import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.ExecutionPolicy.UnmanagedResources;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.ResourceHistory;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -45,6 +47,7 @@ public final class UnmanagedResourceRecorder {
           if (other.name().equals(node.name()) || unmanaged.nodes().contains(other.name())) {
             check(
                 status.node(other.name()),
+                state.configuration(),
                 name -> matches(previous, name) && !matches(resources, name));
           }
         }
@@ -55,8 +58,17 @@ public final class UnmanagedResourceRecorder {
   }
 
   /** Has the resources that are managed again probed on a node, or claimed if it has left. */
-  private static void check(NodeDraft node, Predicate<String> isManagedAgain) {
-    node.historyNames().stream().filter(isManagedAgain).forEach(node::requestProbe);
+  private static void check(
+      NodeDraft node, Configuration configuration, Predicate<String> isManagedAgain) {
+    String known = node.flags().getOrDefault(NodeState.CONFIGURED_AT_REMOVAL, ALL_RESOURCES);
+    for (String name : node.historyNames().stream().filter(isManagedAgain).toList()) {
+      node.requestProbe(name);
+      String primitive = ResourceHistory.withoutInstanceNumber(name);
+      if (!NodeState.lists(known, primitive) && configuration.findResource(primitive).isPresent()) {
+        // A probe may have found the service of a removed resource, which is now stopped first.
+        node.removeOperations(name, any -> true);
+      }
+    }
     Claim.of(node.flags(), isManagedAgain).stream()
         .filter(claim -> claim.evidence().isManual())
         .forEach(claim -> claim.with(false, Claim.Evidence.UNCHECKED).addTo(node.flags()));
