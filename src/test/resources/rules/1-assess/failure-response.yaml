@@ -62,7 +62,7 @@
     given: [{ClassifiedResult: [&i {resource: web, operation: start, status: 4, rc: 1, interrupted: true}, FAILURE]}]
     concludes: [{ToleratedFailure: [*i]}]
   silent:
-    - given: [{ClassifiedResult: [{resource: web, operation: start, status: 4, rc: 1}, FAILURE]}]
+    - changed: {ClassifiedResult: {result: {resource: web, operation: start, status: 4, rc: 1}}}
 
 "A tolerated failure leads to a restart":
   fires:
