@@ -10,8 +10,11 @@ import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -28,6 +31,15 @@ import java.util.function.UnaryOperator;
 public final class LsbAgent implements ResourceAgent {
   private static final Map<TaskName, String> SCRIPT_ARGUMENTS =
       Map.of(Task.START, "start", Task.STOP, "stop", Task.MONITOR, "status", Task.STATUS, "status");
+
+  private static final long POLL_MILLIS = 250;
+  private static final Executor AFTER_PAUSE =
+      CompletableFuture.delayedExecutor(POLL_MILLIS, TimeUnit.MILLISECONDS);
+  private static final OperationResult STILL_RUNNING =
+      new OperationResult(
+          OperationResult.ERROR,
+          OcfExitCode.GENERIC_ERROR,
+          "the script's `stop` succeeded, but its `status` does not report a stopped service");
 
   private final Path folder;
   private final AgentScriptRunner scriptRunner;
@@ -49,43 +61,61 @@ public final class LsbAgent implements ResourceAgent {
   public RunningCall start(AgentCall call, Consumer<AgentResult> whenEnded) {
     ResourceAgent agent = this::runScript;
     if (call.task() == Task.STOP) {
-      agent = confirm(agent, OcfExitCode.OK, this::runUnit, Task.STOP, result -> result);
-      agent = confirm(agent, OcfExitCode.OK, this::runScript, Task.STATUS, LsbAgent::toStopResult);
+      agent = new Confirmed(agent, OcfExitCode.OK, this::runUnit, Task.STOP, result -> result);
+      agent =
+          new Confirmed(
+              agent, OcfExitCode.OK, this::runScript, Task.STATUS, LsbAgent::toStopResult);
     } else if (call.task() != Task.START) {
       agent =
-          confirm(
+          new Confirmed(
               agent, OcfExitCode.NOT_RUNNING, this::runUnit, Task.STATUS, LsbAgent::toStatusResult);
     }
     return agent.start(call, whenEnded);
   }
 
-  /** Returns an agent that has one exit code of another confirmed, within the same timeout. */
-  private static ResourceAgent confirm(
+  /**
+   * Has one exit code of an agent confirmed, within the same timeout. While a service is still
+   * running after its stop, the check is repeated.
+   */
+  private record Confirmed(
       ResourceAgent agent,
       int exitCode,
       ResourceAgent checker,
       Task task,
-      UnaryOperator<OperationResult> convert) {
-    return (call, whenEnded) -> {
-      CompletableFuture<Void> cancelled = new CompletableFuture<>();
-      Consumer<AgentResult> check =
-          first -> {
-            if (first.operationResult().exitCode() != exitCode) {
-              whenEnded.accept(first);
-              return;
+      UnaryOperator<OperationResult> convert)
+      implements ResourceAgent {
+    @Override
+    public RunningCall start(AgentCall call, Consumer<AgentResult> end) {
+      CompletableFuture<Void> cancel = new CompletableFuture<>();
+      var unused =
+          cancel.thenRun(agent.start(call, first -> check(call, first, cancel, end))::cancel);
+      return () -> cancel.complete(null);
+    }
+
+    private void check(
+        AgentCall call,
+        AgentResult first,
+        CompletableFuture<Void> cancel,
+        Consumer<AgentResult> end) {
+      if (first.operationResult().exitCode() != exitCode) {
+        end.accept(first);
+        return;
+      }
+      AgentCall rest = call.followUp(task, first.duration());
+      Consumer<AgentResult> finish =
+          second -> {
+            OperationResult result = convert.apply(second.operationResult());
+            Duration round = second.duration().plusMillis(POLL_MILLIS);
+            if (result.equals(STILL_RUNNING)
+                && round.multipliedBy(2).compareTo(rest.timeout()) < 0) {
+              AgentResult later = first.followedBy(first.operationResult(), round);
+              AFTER_PAUSE.execute(() -> check(call, later, cancel, end));
+            } else {
+              end.accept(first.followedBy(result, second.duration()));
             }
-            Consumer<AgentResult> finish =
-                second ->
-                    whenEnded.accept(
-                        first.followedBy(
-                            convert.apply(second.operationResult()), second.duration()));
-            var unused =
-                cancelled.thenRun(
-                    checker.start(call.followUp(task, first.duration()), finish)::cancel);
           };
-      var unused = cancelled.thenRun(agent.start(call, check)::cancel);
-      return () -> cancelled.complete(null);
-    };
+      var unused = cancel.thenRun(checker.start(rest, finish)::cancel);
+    }
   }
 
   private static OperationResult toStopResult(OperationResult status) {
@@ -95,10 +125,7 @@ public final class LsbAgent implements ResourceAgent {
     return status.exitCode() == OcfExitCode.NOT_RUNNING
             || status.exitCode() == OcfExitCode.NOT_INSTALLED
         ? OperationResult.exited(OcfExitCode.OK)
-        : new OperationResult(
-            OperationResult.ERROR,
-            OcfExitCode.GENERIC_ERROR,
-            "the script's `stop` succeeded, but its `status` does not report a stopped service");
+        : STILL_RUNNING;
   }
 
   /** Only a doubt counts: a unit stays active if its script was stopped without systemd. */

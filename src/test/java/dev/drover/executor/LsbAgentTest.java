@@ -5,10 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.TaskName;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +28,7 @@ class LsbAgentTest {
 
   private final List<String> unitCalls = new ArrayList<>();
   private int unitExitCode;
+  private Duration timeout = TestPrograms.LONG_TIMEOUT;
   private final ResourceAgent systemdUnits =
       (call, whenEnded) -> {
         unitCalls.add(call.task() + " " + call.agent());
@@ -38,7 +44,8 @@ class LsbAgentTest {
   @ParameterizedTest
   @CsvSource({"start,start", "stop,stop", "monitor,status", "status,status"})
   void passesTaskAsArgument(String task, String argument) {
-    assertEquals(argument + "\n", runScript("echo $@", task).output());
+    String script = task.equals("stop") ? "echo $@; [ $1 = stop ] || exit 3" : "echo $@";
+    assertEquals(argument + "\n", runScript(script, task).output());
   }
 
   @Test
@@ -62,8 +69,28 @@ class LsbAgentTest {
   @ParameterizedTest
   @CsvSource({"0,1", "1,0", "3,0", "4,1", "150,0", "151,1"})
   void stopSucceedsOnlyIfStatusConfirmsIt(int status, int rc) {
+    timeout = rc == 0 ? timeout : Duration.ofSeconds(1);
     assertEquals(
         rc, runScript("[ $1 = stop ] || exit " + status, "stop").operationResult().exitCode());
+  }
+
+  @Test
+  void stopWaitsUntilTheServiceHasExited() {
+    String script =
+        "[ $1 = stop ] && exit; echo >>$0.polls; [ $(wc -l <$0.polls) -lt 3 ] || exit 3";
+    assertEquals(OperationResult.exited(0), runScript(script, "stop").operationResult());
+  }
+
+  @Test
+  void stopThatWaitsCanBeCancelled() {
+    TestPrograms.writeExecutable(folder.resolve("thing"), "#!/bin/sh\ntouch $0.$1\n");
+    CompletableFuture<AgentResult> result = new CompletableFuture<>();
+    ResourceAgent.RunningCall stop =
+        new LsbAgent(folder, supervisor, systemdUnits)
+            .start(TestAgentCalls.create(TestAgentCalls.LSB, "stop"), result::complete);
+    Awaitility.await().until(() -> Files.exists(folder.resolve("thing.status")));
+    stop.cancel();
+    assertEquals(OperationResult.CANCELLED, TestPrograms.await(result).operationResult().status());
   }
 
   @Test
@@ -110,6 +137,13 @@ class LsbAgentTest {
   private AgentResult runTask(String task) {
     return TestAgentCalls.runAndWait(
         new LsbAgent(folder, supervisor, systemdUnits),
-        TestAgentCalls.create(TestAgentCalls.LSB, task));
+        new AgentCall(
+            TestAgentCalls.LSB,
+            "web",
+            TaskName.of(task),
+            Duration.ZERO,
+            timeout,
+            Map.of(),
+            Map.of()));
   }
 }
