@@ -87,9 +87,16 @@ public final class ClusterStatusReport {
     return report.text.toString().stripLeading();
   }
 
+  /** A member that waits for another one has not read its copy of the state yet. */
+  private boolean isConfigurationKnown() {
+    return data.leader() != null || !data.assessment().nodes().isEmpty();
+  }
+
   private void writeResources(AssessmentQueries queries) {
     BulletList resources = new BulletList();
-    ResourceSection.write(queries, resources);
+    if (isConfigurationKnown()) {
+      ResourceSection.write(queries, resources);
+    }
     writeSection(resources);
   }
 
@@ -115,8 +122,12 @@ public final class ClusterStatusReport {
       String by = data.changedBy() == null ? "" : " by " + data.changedBy();
       out.addItem("Last change:  " + AssessmentReport.date(changed) + by);
     }
-    out.addItem(countText(assessment.nodes().size(), "node") + " configured");
-    out.addItem(instanceText(ResourceInstanceTotals.of(assessment)));
+    if (isConfigurationKnown()) {
+      out.addItem(countText(assessment.nodes().size(), "node") + " configured");
+      out.addItem(instanceText(ResourceInstanceTotals.of(assessment)));
+    } else {
+      out.addItem("Nodes and resources: unknown until there is a leader");
+    }
     text.append(out);
   }
 

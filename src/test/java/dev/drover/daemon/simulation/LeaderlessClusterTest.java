@@ -45,6 +45,9 @@ class LeaderlessClusterTest {
           cluster,
           "n1 waits for n2, which may have continued while n1 was off",
           "drover fence confirm --it-is-off --accept-data-loss n2");
+      assertThat(cluster.status())
+          .contains("Nodes and resources: unknown until there is a leader")
+          .doesNotContain("configured", "No resources");
 
       assertEquals("", cluster.succeed("fence-confirm", Map.of("node", "n2", "lose", "")));
 
