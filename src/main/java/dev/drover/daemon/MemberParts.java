@@ -97,6 +97,7 @@ final class MemberParts {
     MessageSender sender = messaging.sender();
 
     disk = new DiskMonitor(site.dataFolder(), environment::probeDisk);
+    context.nodes().writeOnlyIf(disk::isWritable);
     VotePromise promise =
         new VotePromise(environment.runtimeFolder(), site.dataFolder(), context.logger());
     membership =

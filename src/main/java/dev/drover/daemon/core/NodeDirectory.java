@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -22,6 +23,7 @@ public final class NodeDirectory {
   private final CompletableFuture<Void> removed = new CompletableFuture<>();
   private volatile SiteConfiguration site;
   private volatile boolean isStored = true;
+  private volatile BooleanSupplier isWritable = () -> true;
 
   /** Creates a directory that has read no file. */
   NodeDirectory(SiteConfiguration site, DaemonLogger logger) {
@@ -124,7 +126,16 @@ public final class NodeDirectory {
     return isStored;
   }
 
+  /** Postpones writes to {@link #ensureStored} while they might block the event loop. */
+  public void writeOnlyIf(BooleanSupplier isWritable) {
+    this.isWritable = isWritable;
+  }
+
   private void store(NodeList list) {
+    if (!isWritable.getAsBoolean()) {
+      isStored = false;
+      return;
+    }
     NodeListFile file = NodeListFile.in(site.dataFolder());
     try {
       file.write(list);
