@@ -86,8 +86,11 @@ public final class PowerOffConfirmation {
                   .formatted(node)));
     }
     if (isLossAccepted && replica.isOnlyVoter()) {
-      // The open log lets this member lead, but the other one may have had a later one.
-      return wasOpen ? CommandResponse.ok("") : continueAlone(node, by, true);
+      // The open log lets this member lead, unless the other one is still losing its vote. That one
+      // may have had a later log.
+      return wasOpen && !replica.hasVote(node)
+          ? CommandResponse.ok("")
+          : continueAlone(node, by, true);
     }
     boolean isChangingPair = replica.isChangingPairWith(node);
     if (!isChangingPair && (!replica.isTwoMemberCluster() || !replica.hasVote(node))) {
