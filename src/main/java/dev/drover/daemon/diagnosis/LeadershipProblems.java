@@ -194,7 +194,7 @@ final class LeadershipProblems {
     problems.add(ClusterProblem.error(ClusterProblem.CLUSTER, text, command));
   }
 
-  private static String startCommand(String node) {
+  static String startCommand(String node) {
     return ShellCommand.onNode(node, "systemctl start drover");
   }
 

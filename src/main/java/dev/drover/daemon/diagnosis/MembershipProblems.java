@@ -1,5 +1,7 @@
 package dev.drover.daemon.diagnosis;
 
+import static dev.drover.daemon.diagnosis.LeadershipProblems.startCommand;
+
 import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.report.AssessmentReport;
@@ -7,7 +9,6 @@ import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.format.report.ClusterStatusData.LinkState;
 import dev.drover.model.status.ClusterMemory.Fencing;
 import dev.drover.model.status.ClusterProblem;
-import dev.drover.model.status.NodeState;
 import dev.drover.transport.peer.Address;
 import java.time.Duration;
 import java.time.Instant;
@@ -111,7 +112,7 @@ final class MembershipProblems {
     Instant since = lastChange(node);
     boolean isDown =
         observation.state().status().nodes().stream()
-            .anyMatch(reported -> reported.name().equals(name) && isDown(reported));
+            .anyMatch(reported -> reported.name().equals(name) && reported.wentOffline());
     Fencing fencing = observation.state().status().memory().fencings().get(name);
     if (isDown
         && (wasFencedAfter(since, name) || (fencing != null && fencing.returnedAt() == null))) {
@@ -137,11 +138,6 @@ final class MembershipProblems {
                   .formatted(name, addresses, AssessmentReport.date(since)),
               startCommand(name)));
     }
-  }
-
-  /** Returns whether a node was shut down or fenced. */
-  private static boolean isDown(NodeState reported) {
-    return reported.wentOffline();
   }
 
   private boolean wasFencedAfter(Instant time, String node) {
@@ -232,9 +228,5 @@ final class MembershipProblems {
               ? ClusterProblem.error(node, text, command)
               : ClusterProblem.warning(node, text, command));
     }
-  }
-
-  private static String startCommand(String node) {
-    return ShellCommand.onNode(node, "systemctl start drover");
   }
 }

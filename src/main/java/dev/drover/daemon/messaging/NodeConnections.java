@@ -159,10 +159,7 @@ public final class NodeConnections implements ConnectionListener {
     try {
       message = MessageCodec.decodeMessage(frame.kind(), frame.payload());
     } catch (IOException e) {
-      loop.execute(
-          () ->
-              daemonLogger.warn(
-                  connection.peer().uri() + " sent an invalid message: " + reason(e)));
+      warnOnLoop(connection.peer().uri() + " sent an invalid message: " + reason(e));
       connection.close();
       return;
     }
@@ -171,11 +168,9 @@ public final class NodeConnections implements ConnectionListener {
     int size = frame.payload().length;
     int limit = connection.peer().role().isOperator() ? MAX_UNREAD_COMMANDS : MAX_UNREAD_MESSAGES;
     if (flowControl.received(size) > limit) {
-      loop.execute(
-          () ->
-              daemonLogger.warn(
-                  connection.peer().uri()
-                      + " sends messages faster than they are handled: its connection is closed"));
+      warnOnLoop(
+          connection.peer().uri()
+              + " sends messages faster than they are handled: its connection is closed");
       connection.close();
       return;
     }
@@ -186,6 +181,10 @@ public final class NodeConnections implements ConnectionListener {
         });
   }
 
+  private void warnOnLoop(String line) {
+    loop.execute(() -> daemonLogger.warn(line));
+  }
+
   private static String reason(IOException e) {
     return String.valueOf(e.getMessage()).lines().findFirst().orElse("");
   }
@@ -194,14 +193,9 @@ public final class NodeConnections implements ConnectionListener {
   public void closed(Connection connection, Disconnection disconnection) {
     unread.remove(connection.id());
     if (LOGGED_DISCONNECT_REASONS.contains(disconnection.reason())) {
-      loop.execute(
-          () ->
-              daemonLogger.warn(
-                  "%s: %s (%s)"
-                      .formatted(
-                          connection.peer().uri(),
-                          disconnection.reason(),
-                          disconnection.detail())));
+      warnOnLoop(
+          "%s: %s (%s)"
+              .formatted(connection.peer().uri(), disconnection.reason(), disconnection.detail()));
     }
     loop.execute(
         () -> {

@@ -15,7 +15,6 @@ import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -94,7 +93,10 @@ final class TwoMemberFencing {
       context.loop().schedule(FIRST_RETRY_INTERVAL, () -> retryWhenReachable.accept(this::start));
       return;
     }
-    Optional<Action> fencingAction = fencingAction(decision.transition().executedActions());
+    Optional<Action> fencingAction =
+        decision.transition().executedActions().stream()
+            .filter(each -> each.kind() == ExecutorKind.FENCE && peer.equals(each.node()))
+            .findFirst();
     if (fencingAction.isEmpty()) {
       context
           .logger()
@@ -137,12 +139,6 @@ final class TwoMemberFencing {
                             details.action(),
                             certainty,
                             certainty == Certainty.FAILED ? reason + watchdogProblem : reason)));
-  }
-
-  private Optional<Action> fencingAction(List<Action> actions) {
-    return actions.stream()
-        .filter(action -> action.kind() == ExecutorKind.FENCE && peer.equals(action.node()))
-        .findFirst();
   }
 
   private void fencingEnded(String action, Certainty certainty, String reason) {
