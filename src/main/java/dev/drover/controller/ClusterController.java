@@ -332,6 +332,11 @@ public final class ClusterController {
     planAndDispatch(now);
   }
 
+  /** Adds an event that changes no state. It is replicated at the end of a {@link #batch}. */
+  public void addEvent(EventLine event) {
+    current.addEvent(event);
+  }
+
   /** Handles several events, and plans only once after all of them. */
   public void batch(List<Runnable> events, Instant now) {
     isBatching = true;
@@ -566,6 +571,10 @@ public final class ClusterController {
     if (isAsExpected) {
       sequelLimiter.operationEnded(operation);
     }
+    operationTracker.countStop(
+        operation,
+        result,
+        (delay, end) -> dispatcher.schedule(delay, then -> batch(List.of(end), then)));
     Action action = pending == null ? null : pending.action;
     if (action == null || activeTransition == null) {
       needsSequel = true;

@@ -16,7 +16,11 @@ import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NotificationRound.Instance;
+import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.status.OperationResult;
+import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -37,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  * retry of failed fencing.
  */
 final class OperationTracker {
+  /** The delay of each further attempt doubles, up to 64 s. */
+  private static final int IMMEDIATE_STOP_RETRIES = 4;
+
   private final Map<Long, PendingOperation> pending = new LinkedHashMap<>();
 
   /** Keys of failed fencings, such as {@code off n1}, until their retry delay has passed. */
@@ -45,6 +53,10 @@ final class OperationTracker {
   /** Number of failures in a row for each fencing key, such as {@code off n1}. */
   private final Map<String, Integer> failures = new HashMap<>();
 
+  /** Number of failed stops in a row, by {@link #stopKey}. */
+  private final Map<String, Integer> failedStops = new HashMap<>();
+
+  private final Set<String> pausedStops = new HashSet<>();
   private long lastNumber;
 
   boolean isEmpty() {
@@ -53,10 +65,9 @@ final class OperationTracker {
 
   /** Removes the operation that a result belongs to; returns null if it is not pending. */
   @Nullable PendingOperation remove(OperationAssignment ended) {
-    for (Iterator<PendingOperation> entries = pending.values().iterator(); entries.hasNext(); ) {
-      PendingOperation entry = entries.next();
+    for (PendingOperation entry : pending.values()) {
       if (entry.assignment != null && entry.assignment.isSameAssignment(ended)) {
-        entries.remove();
+        pending.values().remove(entry);
         return entry;
       }
     }
@@ -201,10 +212,37 @@ final class OperationTracker {
    */
   boolean mayStart(Action action) {
     String node = action.node();
+    if (action.kind() == ExecutorKind.FENCE && node != null) {
+      return !pausedFencings.contains(fencingKey(node, FencingActionDetails.of(action).action()));
+    }
+    boolean isStop = action.kind() == ExecutorKind.RESOURCE && action.task() == Task.STOP;
     return node == null
-        || (action.kind() == ExecutorKind.FENCE
-            ? !pausedFencings.contains(fencingKey(node, FencingActionDetails.of(action).action()))
-            : !isFencing(node));
+        || !(isFencing(node) || (isStop && pausedStops.contains(stopKey(action.resource(), node))));
+  }
+
+  /**
+   * Delays the next stop of an instance whose stops keep failing, which happens only if the rules
+   * neither fence nor block. A successful stop ends that, and so does the probe after a cleanup.
+   *
+   * @param timer runs a task after a delay, and then dispatches what may start
+   */
+  void countStop(
+      PlannedOperation ended, OperationResult result, BiConsumer<Duration, Runnable> timer) {
+    String key = stopKey(ended.entry().resource(), ended.node());
+    boolean isStop = ended.entry().task() == Task.STOP;
+    if (isStop && EventLine.isFailure(ended, result)) {
+      int excess = failedStops.merge(key, 1, Integer::sum) - IMMEDIATE_STOP_RETRIES;
+      if (excess > 0 && pausedStops.add(key)) {
+        timer.accept(Duration.ofSeconds(1L << Math.min(excess, 6)), () -> pausedStops.remove(key));
+      }
+    } else if (isStop || ended.entry().expectedRc() == OcfExitCode.NOT_RUNNING) {
+      failedStops.remove(key);
+      pausedStops.remove(key);
+    }
+  }
+
+  private static String stopKey(@Nullable String resource, String node) {
+    return ResourceHistory.withoutInstanceNumber(String.valueOf(resource)) + " " + node;
   }
 
   /**

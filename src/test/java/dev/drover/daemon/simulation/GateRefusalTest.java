@@ -65,4 +65,22 @@ class GateRefusalTest {
       assertThat(cluster.status()).doesNotContain("were not managed");
     }
   }
+
+  @Test
+  void stopThatKeepsFailingIsRepeatedLessAndLessOften() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(3, Setup.Feature.NO_FENCING_RULES)) {
+      Runnable repair =
+          cluster.simulation.faults.begin(
+              Step.parse("0s agent-fails n1 stop"), cluster.machine("n1"));
+      cluster.apply(edited(cluster, "ban=n1"));
+      cluster.runFor(Duration.ofSeconds(200));
+      assertThat(cluster.countCalls("stop web")).isBetween(8L, 12L);
+
+      repair.run();
+      Duration repaired = cluster.now();
+      cluster.succeed("cleanup", Map.of("resource", "web"));
+      cluster.awaitRunningElsewhere("web", "n1");
+      assertThat(cluster.now().minus(repaired)).isLessThan(Duration.ofSeconds(10));
+    }
+  }
 }
