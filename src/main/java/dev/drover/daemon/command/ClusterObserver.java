@@ -1,6 +1,7 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.TransitionPlanner;
+import dev.drover.controller.protocol.DiskProblem;
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.controller.state.ClusterStateSnapshot.LastChange;
@@ -16,6 +17,7 @@ import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.daemon.diagnosis.ReplicationState;
 import dev.drover.daemon.diagnosis.StoredRulesProblems;
 import dev.drover.daemon.leader.ActiveLeader;
+import dev.drover.daemon.membership.VoterReachability;
 import dev.drover.daemon.messaging.Messaging;
 import dev.drover.fencing.FencingHistory.FencingHistoryEntry;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
@@ -36,6 +38,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -84,6 +87,25 @@ public final class ClusterObserver {
         new AutostartCollector(context, replicatedState, new NodeSurvey(dependencies));
     conditions.start();
     autostartCollector.start();
+    context.loop().repeat(Duration.ofSeconds(1), this::reportMemberFaults);
+  }
+
+  /** Has the leader add events about disks that have failed, and about members without a vote. */
+  private void reportMemberFaults() {
+    ActiveLeader leader = dependencies.leadershipManager().activeLeader();
+    if (leader != null) {
+      Map<String, String> faults = new TreeMap<>();
+      for (String node : context.site().nodeList().names()) {
+        DiskProblem disk = dependencies.health().problemOf(node);
+        if (disk != null && disk.hasLasted()) {
+          faults.put(disk.describe(node + ": disk fault; it"), node + ": reports no disk fault");
+        }
+      }
+      for (String node : votes().withoutVote()) {
+        faults.put(node + ": has no vote", node + ": has a vote again");
+      }
+      leader.faultsObserved(faults);
+    }
   }
 
   /** Returns what this member knows now, whether it leads or not. */
@@ -184,16 +206,11 @@ public final class ClusterObserver {
 
   /** Returns the voters whose heartbeats arrive here, but no answers to the log. */
   private List<String> silentMembers(RaftReplica replica) {
-    return dependencies.membership().voters().names().stream()
+    VoterReachability voters = dependencies.membership().voters();
+    Duration minimum = MAX_REPLICATION_SILENCE.multipliedBy(2);
+    return voters.names().stream()
         .filter(voter -> !voter.equals(context.node()) && context.site().member(voter).isPresent())
-        .filter(
-            voter ->
-                dependencies
-                        .membership()
-                        .voters()
-                        .reachableTime(voter)
-                        .compareTo(MAX_REPLICATION_SILENCE.multipliedBy(2))
-                    > 0)
+        .filter(voter -> voters.reachableTime(voter).compareTo(minimum) > 0)
         .filter(voter -> dependencies.health().problemOf(voter) == null)
         .filter(voter -> !replica.hasResponded(voter, MAX_REPLICATION_SILENCE))
         .toList();
@@ -216,11 +233,16 @@ public final class ClusterObserver {
     Stream<OtherNode> workerNodes =
         context.site().workerNodes().stream()
             .map(name -> new OtherNode(name, List.of(), linksTo(name)));
-    // The change in progress says what is wrong with its node.
+    // The change in progress says what is wrong with its node, unless a pair needs its vote.
     NodeList nodes = context.site().nodeList();
     return Stream.concat(members, workerNodes)
-        .filter(node -> !nodes.isChanging(node.name()))
+        .filter(node -> !nodes.isChanging(node.name()) || isAwaitedPartner(node.name()))
         .toList();
+  }
+
+  private boolean isAwaitedPartner(String node) {
+    return dependencies.leadershipManager().leader() == null
+        && dependencies.failover().isPartner(node);
   }
 
   /** Returns the links to another node. */

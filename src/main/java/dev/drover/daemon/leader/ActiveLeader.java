@@ -1,5 +1,7 @@
 package dev.drover.daemon.leader;
 
+import static java.util.function.Predicate.not;
+
 import dev.drover.controller.ActionDispatcher;
 import dev.drover.controller.ClusterController;
 import dev.drover.controller.EventLine;
@@ -39,6 +41,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Runs the cluster controller while this member leads, and sends out what it decides. On the event
@@ -111,6 +114,7 @@ public final class ActiveLeader
   /** The numbers of the assignments that wait for their commit. */
   private final Set<Long> unsentOperations = new HashSet<>();
 
+  private Map<String, String> knownFaults = Map.of();
   private boolean isClosed;
   private boolean isStarted;
   private boolean isDeciding;
@@ -192,16 +196,12 @@ public final class ActiveLeader
 
   /** Decides again after some time, because failures expire and rules may depend on the date. */
   private void scheduleRecheck() {
-    dependencies
-        .loop()
-        .schedule(
-            clusterController.recheckInterval(),
-            () -> {
-              if (!isClosed) {
-                clusterController().replan(dependencies.clock().instant());
-                scheduleRecheck();
-              }
-            });
+    schedule(
+        clusterController.recheckInterval(),
+        now -> {
+          clusterController.replan(now);
+          scheduleRecheck();
+        });
   }
 
   @Override
@@ -224,6 +224,19 @@ public final class ActiveLeader
   /** Handles that a member or witness is reachable again, perhaps after an upgrade. */
   public void voterReturned() {
     stateReplicator.repeatMemory();
+  }
+
+  /**
+   * Adds an event for each fault of a member that is new to this leader, or has ended.
+   *
+   * @param faults maps the text for the beginning of each present fault to the text for its end
+   */
+  public void faultsObserved(Map<String, String> faults) {
+    Stream.concat(
+            knownFaults.values().stream().filter(not(faults::containsValue)).map(EventLine::info),
+            faults.keySet().stream().filter(not(knownFaults::containsKey)).map(EventLine::problem))
+        .forEach(event -> enqueue(() -> clusterController.addEvent(event)));
+    knownFaults = faults;
   }
 
   private void checkDeadlines() {
@@ -489,7 +502,7 @@ public final class ActiveLeader
     clusterController.fencingFinished(assignment, succeeded, reason, now);
     Duration delay =
         succeeded ? FENCED_NODE_CHECK_DELAY : clusterController.fencingRetryDelay(assignment);
-    dependencies.loop().schedule(delay, () -> checkAfterFencing(assignment, succeeded));
+    schedule(delay, then -> checkAfterFencing(assignment, succeeded));
   }
 
   /** Handles the fencing of a node that an earlier leader requested and may not have replicated. */
@@ -510,17 +523,15 @@ public final class ActiveLeader
                   PreviousLeaderFencing.eventText(by, earlier), false, assignment.token()),
               false,
               now);
-          dependencies
-              .loop()
-              .schedule(FENCED_NODE_CHECK_DELAY, () -> checkAfterFencing(assignment, true));
+          schedule(FENCED_NODE_CHECK_DELAY, then -> checkAfterFencing(assignment, true));
         });
   }
 
   /** Retries a failed fencing. A fenced node that is reachable is asked for a report. */
   private void checkAfterFencing(FencingAssignment assignment, boolean succeeded) {
-    if (!succeeded && !isClosed) {
-      clusterController().retryFencing(assignment, dependencies.clock().instant());
-    } else if (!isClosed && dependencies.reachableNodes().get().contains(assignment.target())) {
+    if (!succeeded) {
+      clusterController.retryFencing(assignment, dependencies.clock().instant());
+    } else if (dependencies.reachableNodes().get().contains(assignment.target())) {
       announceLeadership(assignment.target());
     }
   }

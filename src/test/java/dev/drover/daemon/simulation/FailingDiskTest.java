@@ -24,12 +24,36 @@ class FailingDiskTest {
       Runnable repair = cluster.begin(Step.Kind.HANG_DISK, "n2");
       cluster.awaitLog("n1 leads, epoch 2");
       cluster.awaitStatus("n2 cannot write to /data: its disk hangs");
+      cluster.awaitStatus("n2 currently has no vote");
+      assertFalse(cluster.status().contains("systemctl restart"), cluster::status);
 
       repair.run();
 
       cluster.awaitLog("n2 is a member");
       assertFalse(cluster.status().contains("cannot write"), cluster::status);
       cluster.assertFenced();
+    }
+  }
+
+  @Test
+  void eventsShowTheDiskFaultAndTheLostVote() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      Runnable repair = cluster.begin(Step.Kind.READ_ONLY_DISK, "n2");
+      cluster.runFor(Duration.ofSeconds(30));
+      repair.run();
+      cluster.awaitLog("n2: has a vote again");
+      assertEquals(
+          List.of(
+              "n2: disk fault; it cannot write to /data: Read-only file system",
+              "n2: has no vote",
+              "n2: reports no disk fault",
+              "n2: has a vote again"),
+          cluster
+              .events()
+              .lines()
+              .filter(line -> line.contains("disk") || line.contains("vote"))
+              .map(line -> line.substring(line.indexOf("n2")))
+              .toList());
     }
   }
 
@@ -49,6 +73,23 @@ class FailingDiskTest {
       cluster.awaitLog("fencing succeeded");
       cluster.runFor(Duration.ofSeconds(2));
       assertFalse(cluster.status().contains("Too few members"), cluster::status);
+    }
+  }
+
+  /** Between the two logs, n1 is neither one of a pair nor the leader. */
+  @Test
+  void memberThatTakesAVoteSlowlyStopsNothing() {
+    try (ScriptedCluster cluster = ScriptedCluster.started(2)) {
+      cluster.begin(Step.Kind.READ_ONLY_DISK, "n2");
+      cluster.begin(Step.Kind.SET_ATTRIBUTE, "n1");
+      cluster.awaitLog("n1 continues without the vote of n2");
+      Runnable resume = cluster.begin(Step.Kind.HANG_DISK, "n1");
+      cluster.runFor(Duration.ofSeconds(8));
+      assertFalse(cluster.isLogged("n1 leads, epoch 2"), cluster::log);
+      resume.run();
+      cluster.awaitLog("n1 leads, epoch 2");
+      assertFalse(cluster.isLogged("without quorum"), cluster::log);
+      assertEquals(0, cluster.countCalls("stop web"), cluster::log);
     }
   }
 
