@@ -3,9 +3,11 @@ package dev.drover.daemon.simulation;
 import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.Step.Kind;
+import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.NodeList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -82,9 +84,13 @@ final class OperatorWaits {
             || !partitions.reachesPowerSwitch(isAlone ? withLog : group);
     if (faults.has(Kind.AGENT_FAILS, Kind.AGENT_HANGS)) {
       return wait("an agent keeps failing", Remedy.REPAIR, members);
-    } else if (isLed && !cluster.nodes.isPair() && needsHungDisk(group, impaired)) {
-      return wait("the leader needs a member whose disk hangs", Remedy.REPAIR, members);
-    } else if (isAlone && !cluster.history.hasHadContact(withLog.get(0))) {
+    } else if (isLed && !cluster.nodes.isPair() && needsUnusableVote(group, impaired)) {
+      return wait("the leader needs a member that cannot store entries", Remedy.REPAIR, members);
+    } else if (isLed && impaired.stream().anyMatch(OperatorWaits::isOnlyVoterWithHungDisk)) {
+      return wait("the disk of the only voter hangs", Remedy.REPAIR, members);
+    } else if (isAlone
+        && !cluster.history.hasHadContact(withLog.get(0))
+        && !isReadyToContinueAlone(withLog.get(0))) {
       return wait(
           "one of a pair has not been in the cluster",
           isPartnerImpaired ? Remedy.CONFIRMATION_OR_REPAIR : Remedy.CONFIRMATION,
@@ -125,10 +131,31 @@ final class OperatorWaits {
                     .anyMatch(other -> !other.isOn() || cluster.history.isWiped(other.name)));
   }
 
-  /** A member whose disk hangs keeps the leader in its term, but stores no entry. */
-  private boolean needsHungDisk(List<SimulatedMachine> group, List<SimulatedMachine> impaired) {
-    Stream<SimulatedMachine> writing = impaired.stream().filter(machine -> !machine.isDiskHung());
-    return impaired.stream().anyMatch(SimulatedMachine::isDiskHung)
+  /** The history counts a contact only after some seconds, but the member may do so at once. */
+  private static boolean isReadyToContinueAlone(SimulatedMachine machine) {
+    return !machine.process().isEnding
+        && machine.member().map(ClusterMember::replica).stream()
+            .anyMatch(replica -> replica.continueAloneProblem().isEmpty());
+  }
+
+  private static boolean isOnlyVoterWithHungDisk(SimulatedMachine machine) {
+    return machine.isDiskHung()
+        && machine
+            .member()
+            .map(ClusterMember::replica)
+            .filter(RaftReplica::isOnlyVoter)
+            .isPresent();
+  }
+
+  /**
+   * A member whose disk hangs keeps the leader in its term, but stores no entry. One whose daemon
+   * keeps crashing elects a leader for moments only.
+   */
+  private boolean needsUnusableVote(List<SimulatedMachine> group, List<SimulatedMachine> impaired) {
+    Predicate<SimulatedMachine> isUnusable =
+        machine -> machine.isDiskHung() || !machine.daemonLifetimes.isEmpty();
+    Stream<SimulatedMachine> writing = impaired.stream().filter(isUnusable.negate());
+    return impaired.stream().anyMatch(isUnusable)
         && !cluster.raft.isMajority(
             Partitions.namesOf(Stream.concat(group.stream(), writing).toList()));
   }
@@ -156,6 +183,11 @@ final class OperatorWaits {
   /** Whether no resource is managed, so that nobody is fenced. */
   private boolean isAllInMaintenance(SimulatedMachine member) {
     return cluster.changes.file().option("maintenance-mode", "false").equals("true")
+        || member.member().stream()
+            // The change may not be committed, but a member without a leader assumes that it is.
+            .map(running -> running.replicatedState().current().snapshot().configurationText())
+            .map(cluster.changes::fileWithText)
+            .anyMatch(file -> file.option("maintenance-mode", "false").equals("true"))
         || knowsOfMaintenance(member);
   }
 

@@ -73,6 +73,7 @@ final class ProgressCheck {
   /** Is called once a second. */
   void observe() {
     long calmMillis = time.millis() - lastFaultMillis;
+    status.observe();
     status.checkOutageIsReported(calmMillis);
     if (cluster.machines().stream().anyMatch(machine -> machine.services.runs("web"))) {
       webRanMillis = time.millis();

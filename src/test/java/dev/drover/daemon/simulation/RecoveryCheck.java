@@ -82,7 +82,28 @@ final class RecoveryCheck {
     return findMembershipProblem(group, state)
         .or(() -> findServiceProblem(group, state))
         .or(() -> cluster.restarts.findMissingRestart(group))
-        .or(() -> controller.isBusy() ? Optional.of("an action stays pending") : Optional.empty());
+        .or(
+            () ->
+                Optional.of("an action stays pending")
+                    .filter(
+                        text ->
+                            controller.isBusy() && !retriesGuestThatIsCutOff(controller, group)));
+  }
+
+  /** Whether all operations belong to a further attempt to start a guest that cannot connect. */
+  private boolean retriesGuestThatIsCutOff(
+      ClusterController controller, List<SimulatedMachine> group) {
+    return cluster.machines().stream()
+        .filter(guest -> setup.isGuest(guest.name))
+        .filter(
+            guest ->
+                group.stream().noneMatch(other -> cluster.network.isLinked(other.name, guest.name)))
+        .anyMatch(
+            guest ->
+                !controller.pendingOperations().isEmpty()
+                    && controller.pendingOperations().stream()
+                        .map(pending -> pending.operation().entry().resource())
+                        .allMatch(List.of(guest.name, Setup.VM)::contains));
   }
 
   private Optional<String> findMembershipProblem(List<SimulatedMachine> group, ClusterState state) {

@@ -4,8 +4,11 @@ import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.format.report.FailedOperation;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.transport.peer.PeerRole;
 import dev.drover.virtual.VirtualTime;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /** Checks that {@code status} reports each long outage, and no failure that did not happen. */
 final class StatusCheck {
@@ -21,6 +24,10 @@ final class StatusCheck {
   private final SimulatedCluster cluster;
   private final Setup setup;
   private final VirtualTime time;
+
+  /** The worker nodes whose daemon a disk has blocked. Unlike members, they do not report that. */
+  private final Set<String> blockedWorkers = new HashSet<>();
+
   private long webSeenMillis;
 
   StatusCheck(SimulatedCluster cluster) {
@@ -29,11 +36,26 @@ final class StatusCheck {
     this.time = cluster.time;
   }
 
+  /** Is called once a second. */
+  void observe() {
+    cluster.machines().stream()
+        .filter(
+            machine ->
+                machine.site.role() == PeerRole.WORKER
+                    && machine.isDiskHung()
+                    && machine.cannotWork())
+        .forEach(machine -> blockedWorkers.add(machine.name));
+  }
+
   void checkFailuresAreReal(ClusterState state) {
     for (FailedOperation failed : FailedOperation.of(state.status())) {
       String service =
           ClusterFile.serviceOf(ResourceHistory.withoutInstanceNumber(failed.resource()));
+      boolean isUnanswered =
+          failed.result().reason().equals(failed.node() + " has not answered for 60 s")
+              && blockedWorkers.contains(failed.node());
       if (!cluster.failedServices.contains(service)
+          && !isUnanswered
           && !failed.result().reason().endsWith(" was interrupted")) {
         cluster.violate(
             Violation.Guarantee.STATUS_TRUTHFUL,
