@@ -110,9 +110,13 @@ public final class StartupLogSelection implements OpenLog {
     }
   }
 
-  /** Returns whether only the previous log lets this member continue without the only other one. */
+  /**
+   * Returns whether only the previous log lets this member continue without the only other one. A
+   * log in which this member has lost its vote is about to become that.
+   */
   public boolean needsPreviousLogWithout(String member) {
-    return hasPreviousLog
+    boolean isRemoved = replica != null && !joining && !isMember() && replica.hasVote(member);
+    return (hasPreviousLog || isRemoved)
         && otherNames().equals(List.of(member))
         && (replica == null || replica.continueAloneProblem().isPresent());
   }

@@ -88,9 +88,8 @@ public final class PowerOffConfirmation {
     if (isLossAccepted && replica.isOnlyVoter()) {
       // The open log lets this member lead, unless the other one is still losing its vote. That one
       // may have had a later log.
-      return wasOpen && !replica.hasVote(node)
-          ? CommandResponse.ok("")
-          : continueAlone(node, by, true);
+      boolean canLead = wasOpen && !replica.hasVote(node);
+      return canLead ? CommandResponse.ok("") : continueAlone(node, by, true);
     }
     boolean isChangingPair = replica.isChangingPairWith(node);
     if (!isChangingPair && (!replica.isTwoMemberCluster() || !replica.hasVote(node))) {
