@@ -135,7 +135,7 @@ final class OperatorWaits {
   private static boolean isReadyToContinueAlone(SimulatedMachine machine) {
     return !machine.process().isEnding
         && machine.member().map(ClusterMember::replica).stream()
-            .anyMatch(replica -> replica.continueAloneProblem().isEmpty());
+            .anyMatch(replica -> replica.isComplete() && replica.continueAloneProblem().isEmpty());
   }
 
   private static boolean isOnlyVoterWithHungDisk(SimulatedMachine machine) {
