@@ -27,6 +27,7 @@ import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
 import java.time.Duration;
@@ -386,9 +387,15 @@ public final class ClusterController {
       claims.firstReported(report, now);
     }
     stateChangedSince(before);
+    // These results may be older than a change by hand, so they cannot replace a requested probe.
+    Set<Instance> unchecked = RunningProbes.uncheckedInstances(state());
     for (OperationReport operationReport : report.unconfirmedResults()) {
       recordResult(operationReport, now);
     }
+    unchecked.removeAll(RunningProbes.uncheckedInstances(state()));
+    needsPlan |= !unchecked.isEmpty();
+    unchecked.forEach(
+        each -> current.edit(status -> status.node(each.node()).requestProbe(each.resource())));
     List<UnfinishedOperation> expected = unfinishedOperations();
     needsPlan |=
         operationTracker.reconcile(
@@ -754,6 +761,7 @@ public final class ClusterController {
       decision = transitionPlanner.plan(state(), now);
       memoryRecorder.recordDecision(decision, now);
     }
+    current.set(UnmanagedResourceRecorder.endProbeRequests(state(), decision.decision()));
     waitTimer.set(decision.decision().executionPolicy().timedWaits().nextDecision(), now);
     transitionPlanner.adoptLastDecision(token);
     listener.transitionPlanned(decision, state());

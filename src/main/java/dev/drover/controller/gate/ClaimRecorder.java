@@ -199,9 +199,7 @@ public final class ClaimRecorder {
       claim
           .with(limits.isPromotable(claim.primitive(), now), Evidence.UNVERIFIED)
           .addTo(node.flags());
-      if (limits.isConfigured(claim.primitive())) {
-        node.requestProbe(claim.resource(), claim.agent());
-      }
+      node.requestProbes();
     }
   }
 

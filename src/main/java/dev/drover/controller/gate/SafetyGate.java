@@ -74,7 +74,8 @@ public final class SafetyGate {
           claim.primitive().equals(primitive)
               || isRenamed(claim, wanted, node.flags())
               // No probe can show there whether a new resource with other settings is that service.
-              || (node.wasLost() && isNewSinceRemoval(primitive, node.flags()));
+              || ((node.wasLost() || (claim.evidence().isManual() && !node.belongsToCluster()))
+                  && isNewSinceRemoval(primitive, node.flags()));
       // A node that is still in maintenance is left to people, and a migration adds no copy.
       boolean isLeftToPeople =
           claim.evidence() == Claim.Evidence.UNATTENDED

@@ -170,8 +170,13 @@ public final class NodeDraft {
     }
   }
 
+  /** Removes a history. If its service may be active, a probe must replace it. */
   public void removeHistory(String resource) {
-    histories.remove(resource);
+    History history = histories.remove(resource);
+    if (Claim.find(flags, resource) != null
+        || (history != null && history.attributes.containsKey(ResourceHistory.PROBE_AGAIN))) {
+      requestProbes();
+    }
   }
 
   /**
@@ -224,10 +229,19 @@ public final class NodeDraft {
     }
   }
 
-  /** Marks a resource to be probed, even if it has no history and startup probes are disabled. */
-  public void requestProbe(String resource, AgentId agent) {
-    histories.putIfAbsent(resource, new History(agent, Map.of()));
-    requestProbe(resource);
+  /** Has the resources without a history probed, even if startup probes are disabled. */
+  public void requestProbes() {
+    flags.putIfAbsent(NodeState.PROBES_REQUESTED, "once");
+  }
+
+  /** The same for all resources that are configured until the machine boots. */
+  public void requestProbesUntilBoot() {
+    flags.put(NodeState.PROBES_REQUESTED, "until-boot");
+  }
+
+  /** Notes that nothing is left to probe. */
+  public void probesCompleted() {
+    flags.remove(NodeState.PROBES_REQUESTED, "once");
   }
 
   /** Removes the mark to probe a resource again; returns false if there was none. */
@@ -239,6 +253,9 @@ public final class NodeDraft {
   /** Removes the transient attributes, and the history of all resources without a shutdown lock. */
   public void clearExceptLocked() {
     histories.values().removeIf(history -> !isLocked(history));
+    if (!Claim.of(flags, any -> true).isEmpty()) {
+      requestProbes();
+    }
     attributes.clear();
     privateAttributes.clear();
     flags.remove(NodeState.LEFT_RUNNING);

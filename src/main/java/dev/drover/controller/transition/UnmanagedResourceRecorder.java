@@ -3,7 +3,9 @@ package dev.drover.controller.transition;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.ExecutionPolicy.UnmanagedResources;
+import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
@@ -41,16 +43,21 @@ public final class UnmanagedResourceRecorder {
         if (node.wasLost()) {
           draft.claimUnattendedAfterLoss();
         }
-        Set<String> previous = Set.copyOf(List.of(before.split(" ")));
-        for (NodeState other : state.status().nodes()) {
-          // People may have moved a service to a node that stays in maintenance.
-          if (other.name().equals(node.name()) || unmanaged.nodes().contains(other.name())) {
-            check(
-                status.node(other.name()),
-                state.configuration(),
-                name -> matches(previous, name) && !matches(resources, name));
-          }
+        Predicate<String> isManagedAgain =
+            name ->
+                wasUnmanaged(node, name)
+                    && !NodeState.lists(after, ResourceHistory.withoutInstanceNumber(name));
+        check(draft, state.configuration(), isManagedAgain);
+        if (!before.isEmpty()) {
+          draft.requestProbes();
         }
+        // People may have moved a service to a node that stays in maintenance.
+        Predicate<String> wasMovable =
+            name -> state.status().nodes().stream().allMatch(each -> wasUnmanaged(each, name));
+        state.status().nodes().stream()
+            .filter(other -> unmanaged.nodes().contains(other.name()))
+            .map(other -> status.node(other.name()))
+            .forEach(other -> check(other, state.configuration(), isManagedAgain.and(wasMovable)));
         changed = true;
       }
     }
@@ -64,9 +71,12 @@ public final class UnmanagedResourceRecorder {
     for (String name : node.historyNames().stream().filter(isManagedAgain).toList()) {
       node.requestProbe(name);
       String primitive = ResourceHistory.withoutInstanceNumber(name);
-      if (!NodeState.lists(known, primitive) && configuration.findResource(primitive).isPresent()) {
+      if (configuration.findResource(primitive).isEmpty()) {
+        // It is not probed any more, and may be configured again.
+        node.requestProbesUntilBoot();
+      } else if (!NodeState.lists(known, primitive)) {
         // A probe may have found the service of a removed resource, which is now stopped first.
-        node.removeOperations(name, any -> true);
+        node.removeHistory(name);
       }
     }
     Claim.of(node.flags(), isManagedAgain).stream()
@@ -74,10 +84,27 @@ public final class UnmanagedResourceRecorder {
         .forEach(claim -> claim.with(false, Claim.Evidence.UNCHECKED).addTo(node.flags()));
   }
 
-  private static boolean matches(Set<String> names, String resource) {
-    int colon = resource.lastIndexOf(':');
-    return names.contains(ALL_RESOURCES)
-        || names.contains(resource)
-        || (colon > 0 && names.contains(resource.substring(0, colon)));
+  /** Ends the request to probe each node on which a decision leaves nothing to probe. */
+  public static ClusterState endProbeRequests(ClusterState state, Decision decision) {
+    StatusDraft status = new StatusDraft(state);
+    List<String> probed =
+        state.status().nodes().stream()
+            .filter(node -> node.flags().containsKey(NodeState.PROBES_REQUESTED))
+            .flatMap(node -> decision.assessment().findNode(node.name()).stream())
+            .filter(node -> node.online() && node.uncleanReason() == null)
+            .map(NodeAssessment::name)
+            .filter(
+                name ->
+                    decision.transition().actions().stream()
+                        .noneMatch(action -> action.isProbe() && name.equals(action.node())))
+            .toList();
+    probed.forEach(name -> status.node(name).probesCompleted());
+    return probed.isEmpty() ? state : status.toState();
+  }
+
+  private static boolean wasUnmanaged(NodeState node, String resource) {
+    return NodeState.lists(
+        node.flags().get(NodeState.UNMANAGED_RESOURCES),
+        ResourceHistory.withoutInstanceNumber(resource));
   }
 }

@@ -82,6 +82,9 @@ public record NodeState(
   /** The flag with the primitives that were configured when a claimed one was removed. */
   public static final String CONFIGURED_AT_REMOVAL = Claim.FLAG_PREFIX + "beside-removed";
 
+  /** The flag of a node that is probed even without startup probes: once, or until it boots. */
+  public static final String PROBES_REQUESTED = Claim.FLAG_PREFIX + "probes";
+
   /** The flag that shows whether a leader that keeps no {@link Claim}s has changed the node. */
   public static final String CLAIMS_CURRENT_AT = Claim.FLAG_PREFIX + "current-at";
 

@@ -16,6 +16,7 @@ import dev.drover.model.fact.NodeAttribute;
 import dev.drover.model.fact.NodeMembership;
 import dev.drover.model.fact.NotifiedOfMaintenance;
 import dev.drover.model.fact.PacemakerOnNode;
+import dev.drover.model.fact.ProbesRequested;
 import dev.drover.model.fact.Quorum;
 import dev.drover.model.fact.RemoteNodeReported;
 import dev.drover.model.fact.SelfFencingNode;
@@ -79,6 +80,9 @@ final class ClusterFacts {
       }
       if (report != null && report.flags().containsKey(NodeState.CONNECTION_TIMED_OUT)) {
         facts.add(new ConnectionTimedOut(node.id()));
+      }
+      if (report != null && report.flags().containsKey(NodeState.PROBES_REQUESTED)) {
+        facts.add(new ProbesRequested(node.id()));
       }
       if (session == SessionState.UNSEEN) {
         continue;

@@ -93,11 +93,10 @@ final class HistoryCollector {
     return distinctOutcomes.outcomes();
   }
 
-  /** Adds a history, unless it has no result, no shutdown lock and no request for a probe. */
+  /** Adds a history. A history without results is added only if it contains a shutdown lock. */
   private void add(String node, ResourceHistory history) {
     if (history.operations().isEmpty()
-        && !history.attributes().containsKey(ResourceHistory.SHUTDOWN_LOCK)
-        && !history.attributes().containsKey(ResourceHistory.PROBE_AGAIN)) {
+        && !history.attributes().containsKey(ResourceHistory.SHUTDOWN_LOCK)) {
       return;
     }
     HistoryOwner owner = ownerOf(history);
