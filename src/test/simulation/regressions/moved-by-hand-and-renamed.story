@@ -1,6 +1,8 @@
-# The claim of a node that has left counts for a new resource, even one with other parameters.
+# The claim of a node that has left counts for a new resource, even one with other parameters, and in every later plan.
 seed 1, members 3, workers 0
-60s configure n1 is-managed=false
-66s move-if-unmanaged n1 web
-68s shut-down n1 for 100s
-90s configure n2 rename+parameters=5
+30s move n3 web
+60s configure n2 maintenance-mode=true
+65s move-if-unmanaged n1 web
+70s shut-down n1 for 100s
+75s maintenance n1 for 80s
+80s configure n2 rename+parameters=5

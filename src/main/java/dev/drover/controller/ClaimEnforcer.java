@@ -74,10 +74,11 @@ final class ClaimEnforcer {
     current.edit(status -> ClaimRecorder.configurationChanged(status, state, before, limits));
   }
 
-  /** Takes the claims of a node from its report, because the state has no record of the node. */
-  void firstReported(NodeReport report, Instant now) {
+  /** Updates the claims of a node that has reported, perhaps for the first time. */
+  void nodeReported(NodeReport report, boolean isFirst, Instant now) {
     current.edit(
-        status -> ClaimRecorder.firstReported(status.node(report.node()), report, limits, now));
+        status ->
+            ClaimRecorder.nodeReported(status.node(report.node()), report, isFirst, limits, now));
   }
 
   /** Whether the gate lets an operation start. */
@@ -237,6 +238,11 @@ final class ClaimEnforcer {
     }
     if (before.wentOffline()) {
       node.flags().put(NodeState.LEFT_RUNNING, "1");
+      // The service may have a new name by now.
+      node.flags()
+          .computeIfAbsent(
+              NodeState.CONFIGURED_AT_SHUTDOWN,
+              flag -> node.flags().get(NodeState.CONFIGURED_AT_REMOVAL));
     }
   }
 

@@ -27,7 +27,6 @@ import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
-import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.Task;
 import java.time.Duration;
@@ -383,19 +382,16 @@ public final class ClusterController {
     }
     ClusterState before = state();
     current.edit(status -> NodeStateUpdates.markOnline(status, recorded, report, isNewStart, now));
-    if (recorded == null || !recorded.flags().containsKey(NodeReport.DAEMON_START_ID)) {
-      claims.firstReported(report, now);
-    }
+    claims.nodeReported(
+        report, recorded == null || !recorded.flags().containsKey(NodeReport.DAEMON_START_ID), now);
     stateChangedSince(before);
-    // These results may be older than a change by hand, so they cannot replace a requested probe.
-    Set<Instance> unchecked = RunningProbes.uncheckedInstances(state());
+    ClusterState beforeResults = state();
     for (OperationReport operationReport : report.unconfirmedResults()) {
       recordResult(operationReport, now);
     }
-    unchecked.removeAll(RunningProbes.uncheckedInstances(state()));
-    needsPlan |= !unchecked.isEmpty();
-    unchecked.forEach(
-        each -> current.edit(status -> status.node(each.node()).requestProbe(each.resource())));
+    ClusterState withResults = state();
+    current.set(NodeStateUpdates.keepProbeRequests(beforeResults, withResults, report.node()));
+    needsPlan |= state() != withResults;
     List<UnfinishedOperation> expected = unfinishedOperations();
     needsPlan |=
         operationTracker.reconcile(
@@ -761,7 +757,6 @@ public final class ClusterController {
       decision = transitionPlanner.plan(state(), now);
       memoryRecorder.recordDecision(decision, now);
     }
-    current.set(UnmanagedResourceRecorder.endProbeRequests(state(), decision.decision()));
     waitTimer.set(decision.decision().executionPolicy().timedWaits().nextDecision(), now);
     transitionPlanner.adoptLastDecision(token);
     listener.transitionPlanned(decision, state());

@@ -18,6 +18,7 @@ import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -108,6 +109,29 @@ final class NodeStateUpdates {
         }
       }
     }
+  }
+
+  /**
+   * Requests the probes again that late results have replaced. These may be older than a change by
+   * hand. Returns the same state if there are none.
+   */
+  static ClusterState keepProbeRequests(ClusterState before, ClusterState after, String name) {
+    NodeState old = Objects.requireNonNull(findNode(before, name));
+    StatusDraft status = new StatusDraft(after);
+    List<String> replaced =
+        Objects.requireNonNull(findNode(after, name)).history().stream()
+            .filter(history -> !history.attributes().containsKey(ResourceHistory.PROBE_AGAIN))
+            .map(ResourceHistory::resource)
+            .filter(
+                resource ->
+                    old.findHistory(resource)
+                        .map(
+                            history ->
+                                history.attributes().containsKey(ResourceHistory.PROBE_AGAIN))
+                        .orElse(old.flags().containsKey(NodeState.PROBES_REQUESTED)))
+            .toList();
+    replaced.forEach(resource -> status.node(name).requestProbe(resource));
+    return replaced.isEmpty() ? after : status.toState();
   }
 
   private static boolean endsWithInterruption(ResourceHistory history) {

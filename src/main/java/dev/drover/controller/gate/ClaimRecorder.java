@@ -192,10 +192,15 @@ public final class ClaimRecorder {
         .forEach(claim -> claim.with(claim.isPromoted(), Evidence.UNVERIFIED).addTo(node.flags()));
   }
 
-  /** Claims and probes the services that a node has started before the state knew the node. */
-  public static void firstReported(
-      NodeDraft node, NodeReport report, ActivationLimits limits, Instant now) {
-    for (Claim claim : Objects.requireNonNullElse(report.started(), List.<Claim>of())) {
+  /** Updates claims after a report. The first one names the services that its node has started. */
+  public static void nodeReported(
+      NodeDraft node, NodeReport report, boolean isFirst, ActivationLimits limits, Instant now) {
+    // Probes now show whether a new resource is the service of a removed one.
+    Claim.of(node.flags(), name -> !limits.isConfigured(name)).stream()
+        .filter(claim -> claim.evidence().isManual())
+        .forEach(claim -> claim.with(false, Evidence.UNVERIFIED).addTo(node.flags()));
+    for (Claim claim :
+        Objects.requireNonNullElse(isFirst ? report.started() : null, List.<Claim>of())) {
       claim
           .with(limits.isPromotable(claim.primitive(), now), Evidence.UNVERIFIED)
           .addTo(node.flags());

@@ -229,19 +229,11 @@ public final class NodeDraft {
     }
   }
 
-  /** Has the resources without a history probed, even if startup probes are disabled. */
+  /**
+   * Has resources without a history probed until the machine boots, even without startup probes.
+   */
   public void requestProbes() {
-    flags.putIfAbsent(NodeState.PROBES_REQUESTED, "once");
-  }
-
-  /** The same for all resources that are configured until the machine boots. */
-  public void requestProbesUntilBoot() {
-    flags.put(NodeState.PROBES_REQUESTED, "until-boot");
-  }
-
-  /** Notes that nothing is left to probe. */
-  public void probesCompleted() {
-    flags.remove(NodeState.PROBES_REQUESTED, "once");
+    flags.put(NodeState.PROBES_REQUESTED, "1");
   }
 
   /** Removes the mark to probe a resource again; returns false if there was none. */

@@ -3,14 +3,11 @@ package dev.drover.controller.transition;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.config.Configuration;
-import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.ExecutionPolicy.UnmanagedResources;
-import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -71,10 +68,7 @@ public final class UnmanagedResourceRecorder {
     for (String name : node.historyNames().stream().filter(isManagedAgain).toList()) {
       node.requestProbe(name);
       String primitive = ResourceHistory.withoutInstanceNumber(name);
-      if (configuration.findResource(primitive).isEmpty()) {
-        // It is not probed any more, and may be configured again.
-        node.requestProbesUntilBoot();
-      } else if (!NodeState.lists(known, primitive)) {
+      if (!NodeState.lists(known, primitive) && configuration.findResource(primitive).isPresent()) {
         // A probe may have found the service of a removed resource, which is now stopped first.
         node.removeHistory(name);
       }
@@ -82,24 +76,6 @@ public final class UnmanagedResourceRecorder {
     Claim.of(node.flags(), isManagedAgain).stream()
         .filter(claim -> claim.evidence().isManual())
         .forEach(claim -> claim.with(false, Claim.Evidence.UNCHECKED).addTo(node.flags()));
-  }
-
-  /** Ends the request to probe each node on which a decision leaves nothing to probe. */
-  public static ClusterState endProbeRequests(ClusterState state, Decision decision) {
-    StatusDraft status = new StatusDraft(state);
-    List<String> probed =
-        state.status().nodes().stream()
-            .filter(node -> node.flags().containsKey(NodeState.PROBES_REQUESTED))
-            .flatMap(node -> decision.assessment().findNode(node.name()).stream())
-            .filter(node -> node.online() && node.uncleanReason() == null)
-            .map(NodeAssessment::name)
-            .filter(
-                name ->
-                    decision.transition().actions().stream()
-                        .noneMatch(action -> action.isProbe() && name.equals(action.node())))
-            .toList();
-    probed.forEach(name -> status.node(name).probesCompleted());
-    return probed.isEmpty() ? state : status.toState();
   }
 
   private static boolean wasUnmanaged(NodeState node, String resource) {

@@ -82,7 +82,7 @@ public record NodeState(
   /** The flag with the primitives that were configured when a claimed one was removed. */
   public static final String CONFIGURED_AT_REMOVAL = Claim.FLAG_PREFIX + "beside-removed";
 
-  /** The flag of a node that is probed even without startup probes: once, or until it boots. */
+  /** The flag of a node that is probed even without startup probes, until it boots. */
   public static final String PROBES_REQUESTED = Claim.FLAG_PREFIX + "probes";
 
   /** The flag that shows whether a leader that keeps no {@link Claim}s has changed the node. */
@@ -302,7 +302,9 @@ public record NodeState(
   public NodeState publicCopyWith(
       Map<String, String> newAttributes, List<ResourceHistory> newHistory) {
     Map<String, String> publicFlags = new LinkedHashMap<>(flags);
-    publicFlags.keySet().removeIf(flag -> flag.startsWith(Claim.FLAG_PREFIX));
+    publicFlags
+        .keySet()
+        .removeIf(flag -> flag.startsWith(Claim.FLAG_PREFIX) && !flag.equals(PROBES_REQUESTED));
     return new NodeState(
         id,
         name,

@@ -98,7 +98,7 @@ final class ConfigurationGenerator {
     return dice.pick(edits);
   }
 
-  /** Leaves {@code web} to the operator for a while, who may move it, and stop a daemon. */
+  /** Leaves {@code web} to the operator for a while, who may move or edit it, and stop a daemon. */
   private List<Step> maintenance(long start) {
     String mode =
         dice.pick(List.of("maintenance-mode=true", "is-managed=false", "maintenance=true"));
@@ -112,13 +112,19 @@ final class ConfigurationGenerator {
     if (dice.chance(0.4)) {
       steps.add(exact(begin + 8_000, Kind.SHUT_DOWN, node, "", dice.millis(5, 35)));
     }
+    String edit = "base";
+    if (dice.chance(0.3)) {
+      edit = dice.pick(List.of("parameters=3", "rename", "rename+parameters=3"));
+      steps.add(
+          exact(begin + 9_000, Kind.CONFIGURE, Step.LEADER, withOptions(mode + "+" + edit), 0));
+    }
     if (dice.chance(0.85)) {
       steps.add(
           exact(
               begin + dice.millis(10, 30),
               Kind.CONFIGURE_FOR_GOOD,
               Step.LEADER,
-              withOptions("base"),
+              withOptions(edit),
               0));
     }
     return steps;
