@@ -3,3 +3,4 @@ seed 1, members 3, workers 0
 60s kill-service n3 web
 60s power-loss n3
 60s crash-loop n2
+60s read-only-disk n3

@@ -154,7 +154,8 @@ final class OperatorWaits {
   private boolean needsUnusableVote(List<SimulatedMachine> group, List<SimulatedMachine> impaired) {
     Predicate<SimulatedMachine> isUnusable =
         machine -> machine.isDiskHung() || !machine.daemonLifetimes.isEmpty();
-    Stream<SimulatedMachine> writing = impaired.stream().filter(isUnusable.negate());
+    Stream<SimulatedMachine> writing =
+        impaired.stream().filter(isUnusable.negate().and(SimulatedMachine::isOn));
     return impaired.stream().anyMatch(isUnusable)
         && !cluster.raft.isMajority(
             Partitions.namesOf(Stream.concat(group.stream(), writing).toList()));
