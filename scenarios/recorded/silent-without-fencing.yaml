@@ -7,4 +7,5 @@ cluster: silent-without-fencing.xml
 quorum: given
 steps:
   - then:
-      - {because: b, says: unexpectedly down}
+      - {because: b, says: should be running but does not answer}
+      - {because: b, says: unexpectedly down} # the wording of earlier releases

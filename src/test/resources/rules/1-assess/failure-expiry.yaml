@@ -168,6 +168,6 @@
       - PastFailureTimeout: [*h]
       - RemoteConnection: [far, far, 60000]
     concludes:
-      - ClearFailCount: [far, n1, reconnect interval is set]
+      - ClearFailCount: [far, n1, the connection is due for another attempt]
   silent:
     - with: {RecordedFailCount: {resource: far, node: n1, count: 1}}

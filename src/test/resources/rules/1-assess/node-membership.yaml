@@ -54,7 +54,7 @@
       - ClusterOption: [fencing-enabled, false]
       - NodeMembership: {node: n1, memberSince: 100, expected: member}
     concludes:
-      - Suspected: [n1, peer is unexpectedly down, false]
+      - Suspected: [n1, its daemon should be running but does not answer, false]
   silent:
     - changed: {ClusterOption: [fencing-enabled, true]}
     - changed: {NodeMembership: {memberSince: 0}}
@@ -151,7 +151,7 @@
       - ClusterOption: [fencing-enabled, true]
       - NodeMembership: {node: n1, memberSince: 100, onlineSince: 101, join: confused, expected: member}
     concludes:
-      - Suspected: [n1, peer was in an unknown state, false]
+      - Suspected: [n1, its join state is not recognized, false]
   silent:
     - changed: {ClusterOption: [fencing-enabled, false]}
     - changed: {NodeMembership: {memberSince: 0}}

@@ -28,11 +28,14 @@ import java.util.stream.Stream;
 
 /** Collects the reasons that decisions gave for an action, a resource or a node. */
 final class DecisionReasons {
-  /** The words of release 0.2.0, which users' expectations quote, by a pattern of today's. */
+  /** The words of earlier releases, which users' expectations quote, by a pattern of today's. */
   private static final Map<String, String> FORMER_WORDING =
       Map.ofEntries(
           entry(
               "it cannot share a node with (.+?), which runs on", "$1, which must be apart, is on"),
+          entry("its daemon should be running but does not answer", "peer is unexpectedly down"),
+          entry("its join state is not recognized", "peer was in an unknown state"),
+          entry("the connection is due for another attempt", "reconnect interval is set"),
           entry("bans it from", "keeps it away from"),
           entry("by a command", "by hand"),
           entry("(is|are) unhealthy", "$1 in bad health"),
@@ -177,11 +180,10 @@ final class DecisionReasons {
 
   /** Returns whether a reason for the subject contains the words, in upper or lower case. */
   boolean containReason(String subject, String words) {
-    List<String> reasons = reasonsFor(subject);
     FormerNameFormatter former = new FormerNameFormatter();
-    return anyContains(reasons.stream(), words)
-        || anyContains(reasons.stream().map(former::withFormerNames), words)
-        || anyContains(sentencesFor(subject).flatMap(DecisionReasons::inBothWordings), words);
+    Stream<String> reasons =
+        reasonsFor(subject).stream().flatMap(each -> Stream.of(each, former.withFormerNames(each)));
+    return anyContains(reasons, words) || anyContains(sentencesFor(subject), words);
   }
 
   private static Stream<String> inBothWordings(String sentence) {
@@ -194,6 +196,8 @@ final class DecisionReasons {
 
   private static boolean anyContains(Stream<String> reasons, String words) {
     String wanted = words.toLowerCase(Locale.ROOT);
-    return reasons.anyMatch(reason -> reason.toLowerCase(Locale.ROOT).contains(wanted));
+    return reasons
+        .flatMap(DecisionReasons::inBothWordings)
+        .anyMatch(reason -> reason.toLowerCase(Locale.ROOT).contains(wanted));
   }
 }

@@ -160,9 +160,9 @@ public final class EvaluatedHistories {
             ? evaluator.evaluateRoutine(history)
             : evaluator.evaluate(history);
     boolean active = state.role().isActive();
+    boolean isPresent = active || state.pendingTask() != null;
     ScheduledResource resource =
-        instanceMatcher.find(
-            history, active, state.pendingTask() != null, mayUseNumber(history, surplusInstances));
+        instanceMatcher.find(history, isPresent, mayUseNumber(history, surplusInstances));
     EvaluatedHistory entry = new EvaluatedHistory(history, resource, state, entries.size());
     newEntries.add(entry);
     entries.add(entry);

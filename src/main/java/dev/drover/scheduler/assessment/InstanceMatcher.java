@@ -6,11 +6,8 @@ import dev.drover.scheduler.facts.ResourceTable;
 import dev.drover.scheduler.facts.SortedHistory;
 import dev.drover.scheduler.resources.ScheduledResource;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the resource instance that a recorded history belongs to. Histories do not distinguish the
@@ -23,8 +20,8 @@ final class InstanceMatcher {
   /** The bundled instances by the guest node of their container. */
   private final Map<String, String> instanceByGuestNode = new HashMap<>();
 
-  private final Map<ScheduledResource, Set<String>> activeNodes = new HashMap<>();
-  private final Map<ScheduledResource, String> pendingNodes = new HashMap<>();
+  /** The node of each instance of an anonymous clone that is on one, and of its primitives. */
+  private final Map<ScheduledResource, String> occupiedNodes = new HashMap<>();
 
   InstanceMatcher(ResourceTable resources, Map<String, List<BundleReplica>> bundles) {
     this.resources = resources;
@@ -40,29 +37,11 @@ final class InstanceMatcher {
   /**
    * Returns the primitive that a history belongs to.
    *
-   * @param active whether the history shows that it is active
-   * @param pending whether the history shows a pending operation
+   * @param isPresent whether the history shows that it is active, or has a pending operation
    * @param mayUseNumber whether the history may occupy an instance of an anonymous clone; if not, a
    *     surplus instance is added
    */
-  ScheduledResource find(
-      SortedHistory history, boolean active, boolean pending, boolean mayUseNumber) {
-    ScheduledResource found = find(history, mayUseNumber);
-    if (found.enclosingClone() == null) {
-      return found;
-    }
-    for (ScheduledResource resource = found; resource != null; resource = resource.parent()) {
-      if (active) {
-        activeNodes.computeIfAbsent(resource, i -> new HashSet<>()).add(history.node());
-      }
-      if (pending) {
-        pendingNodes.putIfAbsent(resource, history.node());
-      }
-    }
-    return found;
-  }
-
-  private ScheduledResource find(SortedHistory history, boolean mayUseNumber) {
+  ScheduledResource find(SortedHistory history, boolean isPresent, boolean mayUseNumber) {
     if (history.primitive().isRemoved()) {
       return resources.addRemovedResource(history.primitive());
     }
@@ -86,9 +65,48 @@ final class InstanceMatcher {
     if (clone.cloneOptions().globallyUnique()) {
       return match;
     }
-    return clone.outermost().kind() == ResourceKind.BUNDLE
-        ? findBundledInstance(history)
-        : findAnonymousInstance(clone, history, mayUseNumber);
+    if (clone.outermost().kind() == ResourceKind.BUNDLE) {
+      return findBundledInstance(history);
+    }
+    ScheduledResource instance = instanceFor(clone, history, mayUseNumber);
+    ScheduledResource primitive = primitiveOf(instance, history);
+    if (isPresent) {
+      occupiedNodes.put(instance, history.node());
+      occupiedNodes.put(primitive, history.node());
+    }
+    return primitive;
+  }
+
+  /**
+   * Returns the instance of an anonymous clone for a history; it may be a group. If a node already
+   * runs the same primitive under another name, the history gets a surplus instance, so that each
+   * is stopped by its own name.
+   */
+  private ScheduledResource instanceFor(
+      ScheduledResource clone, SortedHistory history, boolean mayUseNumber) {
+    boolean needsSurplus = !mayUseNumber;
+    for (ScheduledResource instance : clone.members()) {
+      if (history.node().equals(occupiedNodes.get(instance))) {
+        if (!occupiedNodes.containsKey(primitiveOf(instance, history))) {
+          return instance;
+        }
+        needsSurplus = true;
+      }
+    }
+    for (ScheduledResource instance : clone.members()) {
+      if (!occupiedNodes.containsKey(instance) && (instance.isRemoved() || !needsSurplus)) {
+        return instance;
+      }
+    }
+    return resources.addSurplusInstance(clone);
+  }
+
+  private static ScheduledResource primitiveOf(ScheduledResource instance, SortedHistory history) {
+    return instance
+        .primitives()
+        .filter(primitive -> primitive.baseName().equals(history.primitive().name()))
+        .findFirst()
+        .orElseThrow();
   }
 
   private ScheduledResource findBundledInstance(SortedHistory history) {
@@ -99,41 +117,5 @@ final class InstanceMatcher {
     return instance == null || !isSamePrimitive
         ? resources.addRemovedResource(history.primitive())
         : instance;
-  }
-
-  private ScheduledResource findAnonymousInstance(
-      ScheduledResource clone, SortedHistory history, boolean mayUseNumber) {
-    ScheduledResource freeInstance = null;
-    boolean isDuplicate = false;
-    for (ScheduledResource instance : clone.members()) {
-      ScheduledResource primitive = findPrimitive(instance, history);
-      if (primitive == null) {
-        continue;
-      }
-      Set<String> nodes = activeNodes.getOrDefault(instance, Set.of());
-      String pendingNode = pendingNodes.get(instance);
-      if (nodes.contains(history.node()) || history.node().equals(pendingNode)) {
-        if (!activeNodes.getOrDefault(primitive, Set.of()).contains(history.node())) {
-          return primitive;
-        }
-        isDuplicate = true;
-      } else if (nodes.isEmpty() && pendingNode == null && freeInstance == null) {
-        freeInstance = primitive;
-      }
-    }
-    if (freeInstance == null || isDuplicate || !mayUseNumber) {
-      ScheduledResource surplus = findPrimitive(resources.addSurplusInstance(clone), history);
-      return surplus == null ? resources.addRemovedResource(history.primitive()) : surplus;
-    }
-    return freeInstance;
-  }
-
-  private static @Nullable ScheduledResource findPrimitive(
-      ScheduledResource instance, SortedHistory history) {
-    return instance
-        .primitives()
-        .filter(p -> p.baseName().equals(history.primitive().name()))
-        .findFirst()
-        .orElse(null);
   }
 }

@@ -8,14 +8,11 @@ import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
-import dev.drover.model.task.TaskName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,10 +20,6 @@ import org.jspecify.annotations.Nullable;
  * node names are missing or do not match the node that reported it.
  */
 final class MigrationFacts {
-  private static final Set<TaskName> CHANGES_STATE =
-      Set.of(Task.START, Task.STOP, Task.MIGRATE_TO, Task.MIGRATE_FROM);
-  private static final int NOT_RUNNING = 7;
-
   /** The exit code of an operation that has not finished. */
   private static final int PENDING_EXIT_CODE = 193;
 
@@ -66,53 +59,53 @@ final class MigrationFacts {
     String nodeName = nodes.nameOf(history.node());
     if (record.operation() == Task.MIGRATE_TO
         && nodeName.equalsIgnoreCase(record.migrateSource())) {
-      found.add(createFromSource(history, record, result));
+      found.add(describeDeparture(history, record, result));
     } else if (record.operation() == Task.MIGRATE_FROM
         && nodeName.equalsIgnoreCase(record.migrateTarget())) {
-      found.add(createFromTarget(history, record, result));
+      found.add(describeArrival(history, record, result));
     }
   }
 
-  private RecordedMigration createFromSource(
-      SortedHistory source, OperationRecord record, RecordedResult result) {
-    SortedHistory target = historyOnNode(source, record.migrateTarget());
-    OperationRecord migrateFrom =
-        findFirst(
-            target,
-            Task.MIGRATE_FROM,
-            other -> isSameNode(other.migrateSource(), record.migrateSource()));
-    boolean isTargetRecordComparable =
-        migrateFrom != null && (succeeded(record) || succeeded(migrateFrom));
+  /**
+   * Describes a {@code migrate_to}. That the source finds the resource stopped afterwards is the
+   * expected effect of the migration, and does not replace the stop that must follow.
+   */
+  private RecordedMigration describeDeparture(
+      SortedHistory source, OperationRecord migrateTo, RecordedResult result) {
+    SortedHistory target = historyOnNode(source, migrateTo.migrateTarget());
+    OperationRecord migrateFrom = findOtherHalf(target, Task.MIGRATE_FROM, migrateTo);
+    // Only a departure that succeeded has an arrival. Any other is from another migration.
+    boolean isSettledOnTarget =
+        migrateFrom != null && succeeded(migrateTo)
+            ? recordsAfter(target, migrateFrom).anyMatch(MigrationFacts::showsState)
+            : hasNewerResultOnTarget(target, migrateTo);
     return new RecordedMigration(
         result,
         source.node(),
-        nodeId(record.migrateTarget()),
+        nodeId(migrateTo.migrateTarget()),
         targetResult(migrateFrom),
-        hasNewerChange(source, record),
-        isTargetRecordComparable && migrateFrom != null
-            ? hasNewerResult(target, migrateFrom)
-            : hasNewerResultOnTarget(target, record),
+        recordsAfter(source, migrateTo).anyMatch(MigrationFacts::changesState),
+        isSettledOnTarget,
         hasFinishedOperation(source),
         hasFinishedOperation(target));
   }
 
-  private RecordedMigration createFromTarget(
-      SortedHistory target, OperationRecord record, RecordedResult result) {
-    SortedHistory source = historyOnNode(target, record.migrateSource());
-    OperationRecord migrateTo =
-        findFirst(
-            source,
-            Task.MIGRATE_TO,
-            other -> isSameNode(other.migrateTarget(), record.migrateTarget()));
+  /**
+   * Describes a {@code migrate_from}. If the source no longer has the record of the departure, all
+   * its results are newer.
+   */
+  private RecordedMigration describeArrival(
+      SortedHistory target, OperationRecord migrateFrom, RecordedResult result) {
+    SortedHistory source = historyOnNode(target, migrateFrom.migrateSource());
+    OperationRecord migrateTo = findOtherHalf(source, Task.MIGRATE_TO, migrateFrom);
+    Stream<OperationRecord> sinceDeparture =
+        migrateTo == null ? records(source) : recordsAfter(source, migrateTo);
     return new RecordedMigration(
         result,
-        nodeId(record.migrateSource()),
+        nodeId(migrateFrom.migrateSource()),
         target.node(),
-        targetResult(record),
-        // A source that has lost its half has only newer results.
-        (migrateTo == null && endsWithChangeOrAbsence(source))
-            || hasNewerResult(
-                source, migrateTo != null && succeeded(migrateTo) ? migrateTo : record),
+        targetResult(migrateFrom),
+        sinceDeparture.anyMatch(MigrationFacts::showsState),
         false,
         hasFinishedOperation(source),
         hasFinishedOperation(target));
@@ -122,7 +115,7 @@ final class MigrationFacts {
     if (migrateFrom == null) {
       return TargetResult.UNRECORDED;
     }
-    return migrateFrom.status() == -1
+    return migrateFrom.status() == OperationResult.PENDING
         ? TargetResult.UNDER_WAY
         : succeeded(migrateFrom) ? TargetResult.SUCCEEDED : TargetResult.FAILED;
   }
@@ -132,69 +125,72 @@ final class MigrationFacts {
         && OcfExitCode.withoutDegraded(record.operation(), record.exitCode()) == OcfExitCode.OK;
   }
 
-  /**
-   * Returns whether a newer result exists that changed the resource's state or found it stopped.
-   */
-  private static boolean hasNewerResult(@Nullable SortedHistory history, OperationRecord since) {
-    OperationRecord monitor = findFirst(history, Task.MONITOR, other -> true);
-    return hasNewerChange(history, since)
-        || (monitor != null
-            && monitor.exitCode() == NOT_RUNNING
-            && monitor.status() == 0
-            && OperationRecordOrder.compare(monitor, since) > 0);
+  /** Whether an operation takes the resource over from a migration. A stop must have ended. */
+  private static boolean changesState(OperationRecord record) {
+    return record.operation() == Task.STOP
+        ? !record.awaitsResult()
+        : record.operation() == Task.START || record.operation().isMigration();
+  }
+
+  /** Whether a result changed the resource's state, or found it stopped. */
+  private static boolean showsState(OperationRecord record) {
+    return changesState(record)
+        || (record.operation() == Task.MONITOR && record.exitCode() == OcfExitCode.NOT_RUNNING);
   }
 
   /** Compares times only if it must, because they depend on the clocks of several leaders. */
   private static boolean hasNewerResultOnTarget(
       @Nullable SortedHistory target, OperationRecord migrateTo) {
+    // A record without a time, or of the same second, is not known to be newer.
+    Stream<OperationRecord> later =
+        records(target)
+            .filter(
+                each -> migrateTo.lastChange() > 0 && each.lastChange() > migrateTo.lastChange());
     if (target == null || !migrateTo.attributes().containsKey(OperationRecord.TARGET_MARKED)) {
-      return hasNewerResult(target, migrateTo);
+      return later.anyMatch(MigrationFacts::showsState);
     }
     String source = target.recordedHistory().attributes().get(ResourceHistory.MIGRATION_SOURCE);
     // A probe that finds the resource running removes the mark, but does not end the migration.
     return !isSameNode(source, migrateTo.migrateSource())
-        && (endsWithChangeOrAbsence(target) || hasNewerChange(target, migrateTo));
+        && (endsWithChangeOrAbsence(target) || later.anyMatch(MigrationFacts::changesState));
   }
 
   /** Whether the last result changed the resource's state, or found it stopped. */
-  private static boolean endsWithChangeOrAbsence(@Nullable SortedHistory history) {
-    return history != null
-        && history.records().stream()
-            .filter(record -> record.id().endsWith("_last_0"))
-            .anyMatch(
-                record -> record.operation() != Task.MONITOR || record.exitCode() == NOT_RUNNING);
-  }
-
-  private static boolean hasNewerChange(@Nullable SortedHistory history, OperationRecord since) {
-    return history != null
-        && history.records().stream()
-            .anyMatch(
-                other ->
-                    other != since
-                        && CHANGES_STATE.contains(other.operation())
-                        && OperationRecordOrder.compare(other, since) > 0);
+  private static boolean endsWithChangeOrAbsence(SortedHistory history) {
+    return records(history)
+        .filter(record -> record.id().endsWith("_last_0"))
+        .anyMatch(record -> record.operation() != Task.MONITOR || showsState(record));
   }
 
   private static boolean hasFinishedOperation(@Nullable SortedHistory history) {
-    return history != null
-        && history.records().stream().anyMatch(record -> record.exitCode() != PENDING_EXIT_CODE);
+    return records(history).anyMatch(record -> record.exitCode() != PENDING_EXIT_CODE);
   }
 
-  /** Returns the first matching record in the order of the report, or null. */
-  private static @Nullable OperationRecord findFirst(
-      @Nullable SortedHistory history, Task operation, Predicate<OperationRecord> condition) {
-    return history == null
-        ? null
-        : history.recordedHistory().operations().stream()
-            .filter(record -> record.operation() == operation && condition.test(record))
-            .findFirst()
-            .orElse(null);
+  /** Returns the newest record of a task with the same source and target, or null. */
+  private static @Nullable OperationRecord findOtherHalf(
+      @Nullable SortedHistory history, Task task, OperationRecord half) {
+    return records(history)
+        .filter(record -> record.operation() == task)
+        .filter(record -> isSameNode(record.migrateSource(), half.migrateSource()))
+        .filter(record -> isSameNode(record.migrateTarget(), half.migrateTarget()))
+        .reduce((older, newer) -> newer)
+        .orElse(null);
+  }
+
+  /** Returns what follows a record in its own history, without the copy of a failure. */
+  private static Stream<OperationRecord> recordsAfter(
+      @Nullable SortedHistory history, OperationRecord since) {
+    return records(history)
+        .dropWhile(record -> !record.equals(since))
+        .filter(record -> record.callId() != since.callId() || !record.key().equals(since.key()));
+  }
+
+  private static Stream<OperationRecord> records(@Nullable SortedHistory history) {
+    return history == null ? Stream.empty() : history.records().stream();
   }
 
   private static boolean isSameNode(@Nullable String one, @Nullable String other) {
-    return one != null
-        && other != null
-        && one.toLowerCase(Locale.ROOT).equals(other.toLowerCase(Locale.ROOT));
+    return one != null && one.equalsIgnoreCase(other);
   }
 
   private @Nullable SortedHistory historyOnNode(SortedHistory other, @Nullable String node) {

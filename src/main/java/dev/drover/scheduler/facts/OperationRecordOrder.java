@@ -1,17 +1,22 @@
 package dev.drover.scheduler.facts;
 
+import dev.drover.model.fact.ValueParser;
 import dev.drover.model.status.OperationRecord;
-import dev.drover.scheduler.sorting.MergeSort;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 
-/**
- * Sorts operation records in the order in which they ran. The node's call id decides. A pending
- * operation has no call id, so it is sorted by the transition that requested it.
- */
+/** Sorts the records of one history in the order in which their operations ran. */
 final class OperationRecordOrder {
-  private static final String NODE_ATTRIBUTE = "on_node";
+  /** Results of the same call are those of a recurring monitor, or copies of one failure. */
+  private static final Comparator<Position> OLDEST_FIRST =
+      Comparator.comparingInt(Position::callId)
+          .thenComparing(position -> !position.record.awaitsResult())
+          .thenComparingLong(position -> position.record.lastChange())
+          .thenComparingInt(position -> rankWithinSecond(position.record));
+
+  /** A record with its call id or, if it has none, that of the result which follows it. */
+  private record Position(OperationRecord record, int callId) {}
 
   private OperationRecordOrder() {}
 
@@ -19,58 +24,48 @@ final class OperationRecordOrder {
     if (records.size() < 2) {
       return records;
     }
-    // Records that cannot be compared stay in reverse order, the latest first.
-    List<OperationRecord> latestFirst = new ArrayList<>(records);
-    Collections.reverse(latestFirst);
-    return MergeSort.sort(latestFirst, OperationRecordOrder::compare);
-  }
-
-  /** Returns a negative number if the first operation ran earlier. */
-  static int compare(OperationRecord a, OperationRecord b) {
-    if (a.callId() < 0 && b.callId() < 0) {
-      return 0;
+    List<Position> positions = new ArrayList<>(records.size());
+    for (OperationRecord record : records) {
+      int callId = record.awaitsResult() ? nextCallId(record, records) : record.callId();
+      positions.add(new Position(record, callId));
     }
-    if (a.callId() >= 0 && b.callId() >= 0) {
-      return a.callId() != b.callId() && isSameNode(a, b)
-          ? Integer.compare(a.callId(), b.callId())
-          : compareTimes(a.lastChange(), b.lastChange());
-    }
-    String[] keyA = a.transitionKey().split(":", 4);
-    String[] keyB = b.transitionKey().split(":", 4);
-    if (keyA.length < 4 || keyB.length < 4) {
-      return a.callId() < 0 ? 1 : -1;
-    }
-    int transitionA = parseNumber(keyA[1]);
-    int transitionB = parseNumber(keyB[1]);
-    if (!keyA[3].equals(keyB[3]) || transitionA == transitionB) {
-      return b.callId() < 0 ? -1 : 1;
-    }
-    if (transitionA < 0 || transitionB < 0) {
-      return transitionB < 0 ? -1 : 1;
-    }
-    return Integer.compare(transitionA, transitionB);
-  }
-
-  /** Compares two times; an unknown time equals any other. */
-  private static int compareTimes(long a, long b) {
-    return a == 0 || b == 0 ? 0 : Long.compare(a, b);
+    positions.sort(OLDEST_FIRST);
+    List<OperationRecord> sorted = new ArrayList<>(records.size());
+    positions.forEach(position -> sorted.add(position.record));
+    return sorted;
   }
 
   /**
-   * Returns whether two records are from the same node, since call ids are comparable on one node
-   * only. Records without a node count as from one node.
+   * Returns the first call that is known to follow a pending operation. Without such proof the
+   * operation is the newest, so that no older stop hides a start that may still be running.
    */
-  private static boolean isSameNode(OperationRecord a, OperationRecord b) {
-    return a.attributes()
-        .getOrDefault(NODE_ATTRIBUTE, "")
-        .equalsIgnoreCase(b.attributes().getOrDefault(NODE_ATTRIBUTE, ""));
+  private static int nextCallId(OperationRecord pending, List<OperationRecord> records) {
+    return records.stream()
+        .filter(other -> !other.awaitsResult() && isFromLaterTransition(other, pending))
+        .mapToInt(OperationRecord::callId)
+        .min()
+        .orElse(Integer.MAX_VALUE);
   }
 
-  private static int parseNumber(String text) {
-    try {
-      return Integer.parseInt(text);
-    } catch (NumberFormatException notANumber) {
-      return -1;
+  /**
+   * Only imported records have transition numbers, and each scheduler counts its own. A result with
+   * the number −1 was added after the import.
+   */
+  private static boolean isFromLaterTransition(OperationRecord result, OperationRecord pending) {
+    String[] key = result.transitionKey().split(":", -1);
+    String[] pendingKey = pending.transitionKey().split(":", -1);
+    if (key.length != 4 || pendingKey.length != 4 || !key[3].equals(pendingKey[3])) {
+      return false;
     }
+    long requested = ValueParser.parseLong(pendingKey[1], -1);
+    return requested >= 0 && (key[1].equals("-1") || ValueParser.parseLong(key[1], -1) > requested);
+  }
+
+  /**
+   * If a recurring monitor succeeded and failed in the same second, the failure counts. Any other
+   * last failure is a copy, and precedes its original.
+   */
+  private static int rankWithinSecond(OperationRecord record) {
+    return !record.recordsLastFailure() ? 0 : record.intervalMs() > 0 ? 1 : -1;
   }
 }

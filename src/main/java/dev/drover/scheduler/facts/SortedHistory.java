@@ -3,6 +3,7 @@ package dev.drover.scheduler.facts;
 import dev.drover.model.fact.OperationResultCodes;
 import dev.drover.model.fact.RecordedResult;
 import dev.drover.model.fact.ValueParser;
+import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
@@ -63,13 +64,33 @@ public final class SortedHistory {
     this.outcomes = outcomes;
     this.isAllAsExpected = isAllAsExpected;
     this.factCreator = factCreator;
-    this.lastStart = LastStartAndStop.lastStart(records);
-    this.lastStop = LastStartAndStop.lastStop(records);
+    int start = -1;
+    int stop = -1;
     boolean anyRecurring = false;
-    for (OperationRecord record : records) {
+    for (int i = 0; i < records.size(); i++) {
+      OperationRecord record = records.get(i);
       anyRecurring |= record.intervalMs() != 0;
+      if (record.operation() == Task.STOP && !record.awaitsResult()) {
+        stop = i;
+      } else if (standsForStart(record, start > stop)) {
+        start = i;
+      }
     }
+    this.lastStart = start;
+    this.lastStop = stop;
     this.hasRecurringOperation = anyRecurring;
+  }
+
+  /**
+   * Whether a record is the best evidence of when the service started. A change of role overwrites
+   * the record of the start. A monitor counts if it is the first to find the service running.
+   */
+  private static boolean standsForStart(OperationRecord record, boolean isKnownToRun) {
+    return switch (record.operation().known()) {
+      case START, MIGRATE_FROM, PROMOTE, DEMOTE -> true;
+      case MONITOR -> !isKnownToRun && OcfExitCode.isRunning(record.exitCode());
+      default -> false;
+    };
   }
 
   public int number() {
@@ -118,12 +139,12 @@ public final class SortedHistory {
     return facts;
   }
 
-  /** Returns the index of the last start, or −1. */
+  /** Returns the index of the last start, or of the record that stands for it; otherwise −1. */
   public int lastStart() {
     return lastStart;
   }
 
-  /** Returns the index of the last stop, or −1. */
+  /** Returns the index of the last stop that has ended, or −1. */
   public int lastStop() {
     return lastStop;
   }
@@ -157,57 +178,5 @@ public final class SortedHistory {
   public long shutdownLockedSince() {
     return ValueParser.parseLong(
         recordedHistory.attributes().getOrDefault(ResourceHistory.SHUTDOWN_LOCK, ""), 0);
-  }
-
-  /**
-   * Finds the last start and the last stop in a history that is sorted from oldest to newest. The
-   * result is −1 if there is none.
-   */
-  private static final class LastStartAndStop {
-    private LastStartAndStop() {}
-
-    /** Returns the index of the last completed stop. */
-    static int lastStop(List<OperationRecord> records) {
-      int lastStop = -1;
-      for (int i = 0; i < records.size(); i++) {
-        if (records.get(i).operation() == Task.STOP && records.get(i).status() == 0) {
-          lastStop = i;
-        }
-      }
-      return lastStop;
-    }
-
-    /**
-     * Returns the index of the last start. Without a start, it is the last promotion or demotion.
-     * Without these, it is the monitor that found the resource active.
-     */
-    static int lastStart(List<OperationRecord> records) {
-      int lastStart = -1;
-      int lastSuccessfulMonitor = -1;
-      int lastRoleChange = -1;
-      int lastStop = -1;
-      for (int i = 0; i < records.size(); i++) {
-        OperationRecord record = records.get(i);
-        switch (record.operation().known()) {
-          case STOP -> {
-            if (record.status() == 0) {
-              lastStop = i;
-            }
-          }
-          case START, MIGRATE_FROM -> lastStart = i;
-          case MONITOR -> {
-            if (lastSuccessfulMonitor <= lastStop
-                && (record.exitCode() == 0 || record.exitCode() == 8)) {
-              lastSuccessfulMonitor = i;
-            }
-          }
-          case PROMOTE, DEMOTE -> lastRoleChange = i;
-          default -> {}
-        }
-      }
-      return lastStart >= 0
-          ? lastStart
-          : lastRoleChange >= 0 ? lastRoleChange : lastSuccessfulMonitor;
-    }
   }
 }

@@ -134,6 +134,13 @@ class ChangeSummaryTest {
   }
 
   @Test
+  void migrationNeedsNoStartAction() {
+    decision.resource(primitive("p").activeOn("a")).placement("p", Role.STARTED, "b");
+    decision.neededAction("p", "stop", "a", null).neededAction("p", "migrate_from", "b", null);
+    assertOnlyChange(ResourceChangeKind.MIGRATE, Role.STARTED, Role.STARTED, "a", "b", false, null);
+  }
+
+  @Test
   void recoversFailedResourceOnSameOrOtherNode() {
     decision.resource(primitive("p").activeOn("a").failed()).placement("p", Role.STARTED, "a");
     decision.neededAction("p", "stop", "a", null).neededAction("p", "start", "a", null);

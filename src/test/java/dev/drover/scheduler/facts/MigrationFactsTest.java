@@ -172,6 +172,30 @@ class MigrationFactsTest {
   }
 
   @Test
+  void doesNotTakeAnEarlierArrivalForTheEndOfAFailedDeparture() {
+    List<OperationRecord> onB =
+        List.of(migrateFrom(4, 0, 50), recordWithoutMigration("b", "stop", 5, 0, 60));
+    assertTrue(migrations(List.of(migrateTo(9, 1, 100)), onB).get(0).mayBeOnTarget());
+  }
+
+  @Test
+  void pairsADepartureWithTheNewestArrival() {
+    List<OperationRecord> onB = List.of(migrateFrom(2, 1, 20), migrateFrom(4, 0, 110));
+    assertEquals(
+        TargetResult.SUCCEEDED,
+        migrations(List.of(migrateTo(3, 0, 100)), onB).get(0).targetResult());
+  }
+
+  @Test
+  void waitsForTheEndOfAStopOnTheTarget() {
+    List<OperationRecord> onB =
+        List.of(
+            recordWithoutMigration("b", "monitor", 1, 7, 50),
+            recordWithoutMigration("b", "stop", -1, 193, 110));
+    assertTrue(onlyMigration(List.of(migrateTo(3, 1, 100)), onB).mayBeOnTarget());
+  }
+
+  @Test
   void ignoresRecordsWithMissingOrWrongNodeNames() {
     assertEquals(
         List.of(), migrations(List.of(), List.of(record("b", "migrate_to", 3, 0, 100, "a", "b"))));
