@@ -187,6 +187,7 @@ public final class ClaimRecorder {
   public static void daemonReplaced(NodeDraft node, boolean hasRebooted) {
     if (hasRebooted) {
       Claim.releaseAll(node.flags());
+      node.flags().remove(NodeState.PROBES_REQUESTED);
     }
     Claim.of(node.flags(), primitive -> true)
         .forEach(claim -> claim.with(claim.isPromoted(), Evidence.UNVERIFIED).addTo(node.flags()));

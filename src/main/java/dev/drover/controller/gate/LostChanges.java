@@ -41,6 +41,9 @@ public final class LostChanges {
       }
       Map<String, String> flags = status.node(node.name(), node.remote()).flags();
       flags.put(LOSSES, Long.toString(losses));
+      if (isOutdated) {
+        status.node(node.name()).requestProbes();
+      }
       if (isOutdated && node.hasLeftWithRunningResources()) {
         // It may have returned, and left again with any other service.
         flags.put(NodeState.CONFIGURED_AT_SHUTDOWN, "");

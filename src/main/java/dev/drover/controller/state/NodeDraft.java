@@ -337,6 +337,7 @@ public final class NodeDraft {
   /** Removes all histories, claims and transient attributes, because the machine was off. */
   public void clear() {
     Claim.releaseAll(flags);
+    flags.remove(NodeState.PROBES_REQUESTED);
     histories.clear();
     attributes.clear();
     privateAttributes.clear();

@@ -4,6 +4,7 @@ import dev.drover.model.Role;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision.ExecutableDecision;
+import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.Notification;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.TransitionGraph;
@@ -105,6 +106,7 @@ public final class RunningProbes {
                 action -> action.kind() == ExecutorKind.RESOURCE && action.task() != Task.MONITOR)
             .toList();
     hold(operations.stream().filter(action -> !isEnding(action)).toList(), probes);
+    holdForMachines(operations, runningProbes, decision.decision().assessment().nodes());
     probes.addAll(firstProbes);
     probes.removeAll(withFailedProbe(state));
     hold(operations.stream().filter(RunningProbes::isEnding).toList(), probes);
@@ -221,6 +223,20 @@ public final class RunningProbes {
       if (related != null) {
         heldActions.add(action.id());
         awaitedProbes.computeIfAbsent(representative, first -> new HashSet<>()).addAll(related);
+      }
+    }
+  }
+
+  /** Any service may run in a guest that is not connected, if a probe finds its machine running. */
+  private void holdForMachines(
+      List<Action> actions, List<Instance> probes, List<NodeAssessment> nodes) {
+    for (Instance probe : probes) {
+      if (nodes.stream()
+          .anyMatch(node -> !node.online() && probe.resource().equals(node.container()))) {
+        actions.stream()
+            .filter(action -> isAbout(action, Task.START))
+            .forEach(start -> heldActions.add(start.id()));
+        awaitedProbes.computeIfAbsent(representativeOf(probe), first -> new HashSet<>()).add(probe);
       }
     }
   }

@@ -78,7 +78,6 @@ public record Claim(
   public static void releaseAll(Map<String, String> flags) {
     flags.keySet().removeIf(flag -> flag.startsWith(PREFIX));
     flags.remove(NodeState.CONFIGURED_AT_REMOVAL);
-    flags.remove(NodeState.PROBES_REQUESTED);
     flags.remove(NodeState.CONFIGURED_AT_SHUTDOWN);
   }
 
