@@ -222,7 +222,8 @@ final class OperationTracker {
 
   /**
    * Delays the next stop of an instance whose stops keep failing, which happens only if the rules
-   * neither fence nor block. A successful stop ends that, and so does the probe after a cleanup.
+   * neither fence nor block. A successful stop ends that, and so do a start and the probe after a
+   * cleanup.
    *
    * @param timer runs a task after a delay, and then dispatches what may start
    */
@@ -235,7 +236,9 @@ final class OperationTracker {
       if (excess > 0 && pausedStops.add(key)) {
         timer.accept(Duration.ofSeconds(1L << Math.min(excess, 6)), () -> pausedStops.remove(key));
       }
-    } else if (isStop || ended.entry().expectedRc() == OcfExitCode.NOT_RUNNING) {
+    } else if (isStop
+        || ended.entry().task() == Task.START
+        || ended.entry().expectedRc() == OcfExitCode.NOT_RUNNING) {
       failedStops.remove(key);
       pausedStops.remove(key);
     }

@@ -6,9 +6,8 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.virtual.VirtualTime;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 
 /** Checks that {@code status} reports each long outage, and no failure that did not happen. */
 final class StatusCheck {
@@ -25,8 +24,8 @@ final class StatusCheck {
   private final Setup setup;
   private final VirtualTime time;
 
-  /** The worker nodes whose daemon a disk has blocked. Unlike members, they do not report that. */
-  private final Set<String> blockedWorkers = new HashSet<>();
+  /** How long a disk has blocked each worker node. Unlike members, they do not report that. */
+  private final Map<String, Integer> blockedSeconds = new HashMap<>();
 
   private long webSeenMillis;
 
@@ -44,7 +43,7 @@ final class StatusCheck {
                 machine.site.role() == PeerRole.WORKER
                     && machine.isDiskHung()
                     && machine.cannotWork())
-        .forEach(machine -> blockedWorkers.add(machine.name));
+        .forEach(machine -> blockedSeconds.merge(machine.name, 1, Integer::sum));
   }
 
   void checkFailuresAreReal(ClusterState state) {
@@ -53,7 +52,7 @@ final class StatusCheck {
           ClusterFile.serviceOf(ResourceHistory.withoutInstanceNumber(failed.resource()));
       boolean isUnanswered =
           failed.result().reason().equals(failed.node() + " has not answered for 60 s")
-              && blockedWorkers.contains(failed.node());
+              && blockedSeconds.getOrDefault(failed.node(), 0) >= 59;
       if (!cluster.failedServices.contains(service)
           && !isUnanswered
           && !failed.result().reason().endsWith(" was interrupted")) {
