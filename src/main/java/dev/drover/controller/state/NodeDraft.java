@@ -311,7 +311,7 @@ public final class NodeDraft {
 
   /**
    * People may start an unmanaged service wherever its agent can run, unseen from now on. A lost
-   * node also misses the probe that follows a maintenance.
+   * node also misses the probe that follows a maintenance, and may restart a failed service itself.
    */
   private void claimIfUnattended(ResourceHistory history, boolean isLost) {
     AgentId agent = history.agent();
@@ -319,7 +319,7 @@ public final class NodeDraft {
     if (agent != null
         && Claim.appliesTo(agent)
         && (NodeState.lists(flags.get(NodeState.UNMANAGED_RESOURCES), primitive)
-            || (isLost && history.attributes().containsKey(ResourceHistory.PROBE_AGAIN)))
+            || (isLost && (history.mayBeActive() || history.attributes().containsKey(ResourceHistory.PROBE_AGAIN))))
         && Claim.find(flags, history.resource()) == null
         && history
             .latestOperation()
