@@ -44,7 +44,7 @@ import dev.drover.scheduler.facts.NodeTable;
 import dev.drover.scheduler.facts.OptionDefaults;
 import dev.drover.scheduler.ordering.ActionOrderer;
 import dev.drover.scheduler.ordering.draft.OrderingInput;
-import dev.drover.scheduler.placement.ResourcePlacer;
+import dev.drover.scheduler.placement.PlacementInputBuilder;
 import dev.drover.scheduler.placement.ResourcePlacer.PlacementResult;
 import dev.drover.scheduler.placement.ScoreHistory;
 import dev.drover.scheduler.resources.Placement;
@@ -408,19 +408,16 @@ public final class Scheduler {
         ValuesByResource<PrimitiveState> primitiveStates) {
       session.fireStage(PLACE);
       waitFacts.insertBans();
-      PlacementInputBuilder inputBuilder = new PlacementInputBuilder(decisionInput, session, now);
+      PlacementInputBuilder inputBuilder =
+          new PlacementInputBuilder(decisionInput, session, primitiveStates, scoreHistory, now);
       session.insertAll(inputBuilder.capacityUsers());
       PlacementResult placementResult =
-          new ResourcePlacer()
-              .place(
-                  inputBuilder.build(
-                      primitiveStates,
-                      constraintFacts.configuredColocations(session),
-                      constraintFacts.impliedColocations(session),
-                      new PromotionScoreReader(decisionInput, evaluatedHistories, primitiveStates)
-                          .read(),
-                      recordScores),
-                  scoreHistory);
+          inputBuilder
+              .build(
+                  constraintFacts.configuredColocations(session),
+                  constraintFacts.impliedColocations(session),
+                  evaluatedHistories)
+              .place(recordScores);
       decisionInput.resources().sortByPlacement(List.copyOf(placementResult.placements().keySet()));
       session.insertAll(placedFacts(placementResult));
       return placementResult;

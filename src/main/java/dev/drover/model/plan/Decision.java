@@ -100,10 +100,13 @@ public record Decision(
   /**
    * Records one score at the moment a resource was placed.
    *
-   * @param step the placement step, such as {@code pcmk__primitive_assign}, or {@link #PROMOTION}
+   * @param step {@link #PLACEMENT} or {@link #PROMOTION}
    * @param node the name of the node; empty for the promotion score of an instance without a node
    */
   public record AllocationScore(String step, String resource, String node, Score score) {
+    /** The step that chooses the node of a primitive. */
+    public static final String PLACEMENT = "placement";
+
     /** The step that determines the promotion score of an instance. */
     public static final String PROMOTION = "promotion score";
   }

@@ -7,6 +7,7 @@ import dev.drover.model.fact.Ban;
 import dev.drover.model.fact.Blocked;
 import dev.drover.model.fact.ClassifiedResult;
 import dev.drover.model.fact.ClassifiedResult.Outcome;
+import dev.drover.model.fact.ConfinedToNode;
 import dev.drover.model.fact.FailureResponse;
 import dev.drover.model.fact.HealthAttributeScore;
 import dev.drover.model.fact.HeldWithoutFencing;
@@ -358,6 +359,8 @@ final class FactWording {
       return stays.reason();
     } else if (conclusion instanceof MustNotBePlaced unplaced) {
       return unplaced.reason();
+    } else if (conclusion instanceof ConfinedToNode confined) {
+      return confined.reason();
     }
     return conclusion instanceof RoleLimit limit
         ? limit.reason()

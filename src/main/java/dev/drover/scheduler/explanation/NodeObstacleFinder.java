@@ -16,14 +16,13 @@ import dev.drover.model.fact.ShutdownRequested;
 import dev.drover.model.fact.Standby;
 import dev.drover.model.fact.Unclean;
 import dev.drover.model.plan.NodeAssessment;
-import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.scheduler.explanation.LocationWording.AppliedLocation;
 import dev.drover.scheduler.placement.ScoreHistory.CapacityShortage;
 import dev.drover.scheduler.placement.ScoreHistory.InstanceLimit;
-import dev.drover.scheduler.placement.ScoreHistory.ScoreChange;
+import dev.drover.scheduler.placement.ScoreHistory.ScoreTerm;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -130,27 +129,26 @@ final class NodeObstacleFinder {
   /** Returns a ban that does not depend on where other resources and instances are placed. */
   Optional<Reason> findOwnBan(String primitive, NodeAssessment node) {
     return findBan(primitive, node)
-        .map(ScoreChange::cause)
-        .filter(cause -> !(cause instanceof Colocation || cause instanceof InstanceLimit))
-        .map(cause -> describe(primitive, node, cause));
+        .filter(ban -> !(ban.cause() instanceof Colocation || ban.cause() instanceof InstanceLimit))
+        .map(ban -> describe(primitive, node, ban));
   }
 
   /** Returns the colocation that keeps a primitive away from a node; empty if none does. */
   Optional<Colocation> findColocation(String primitive, NodeAssessment node) {
     return findBan(primitive, node)
-        .map(ScoreChange::cause)
+        .map(ScoreTerm::cause)
         .filter(Colocation.class::isInstance)
         .map(Colocation.class::cast);
   }
 
   private Optional<Reason> findByScore(String primitive, NodeAssessment node) {
-    if (context.trace.scores().isAllowed(primitive, node.id())) {
+    if (context.trace.scores().result(primitive, node.id()).isAllowed()) {
       return Optional.empty();
     }
-    Optional<Score> total = context.trace.scores().total(primitive, node.id());
-    Optional<ScoreChange> ban = findBan(primitive, node);
+    Optional<Score> total = Optional.ofNullable(context.trace.scores().result(primitive, node.id()).total());
+    Optional<ScoreTerm> ban = findBan(primitive, node);
     if (ban.isPresent()) {
-      return Optional.of(describe(primitive, node, ban.get().cause()));
+      return Optional.of(describe(primitive, node, ban.get()));
     }
     if (total.isPresent()) {
       ScoreWording scores = new ScoreWording(context);
@@ -179,10 +177,10 @@ final class NodeObstacleFinder {
                     score));
   }
 
-  /** Returns the first change that made the score of a node minus infinity. */
-  private Optional<ScoreChange> findBan(String primitive, NodeAssessment node) {
-    return context.trace.scores().changes(primitive).stream()
-        .filter(change -> change.node().equals(node.id()) && change.score().isMinusInfinity())
+  /** Returns the first term that made the score of a node minus infinity. */
+  private Optional<ScoreTerm> findBan(String primitive, NodeAssessment node) {
+    return context.trace.scores().result(primitive, node.id()).terms().stream()
+        .filter(term -> term.score().isMinusInfinity())
         .findFirst();
   }
 
@@ -194,16 +192,17 @@ final class NodeObstacleFinder {
 
   /** Returns whether a location constraint of the configuration bans a primitive from a node. */
   boolean isBannedByConfiguration(String primitive, NodeAssessment node) {
-    return context.trace.scores().changes(primitive).stream()
-        .filter(change -> change.node().equals(node.id()) && change.score().isMinusInfinity())
+    return context.trace.scores().result(primitive, node.id()).terms().stream()
+        .filter(term -> term.score().isMinusInfinity())
         .flatMap(ban -> new LocationWording(context).find(ban.cause()).stream())
         .anyMatch(location -> !location.isMadeByCommand() && location.condition().isEmpty());
   }
 
   /** Puts into words what has made the score of a resource for a node minus infinity. */
-  Reason describe(String primitive, NodeAssessment node, Object cause) {
+  Reason describe(String primitive, NodeAssessment node, ScoreTerm ban) {
+    Object cause = ban.cause();
     if (cause instanceof Colocation colocation) {
-      return describeColocation(primitive, node, colocation);
+      return describeColocation(primitive, node, colocation, ban.sources());
     } else if (cause instanceof SeparatedFromNode separation) {
       return Reason.of(
           "it cannot share a node with %s, which runs on %s"
@@ -263,7 +262,7 @@ final class NodeObstacleFinder {
         .orElse("another resource");
   }
 
-  private Reason describeColocation(String primitive, NodeAssessment node, Colocation colocation) {
+  private Reason describeColocation(String primitive, NodeAssessment node, Colocation colocation, List<ScoreTerm> sources) {
     boolean follows = context.namesInConstraints(primitive).contains(colocation.dependent());
     String name = follows ? colocation.primary() : colocation.dependent();
     boolean isPromoted =
@@ -284,7 +283,7 @@ final class NodeObstacleFinder {
                     .formatted(other, Reason.joinNames(otherNodes));
     Reason reason = new Reason(text, List.of(), referencesTo(colocation), List.of());
     if (!follows && colocation.score().isPositive()) {
-      return findBannedDependent(colocation, node)
+      return findBannedDependent(sources, node)
           .map(found -> found.withFormerText(text))
           .orElse(reason);
     }
@@ -305,19 +304,21 @@ final class NodeObstacleFinder {
   }
 
   /** Returns the ban of a dependent that keeps its primary away from a node. */
-  private Optional<Reason> findBannedDependent(Colocation colocation, NodeAssessment node) {
-    for (ResourceAssessment dependent : new ScoreWording(context).findDependents(colocation)) {
-      Optional<Reason> found = findOwnBan(dependent.id(), node);
-      if (found.isPresent()) {
-        Reason ban = found.get();
-        return Optional.of(
-            Reason.from(
-                "%s, which must be on the same node, cannot run on %s: %s"
-                    .formatted(dependent.baseName(), node.name(), ban.text()),
-                ban));
-      }
-    }
-    return Optional.empty();
+  private Optional<Reason> findBannedDependent(List<ScoreTerm> sources, NodeAssessment node) {
+    return sources.stream()
+        .filter(term -> term.score().isMinusInfinity())
+        .findFirst()
+        .map(
+            term -> {
+              Reason ban = describe(term.resource(), node, term);
+              return Reason.from(
+                  "%s, which must be on the same node, cannot run on %s: %s"
+                      .formatted(
+                          ResourceHistory.withoutInstanceNumber(term.resource()),
+                          node.name(),
+                          ban.text()),
+                  ban);
+            });
   }
 
   /**

@@ -2,13 +2,13 @@ package dev.drover.scheduler.explanation;
 
 import dev.drover.model.Role;
 import dev.drover.model.fact.Colocation;
+import dev.drover.model.fact.NodeCriterion;
 import dev.drover.model.fact.Stays;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
 import dev.drover.scheduler.explanation.ScoreWording.NodeScore;
 import dev.drover.scheduler.explanation.ScoreWording.Part;
-import dev.drover.scheduler.placement.ScoreHistory.TieBreak;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -228,18 +228,17 @@ final class PlacementExplainer {
     }
     String name = chosen.node().name();
     String strategy = context.describeOption("placement-strategy");
+    NodeCriterion criterion =
+        context.trace.scores().result(primitive.id(), next.node().id()).tieBreak();
     String tieBreak =
-        switch (context
-            .trace
-            .scores()
-            .tieBreak(primitive.id(), next.node().id())
-            .orElse(TieBreak.NAME)) {
-          case CURRENT_NODE -> "it runs on %s already".formatted(name);
-          case FREE_CAPACITY -> "%s has more free capacity (%s)".formatted(name, strategy);
-          case FEWER_RESOURCES ->
-              "fewer resources were placed on %s (%s)".formatted(name, strategy);
-          case NAME -> "%s comes first by name".formatted(name);
-        };
+        criterion == null
+            ? "%s comes first by name".formatted(name)
+            : switch (criterion) {
+              case CURRENT_NODE, CURRENT_NODE_IF_PREFERRED -> "it runs on %s already".formatted(name);
+              case MORE_FREE_CAPACITY -> "%s has more free capacity (%s)".formatted(name, strategy);
+              case FEWER_RESOURCES ->
+                  "fewer resources were placed on %s (%s)".formatted(name, strategy);
+            };
     boolean lacksStickiness =
         primitive.activeOn().contains(other) && next.parts().stream().noneMatch(Part::isStickiness);
     return Reason.of(
@@ -256,7 +255,7 @@ final class PlacementExplainer {
     return new NodeSuitability(
         node.name(),
         nodeObstacles.find(primitive.id(), node).map(Reason::text).orElse(null),
-        context.trace.scores().total(primitive.id(), node.id()).orElse(null),
+        context.trace.scores().result(primitive.id(), node.id()).total(),
         scores.placementScore(primitive, node).toScoreParts(),
         null,
         List.of(),

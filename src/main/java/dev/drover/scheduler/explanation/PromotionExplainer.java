@@ -15,8 +15,8 @@ import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.explanation.StoppedResourceExplainer.StopReason;
-import dev.drover.scheduler.placement.PromotionHistory.AgentScore;
-import dev.drover.scheduler.placement.PromotionHistory.Candidate;
+import dev.drover.scheduler.placement.ScoreHistory.AgentScore;
+import dev.drover.scheduler.placement.ScoreHistory.Candidate;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -95,7 +95,7 @@ final class PromotionExplainer {
   }
 
   List<Candidate> candidates(ResourceAssessment clone) {
-    return context.trace.scores().promotions().candidates(clone.id());
+    return context.trace.scores().candidates(clone.id());
   }
 
   private ResourceAssessment instance(Candidate candidate) {
@@ -290,8 +290,8 @@ final class PromotionExplainer {
       return scores.compare(
           "its promotion score %s is the highest, %s compared with %s on %s"
               .formatted(place, chosen.score(), other.score(), nodeName(other)),
-          scores.promotionScore(clone, chosen),
-          scores.promotionScore(clone, other));
+          scores.promotionScore(chosen),
+          scores.promotionScore(other));
     }
     Role role = instance(chosen).role();
     String tieBreak =
@@ -391,7 +391,7 @@ final class PromotionExplainer {
             && candidates.stream()
                 .allMatch(
                     each ->
-                        each.changes().stream()
+                        each.terms().stream()
                             .anyMatch(change -> change.cause().equals(new AgentScore(false))));
     return lacksAllScores
         ? reason.reworded(
@@ -406,7 +406,7 @@ final class PromotionExplainer {
   private Optional<StopReason> findSharedDependency(
       ResourceAssessment clone, Set<String> explained) {
     return candidates(clone).stream()
-        .flatMap(candidate -> candidate.changes().stream())
+        .flatMap(candidate -> candidate.terms().stream())
         .filter(change -> change.score().isMinusInfinity() && change.cause() instanceof Colocation)
         .map(change -> (Colocation) change.cause())
         .distinct()
@@ -462,7 +462,7 @@ final class PromotionExplainer {
                     node.score(),
                     node.parts(),
                     candidate.score(),
-                    scores.promotionScore(clone, candidate).toScoreParts(),
+                    scores.promotionScore(candidate).toScoreParts(),
                     obstacles.find(clone, candidate).map(Reason::text).orElse(null)))
         .orElse(node);
   }

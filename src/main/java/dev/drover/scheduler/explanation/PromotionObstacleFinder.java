@@ -14,9 +14,9 @@ import dev.drover.model.plan.StateReference.Kind;
 import dev.drover.model.plan.SubjectExplanation.Advice;
 import dev.drover.scheduler.explanation.LocationWording.AppliedLocation;
 import dev.drover.scheduler.explanation.ScoreWording.NodeScore;
-import dev.drover.scheduler.placement.PromotionHistory.AgentScore;
-import dev.drover.scheduler.placement.PromotionHistory.Candidate;
-import dev.drover.scheduler.placement.ScoreHistory.ScoreChange;
+import dev.drover.scheduler.placement.ScoreHistory.AgentScore;
+import dev.drover.scheduler.placement.ScoreHistory.Candidate;
+import dev.drover.scheduler.placement.ScoreHistory.ScoreTerm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -98,14 +98,13 @@ final class PromotionObstacleFinder {
     if (!candidate.score().isNegative()) {
       return Optional.empty();
     }
-    NodeScore score = scores.promotionScore(clone, candidate);
+    NodeScore score = scores.promotionScore(candidate);
     NodeAssessment node = score.node();
-    Optional<Object> ban =
-        candidate.changes().stream()
+    Optional<ScoreTerm> ban =
+        candidate.terms().stream()
             .filter(
                 change ->
                     change.score().isMinusInfinity() && !(change.cause() instanceof AgentScore))
-            .map(ScoreChange::cause)
             .findFirst();
     if (ban.isPresent()) {
       return Optional.of(describeBan(instance, node, ban.get()));
@@ -119,8 +118,8 @@ final class PromotionObstacleFinder {
                 "check the replication and the log of the agent of %s: it sets `%s` where an instance is fit for promotion"
                     .formatted(clone.id(), attribute),
                 List.of()));
-    List<ScoreChange> negative =
-        candidate.changes().stream().filter(change -> change.score().isNegative()).toList();
+    List<ScoreTerm> negative =
+        candidate.terms().stream().filter(change -> change.score().isNegative()).toList();
     if (negative.size() == 1 && negative.get(0).cause() instanceof AgentScore agent) {
       String text =
           agent.isSet()
@@ -141,9 +140,10 @@ final class PromotionObstacleFinder {
             : sum);
   }
 
-  private Reason describeBan(ResourceAssessment instance, NodeAssessment node, Object cause) {
+  private Reason describeBan(ResourceAssessment instance, NodeAssessment node, ScoreTerm ban) {
+    Object cause = ban.cause();
     if (cause instanceof Colocation || cause instanceof SeparatedFromNode) {
-      return nodeObstacles.describe(instance.id(), node, cause);
+      return nodeObstacles.describe(instance.id(), node, ban);
     }
     String effect = "bans its promotion on " + node.name();
     AppliedLocation location = new LocationWording(context).find(cause).orElse(null);

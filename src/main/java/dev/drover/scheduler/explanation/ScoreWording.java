@@ -8,25 +8,21 @@ import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.SubjectExplanation.Cause;
 import dev.drover.model.plan.SubjectExplanation.ScorePart;
+import dev.drover.model.status.ResourceHistory;
 import dev.drover.scheduler.explanation.LocationWording.AppliedLocation;
-import dev.drover.scheduler.placement.PlacementInput.PromotionScore;
-import dev.drover.scheduler.placement.PromotionHistory.AgentScore;
-import dev.drover.scheduler.placement.PromotionHistory.Candidate;
 import dev.drover.scheduler.placement.ScoreHistory;
+import dev.drover.scheduler.placement.ScoreHistory.AgentScore;
+import dev.drover.scheduler.placement.ScoreHistory.Candidate;
 import dev.drover.scheduler.placement.ScoreHistory.CapacityShortage;
 import dev.drover.scheduler.placement.ScoreHistory.InstanceLimit;
-import dev.drover.scheduler.placement.ScoreHistory.ScoreChange;
-import java.util.ArrayDeque;
+import dev.drover.scheduler.placement.ScoreHistory.ScoreTerm;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Splits a score into named parts, and says which of them make it higher than another. */
@@ -81,13 +77,9 @@ final class ScoreWording {
 
   /** Returns the score with which a primitive was placed. */
   NodeScore placementScore(ResourceAssessment primitive, NodeAssessment node) {
-    ScoreHistory history = context.trace.scores();
-    return score(
-        primitive,
-        node,
-        history.total(primitive.id(), node.id()).orElse(Score.MINUS_INFINITY),
-        history.changes(primitive.id()),
-        true);
+    ScoreHistory.NodeResult result = context.trace.scores().result(primitive.id(), node.id());
+    Score total = Objects.requireNonNullElse(result.total(), Score.MINUS_INFINITY);
+    return score(primitive, node, total, result.terms());
   }
 
   /** Returns the rules that have concluded the parts of a primitive's scores. */
@@ -102,58 +94,26 @@ final class ScoreWording {
   }
 
   /** Returns the score with which an instance of a clone was considered for promotion. */
-  NodeScore promotionScore(ResourceAssessment clone, Candidate candidate) {
-    List<ScoreChange> changes = new ArrayList<>(candidate.changes());
-    boolean includesClone = !sum(changes.stream().map(ScoreChange::score)).isNegative();
-    if (includesClone) {
-      changes.addAll(context.trace.scores().changes(clone.id()));
-    }
+  NodeScore promotionScore(Candidate candidate) {
     return score(
         context.resource(candidate.instance()).orElseThrow(),
         context.node(candidate.node()).orElseThrow(),
         candidate.score(),
-        changes,
-        includesClone);
+        candidate.terms());
   }
 
   private NodeScore score(
-      ResourceAssessment resource,
-      NodeAssessment node,
-      Score total,
-      List<ScoreChange> changes,
-      boolean includesNode) {
+      ResourceAssessment resource, NodeAssessment node, Score total, List<ScoreTerm> terms) {
+    Map<Object, List<ScoreTerm>> termsByCause = new LinkedHashMap<>();
+    terms.forEach(
+        term -> termsByCause.computeIfAbsent(term.cause(), first -> new ArrayList<>()).add(term));
     List<Part> parts = new ArrayList<>();
-    if (includesNode) {
-      for (NodeScoreForAllResources score :
-          context.conclusions.factsAbout(
-              node.id(), NodeScoreForAllResources.class, NodeScoreForAllResources::node)) {
-        parts.add(
-            new Part(
-                "score of the node",
-                "the node's own `score`",
-                "",
-                new Score(score.score()),
-                List.of(score)));
-      }
-    }
-    for (ScoreChange change : changes) {
-      if (change.node().equals(node.id())) {
-        parts.addAll(
-            change.cause() instanceof Colocation colocation
-                ? describeColocation(resource, node, colocation, change.score())
-                : List.of(describe(resource, change)));
-      }
-    }
-    Score sum = sum(parts.stream().map(Part::score));
-    if (!total.isMinusInfinity() && !sum.isMandatory() && !sum.equals(total)) {
-      parts.add(
-          new Part(
-              "related resources",
-              "the scores of related resources",
-              "",
-              total.plus(sum.negate()),
-              List.of()));
-    }
+    termsByCause.forEach(
+        (cause, same) ->
+            parts.addAll(
+                cause instanceof Colocation colocation
+                    ? describeColocation(resource, colocation, same)
+                    : same.stream().map(term -> describe(resource, term)).toList()));
     Map<String, Part> merged = new LinkedHashMap<>();
     parts.forEach(part -> merged.merge(part.name() + part.description(), part, Part::plus));
     return new NodeScore(node, total, List.copyOf(merged.values()));
@@ -163,7 +123,7 @@ final class ScoreWording {
     return scores.reduce(Score.ZERO, Score::plus);
   }
 
-  private Part describe(ResourceAssessment resource, ScoreChange change) {
+  private Part describe(ResourceAssessment resource, ScoreTerm change) {
     Object cause = change.cause();
     Optional<AppliedLocation> location = locations.find(cause);
     String name = nameOf(cause);
@@ -178,7 +138,9 @@ final class ScoreWording {
           context.citations.findReferences(cause).isEmpty()
               ? "its default stickiness"
               : "its `resource-stickiness`";
-    } else if (cause instanceof AgentScore || cause instanceof PromotionScore) {
+    } else if (cause instanceof NodeScoreForAllResources) {
+      description = "the node's own `score`";
+    } else if (cause instanceof AgentScore) {
       description = "the agent's `%s`".formatted(promotionAttribute(resource));
     }
     String details =
@@ -209,7 +171,9 @@ final class ScoreWording {
   private static String nameOf(Object cause) {
     if (cause instanceof StickinessOnNode) {
       return "stickiness";
-    } else if (cause instanceof PromotionScore || cause instanceof AgentScore) {
+    } else if (cause instanceof NodeScoreForAllResources) {
+      return "score of the node";
+    } else if (cause instanceof AgentScore) {
       return "promotion score of the agent";
     } else if (cause instanceof CapacityShortage) {
       return "lack of capacity";
@@ -221,11 +185,13 @@ final class ScoreWording {
 
   /** If dependents pull a resource, their own scores are the parts, as far as these add up. */
   private List<Part> describeColocation(
-      ResourceAssessment resource, NodeAssessment node, Colocation colocation, Score score) {
+      ResourceAssessment resource, Colocation colocation, List<ScoreTerm> terms) {
     boolean follows = context.namesInConstraints(resource.id()).contains(colocation.dependent());
     String other = follows ? colocation.primary() : colocation.dependent();
     String name = (colocation.score().isNegative() ? "apart from " : "together with ") + other;
-    List<Part> ofDependents = follows ? List.of() : describeDependents(name, colocation, node);
+    Score score = sum(terms.stream().map(ScoreTerm::score));
+    List<Part> ofDependents =
+        describeDependents(name, terms.stream().flatMap(ScoreWording::origins).toList());
     if (sum(ofDependents.stream().map(Part::score)).equals(score)) {
       return ofDependents;
     }
@@ -236,57 +202,40 @@ final class ScoreWording {
     return List.of(new Part(name, description, "", score, List.of(colocation)));
   }
 
-  private List<Part> describeDependents(String name, Colocation colocation, NodeAssessment node) {
+  /** Returns the terms that a term was passed on from, through any number of colocations. */
+  private static Stream<ScoreTerm> origins(ScoreTerm term) {
+    return term.sources().stream()
+        .flatMap(source -> source.sources().isEmpty() ? Stream.of(source) : origins(source));
+  }
+
+  private List<Part> describeDependents(String name, List<ScoreTerm> origins) {
     List<Part> parts = new ArrayList<>();
-    Map<String, ScoreChange> stickiness = new LinkedHashMap<>();
-    for (ResourceAssessment dependent : findDependents(colocation)) {
-      for (ScoreChange change : context.trace.scores().changes(dependent.id())) {
-        if (!change.node().equals(node.id()) || change.cause() instanceof Colocation) {
-          continue;
-        }
-        if (change.cause() instanceof StickinessOnNode) {
-          stickiness.put(dependent.baseName(), change);
-        } else {
-          Part own = describe(dependent, change);
-          parts.add(
-              new Part(
-                  name,
-                  own.description() + " for " + dependent.baseName(),
-                  own.details(),
-                  own.score(),
-                  own.causes()));
-        }
+    List<ScoreTerm> stickiness = new ArrayList<>();
+    for (ScoreTerm term : origins) {
+      ResourceAssessment dependent = context.resource(term.resource()).orElseThrow();
+      if (term.cause() instanceof StickinessOnNode) {
+        stickiness.add(term);
+      } else if (!(term.cause() instanceof Colocation)) {
+        Part own = describe(dependent, term);
+        String description = own.description() + " for " + dependent.baseName();
+        parts.add(new Part(name, description, own.details(), own.score(), own.causes()));
       }
     }
     if (!stickiness.isEmpty()) {
+      List<String> names =
+          stickiness.stream()
+              .map(term -> ResourceHistory.withoutInstanceNumber(term.resource()))
+              .distinct()
+              .toList();
       parts.add(
           new Part(
               name,
-              "the `resource-stickiness` of " + Reason.joinNames(List.copyOf(stickiness.keySet())),
+              "the `resource-stickiness` of " + Reason.joinNames(names),
               "",
-              sum(stickiness.values().stream().map(ScoreChange::score)),
-              stickiness.values().stream().map(ScoreChange::cause).toList()));
+              sum(stickiness.stream().map(ScoreTerm::score)),
+              stickiness.stream().map(ScoreTerm::cause).distinct().toList()));
     }
     return parts;
-  }
-
-  /** Returns the dependent primitives of a colocation, and all that must be with these. */
-  Set<ResourceAssessment> findDependents(Colocation colocation) {
-    Set<ResourceAssessment> found =
-        new LinkedHashSet<>(context.primitivesNamed(colocation.dependent()));
-    Deque<ResourceAssessment> toVisit = new ArrayDeque<>(found);
-    while (!toVisit.isEmpty()) {
-      ResourceAssessment primary = toVisit.remove();
-      Set<String> names = context.namesInConstraints(primary.id());
-      Stream<ResourceAssessment> colocated =
-          context.trace.colocations().stream()
-              .filter(each -> each.score().isPositive() && names.contains(each.primary()))
-              .flatMap(each -> context.primitivesNamed(each.dependent()).stream());
-      Stream.concat(context.laterGroupMembers(primary), colocated)
-          .filter(found::add)
-          .forEach(toVisit::add);
-    }
-    return found;
   }
 
   /**

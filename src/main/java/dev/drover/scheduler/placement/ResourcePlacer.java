@@ -1,253 +1,186 @@
 package dev.drover.scheduler.placement;
 
-import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
-import dev.drover.model.fact.ResourceCriterion;
+import dev.drover.model.Score;
+import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.plan.Decision.AllocationScore;
+import dev.drover.scheduler.placement.ScoreHistory.Candidate;
 import dev.drover.scheduler.resources.Placement;
-import dev.drover.scheduler.sorting.MergeSort;
+import java.util.AbstractList;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 
-/**
- * Chooses a node and a role for every primitive. Resources are placed by priority, each after the
- * primaries that it is colocated with. A cycle of colocations is cut where it closes, and the
- * result is deterministic. The class has no state.
- */
+/** Chooses a node and a role for every primitive, one step of the {@link PlacementOrder} at a time. */
 public final class ResourcePlacer {
   /**
    * Holds the placement of every primitive, with reasons and scores.
    *
-   * @param placements the placements by the primitive's id, in placement order; instances of a
-   *     clone by number, but those inside a bundle by promotion score
+   * @param placements the placements by the primitive's id, in the order in which the outermost
+   *     resources get scarce nodes
    * @param reasons why a primitive has no node or keeps its node, by the primitive's id; absent if
    *     there is no special reason
-   * @param scores the scores at each step of placement; empty unless requested
+   * @param scores the scores with which primitives were placed and promoted; empty unless requested
    */
   public record PlacementResult(
       Map<String, Placement> placements,
       Map<String, String> reasons,
       List<AllocationScore> scores) {}
 
+  private final PlacementInput input;
+  private final ScoreHistory history;
+  private final NodeChooser chooser;
+  private final List<AllocationScore> promotionScores = new ArrayList<>();
+
+  ResourcePlacer(PlacementInput input, ScoreHistory history) {
+    this.input = input;
+    this.history = history;
+    this.chooser = new NodeChooser(input, history);
+  }
+
   /**
    * Places all resources.
    *
-   * @param scoreHistory records how the scores come about
-   * @throws IllegalArgumentException if the input refers to an unknown resource or node
+   * @param recordScores whether the result contains the scores
    */
-  public PlacementResult place(PlacementInput input, ScoreHistory scoreHistory) {
-    PlacementSetup setup = new PlacementSetup(input, scoreHistory);
-    AllocationScoreRecorder scoreRecorder =
-        new AllocationScoreRecorder(input.recordScores(), setup.nodeRanking.nodes);
-    PlacementRun run = new PlacementRun(setup.nodeRanking, scoreRecorder, scoreHistory);
-    List<PlaceableResource> order = sortByPlacementOrder(setup, run);
-    for (PlaceableResource resource : order) {
-      if (isConnection(resource, setup.nodeRanking)) {
-        run.place(resource, migrationTarget(resource, setup.nodeRanking), true);
+  public PlacementResult place(boolean recordScores) {
+    PlacementOrder order = new PlacementOrder(input);
+    List<ScoredResource> roots = order.sortRoots();
+    for (PlacementOrder.Step step : order.steps(roots)) {
+      if (step.isPromotion()) {
+        promote(step.resource());
+      } else if (step.resource().hasInstances()) {
+        distribute(step.resource());
+      } else {
+        Unit unit = Unit.of(input, step.resource());
+        chooser.assign(unit, chooser.choose(unit, node -> true));
       }
     }
-    for (PlaceableResource resource : order) {
-      if (!isConnection(resource, setup.nodeRanking)) {
-        placeChain(placementOrder(resource), run);
-      }
-    }
-    return createResult(order, scoreRecorder);
-  }
-
-  /**
-   * Places the resources of a chain in order. All later ones are marked as being placed, so that
-   * earlier ones do not place them.
-   */
-  private static void placeChain(List<PlaceableResource> chain, PlacementRun run) {
-    chain.forEach(resource -> markBeingPlaced(resource, true));
-    for (PlaceableResource resource : chain) {
-      markBeingPlaced(resource, false);
-      run.place(resource, null, true);
-    }
-  }
-
-  private static void markBeingPlaced(PlaceableResource resource, boolean isBeingPlaced) {
-    resource.isBeingPlaced = isBeingPlaced;
-    if (resource.is(ResourceKind.GROUP) && !resource.members.isEmpty()) {
-      resource.members.get(0).isBeingPlaced = isBeingPlaced;
-    }
-  }
-
-  private static boolean isConnection(PlaceableResource resource, NodeRanking nodeRanking) {
-    return nodeRanking.nodes.stream().anyMatch(node -> node.connection == resource);
-  }
-
-  private static @Nullable CandidateNode migrationTarget(
-      PlaceableResource resource, NodeRanking nodeRanking) {
-    String target = resource.state.migrationTarget();
-    return nodeRanking.nodes.stream()
-        .filter(node -> node.properties.id().equals(target))
-        .findFirst()
-        .orElse(null);
-  }
-
-  /**
-   * Sorts resources by priority, and those with the same priority by the criteria of the placement
-   * strategy.
-   */
-  private static List<PlaceableResource> sortByPlacementOrder(
-      PlacementSetup setup, PlacementRun run) {
-    Comparator<PlaceableResource> priority =
-        Comparator.comparingInt(resource -> -resource.priority);
-    List<PlaceableResource> byPriority = new ArrayList<>(setup.roots);
-    byPriority.sort(priority);
-    List<ResourceCriterion> criteria = resourceCriteria(setup.nodeRanking);
-    if (criteria.isEmpty()) {
-      return byPriority;
-    }
-    List<CandidateNode> rankedNodes =
-        setup.nodeRanking.rank(new int[setup.nodeRanking.nodeCount()]);
-    Map<PlaceableResource, int[]> expectedScores = new HashMap<>();
-    byPriority.forEach(
-        resource ->
-            expectedScores.put(resource, run.colocationScores.scoresWithPrimaries(resource)));
-    Comparator<PlaceableResource> comparator = priority;
-    for (ResourceCriterion criterion : criteria) {
-      comparator =
-          comparator.thenComparing(
-              (one, other) -> {
-                int[] scores = expectedScores.getOrDefault(one, one.scores);
-                int[] otherScores = expectedScores.getOrDefault(other, other.scores);
-                return switch (criterion) {
-                  case SCORE_FOR_CURRENT_NODE ->
-                      Integer.compare(
-                          scoreOnCurrentNode(other, otherScores), scoreOnCurrentNode(one, scores));
-                  case SCORE_FOR_BEST_NODES -> compareScores(scores, otherScores, rankedNodes);
-                };
-              });
-    }
-    return MergeSort.sort(byPriority, comparator);
-  }
-
-  /** Returns the strategy's criteria. If it has none, scores decide if any capacity counts. */
-  private static List<ResourceCriterion> resourceCriteria(NodeRanking nodeRanking) {
-    List<ResourceCriterion> criteria = nodeRanking.strategy().resourceCriteria();
-    if (criteria != null) {
-      return criteria;
-    }
-    return nodeRanking.hasCapacities() ? List.of(ResourceCriterion.values()) : List.of();
-  }
-
-  /** Returns a negative number if the first scores are higher, beginning with the best node. */
-  private static int compareScores(
-      int[] oneScores, int[] otherScores, List<CandidateNode> rankedNodes) {
-    int order = 0;
-    for (int i = 0; i < rankedNodes.size() && order == 0; i++) {
-      int index = rankedNodes.get(i).index;
-      order =
-          Integer.compare(
-              Math.max(ScoreArrays.MINUS_INFINITY, otherScores[index]),
-              Math.max(ScoreArrays.MINUS_INFINITY, oneScores[index]));
-    }
-    return order;
-  }
-
-  private static int scoreOnCurrentNode(PlaceableResource resource, int[] scores) {
-    CandidateNode currentNode = resource.currentNode();
-    return currentNode == null
-        ? ScoreArrays.MINUS_INFINITY
-        : Math.max(ScoreArrays.MINUS_INFINITY, scores[currentNode.index]);
-  }
-
-  private static PlacementResult createResult(
-      List<PlaceableResource> order, AllocationScoreRecorder scoreRecorder) {
+    withdrawViolations();
     Map<String, Placement> placements = new LinkedHashMap<>();
-    Map<String, String> reasons = new LinkedHashMap<>();
-    order.stream()
-        .flatMap(ResourcePlacer::primitivesInResultOrder)
-        .forEach(
-            resource -> {
-              placements.put(resource.id(), placementOf(resource));
-              if (resource.reason != null
-                  && (resource.assignedNode == null || !resource.isManaged())) {
-                reasons.put(resource.id(), resource.reason);
-              }
-            });
-    return new PlacementResult(placements, reasons, scoreRecorder.recordedScores());
+    Map<String, String> reasons = new HashMap<>();
+    for (ScoredResource root : roots) {
+      for (ScoredResource primitive : root.primitives()) {
+        TargetNode node = primitive.node;
+        placements.put(
+            primitive.id(), node == null ? Placement.NONE : new Placement(node.id, primitive.role));
+        if (primitive.reason != null) {
+          reasons.put(primitive.id(), primitive.reason);
+        }
+      }
+    }
+    return new PlacementResult(placements, reasons, recordScores ? listScores() : List.of());
   }
 
-  /** Returns the instances of a clone by number, but those inside a bundle by promotion score. */
-  private static Stream<PlaceableResource> primitivesInResultOrder(PlaceableResource resource) {
-    if (resource.is(ResourceKind.PRIMITIVE)) {
-      return Stream.of(resource);
+  /** If the members of a cloned group need not share a node, each is distributed by itself. */
+  private void distribute(ScoredResource collective) {
+    CloneOptions options = Objects.requireNonNull(collective.resource.cloneOptions());
+    Map<String, List<ScoredResource>> instancesByName = new LinkedHashMap<>();
+    for (ScoredResource instance : collective.primitives(ScoredResource::leading)) {
+      String name = collective.resource.isClone() ? instance.resource.baseName() : "";
+      instancesByName.computeIfAbsent(name, first -> new ArrayList<>()).add(instance);
     }
-    boolean inPromotionOrder = resource.parent != null && resource.parent.is(ResourceKind.BUNDLE);
-    List<PlaceableResource> members = new ArrayList<>(resource.members);
-    if (!inPromotionOrder) {
-      members.sort(
-          Comparator.comparingInt(
-              member -> resource.scheduledResource.members().indexOf(member.scheduledResource)));
+    for (List<ScoredResource> instances : instancesByName.values()) {
+      new InstanceDistribution(input, chooser, options).place(instances);
     }
-    return members.stream().flatMap(ResourcePlacer::primitivesInResultOrder);
   }
 
-  private static Placement placementOf(PlaceableResource resource) {
-    if (resource.assignedNode == null) {
-      return new Placement(
-          null, resource.nextRole == Role.UNKNOWN ? Role.STOPPED : resource.nextRole);
+  private void promote(ScoredResource clone) {
+    List<Candidate> candidates = new ArrayList<>();
+    for (PromotionChooser.RankedInstance each : new PromotionChooser(input, clone).promote()) {
+      String id = each.instance().id();
+      Score score = new Score(each.score());
+      candidates.add(new Candidate(id, each.node().id, score, each.total().termsOn(each.node())));
+      promotionScores.add(
+          new AllocationScore(AllocationScore.PROMOTION, id, each.node().name, score));
     }
-    return new Placement(
-        resource.assignedNode.properties.id(),
-        resource.nextRole == Role.UNKNOWN ? Role.STARTED : resource.nextRole);
+    history.candidatesByClone.put(clone.id(), candidates);
   }
 
   /**
-   * Returns the resource and its chain of primaries, in the order in which to place them. If the
-   * chain is a cycle, returns the resource alone.
+   * Takes the node or role from each dependent whose mandatory colocation is violated. This happens
+   * only in a cycle, where a dependent is placed before its primary.
    */
-  private static List<PlaceableResource> placementOrder(PlaceableResource start) {
-    Set<PlaceableResource> chain = new LinkedHashSet<>();
-    for (PlaceableResource resource = start; resource != null; resource = nextPrimary(resource)) {
-      if (!chain.add(resource)) {
-        return List.of(start);
+  private void withdrawViolations() {
+    Deque<ColocationLink> toCheck = new ArrayDeque<>(input.links());
+    while (!toCheck.isEmpty()) {
+      ColocationLink link = toCheck.remove();
+      for (ScoredResource dependent : findViolators(link)) {
+        if (link.affectsPlacement()) {
+          chooser.assign(Unit.of(input, dependent), null);
+        } else {
+          dependent.role = Role.UNPROMOTED;
+        }
+        for (ScoredResource each = dependent; each != null; each = each.parent) {
+          toCheck.addAll(each.dependents);
+        }
       }
     }
-    List<PlaceableResource> order = new ArrayList<>(chain);
-    Collections.reverse(order);
-    return order;
   }
 
-  private static @Nullable PlaceableResource nextPrimary(PlaceableResource start) {
-    PlaceableResource representative =
-        start.is(ResourceKind.GROUP) && !start.members.isEmpty() ? start.members.get(0) : start;
-    if (start.is(ResourceKind.BUNDLE) || !start.isUnassigned) {
-      return null;
+  private static List<ScoredResource> findViolators(ColocationLink link) {
+    if (!link.isMandatory() || link.colocation().dependentRole() == Role.UNPROMOTED) {
+      return List.of();
     }
-    // If no mandatory dependent exists, the first colocation counts, whatever its score.
-    boolean hasNoMandatoryDependent =
-        ColocationLookup.asPrimary(representative).stream()
-            .noneMatch(ResourceColocation::isMandatory);
-    return ColocationLookup.asDependent(representative).stream()
-        .filter(
-            colocation ->
-                hasNoMandatoryDependent || start.is(ResourceKind.CLONE) || colocation.isMandatory())
-        .min(
-            Comparator.comparing(
-                colocation -> !start.is(ResourceKind.CLONE) && !colocation.isMandatory()))
-        .map(colocation -> outermost(colocation.primary()))
-        .filter(primary -> primary.isUnassigned)
-        .orElse(null);
+    ScoredResource dependent = link.dependent();
+    List<ScoredResource> violators =
+        new ArrayList<>(
+            link.affectsPlacement()
+                ? dependent.primitives(ScoredResource::leading)
+                : dependent.primitives());
+    violators.removeIf(
+        each ->
+            each.node == null
+                || each.isHeld()
+                || (!link.affectsPlacement() && each.role != Role.PROMOTED)
+                || link.score(link.hasPrimaryAt(each.node)) == 0);
+    return violators;
   }
 
-  private static PlaceableResource outermost(PlaceableResource resource) {
-    PlaceableResource outermost = resource;
-    while (outermost.parent != null) {
-      outermost = outermost.parent;
+  /** Creates each entry when it is read, because there is one for each primitive and node. */
+  private List<AllocationScore> listScores() {
+    List<String> ids = chooser.totals().keySet().stream().map(ScoredResource::id).toList();
+    List<NodeScores> totals = List.copyOf(chooser.totals().values());
+    List<String> names = input.nodes().stream().map(node -> node.name).toList();
+    return new ScoreList(ids, totals, names, promotionScores);
+  }
+
+  private static final class ScoreList extends AbstractList<AllocationScore> {
+    private final List<String> ids;
+    private final List<NodeScores> totals;
+    private final List<String> nodes;
+    private final List<AllocationScore> promotions;
+
+    ScoreList(
+        List<String> ids,
+        List<NodeScores> totals,
+        List<String> nodes,
+        List<AllocationScore> promotions) {
+      this.ids = ids;
+      this.totals = totals;
+      this.nodes = nodes;
+      this.promotions = promotions;
     }
-    return outermost;
+
+    @Override
+    public AllocationScore get(int index) {
+      if (index >= ids.size() * nodes.size()) {
+        return promotions.get(index - ids.size() * nodes.size());
+      }
+      int row = index / nodes.size();
+      int column = index % nodes.size();
+      Score score = new Score(totals.get(row).at(column));
+      return new AllocationScore(AllocationScore.PLACEMENT, ids.get(row), nodes.get(column), score);
+    }
+
+    @Override
+    public int size() {
+      return ids.size() * nodes.size() + promotions.size();
+    }
   }
 }

@@ -1,4 +1,4 @@
-package dev.drover.scheduler;
+package dev.drover.scheduler.placement;
 
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.NodeCapacity;
@@ -8,7 +8,6 @@ import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
 import dev.drover.scheduler.facts.NodeTable.NodeEntry;
-import dev.drover.scheduler.placement.PlacementInput.PlacementNode;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -68,7 +67,7 @@ final class CapacityAmounts {
   Map<String, Integer> ofNode(NodeEntry node) {
     Map<String, Integer> amounts = configuredCounts ? parse(node.capacity()) : new TreeMap<>();
     configuredNames.forEach(name -> amounts.putIfAbsent(name, 0));
-    limitedNames.forEach(name -> amounts.putIfAbsent(name, PlacementNode.UNLIMITED));
+    limitedNames.forEach(name -> amounts.putIfAbsent(name, Integer.MAX_VALUE));
     limitsByNode
         .getOrDefault(node.id(), Map.of())
         .forEach((name, amount) -> amounts.merge(name, amount, Math::min));

@@ -1,0 +1,10 @@
+package dev.drover.model.fact;
+
+/**
+ * A member takes the scores and colocations of its group or bundle, and the other members follow
+ * it. Without this fact, every member takes them.
+ *
+ * @param collective the id of the group or bundle
+ * @param member the member's id
+ */
+public record LeadingMember(String collective, String member) {}

@@ -1,0 +1,321 @@
+package dev.drover.scheduler.placement;
+
+import dev.drover.model.Role;
+import dev.drover.model.fact.AvoidsNode;
+import dev.drover.model.fact.Colocation;
+import dev.drover.model.fact.EmptiedOneByOne;
+import dev.drover.model.fact.Frozen;
+import dev.drover.model.fact.LeadingMember;
+import dev.drover.model.fact.MemberNodeUnavailable;
+import dev.drover.model.fact.MustNotBePlaced;
+import dev.drover.model.fact.NonCritical;
+import dev.drover.model.fact.PlacedWith;
+import dev.drover.model.fact.PlacementStrategy;
+import dev.drover.model.fact.Priority;
+import dev.drover.model.fact.PromotionNotAllowed;
+import dev.drover.model.fact.RemoteConnection;
+import dev.drover.model.fact.RequiredMember;
+import dev.drover.model.fact.ReservedNode;
+import dev.drover.model.fact.RoleLimit;
+import dev.drover.model.fact.Stays;
+import dev.drover.model.fact.Usable;
+import dev.drover.model.fact.UsableWhenConnected;
+import dev.drover.model.fact.UsesCapacity;
+import dev.drover.model.fact.UsesHostAttributes;
+import dev.drover.rules.RuleSession;
+import dev.drover.scheduler.assessment.EvaluatedHistories;
+import dev.drover.scheduler.facts.ColocationDomains;
+import dev.drover.scheduler.facts.DecisionInput;
+import dev.drover.scheduler.facts.NodeTable.NodeEntry;
+import dev.drover.scheduler.facts.PrimitiveDefinition;
+import dev.drover.scheduler.resources.PrimitiveState;
+import dev.drover.scheduler.resources.ScheduledResource;
+import dev.drover.scheduler.resources.ValuesByResource;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the rules' conclusions about nodes, resources and colocations. */
+public final class PlacementInputBuilder {
+  private final DecisionInput decisionInput;
+  private final RuleSession session;
+  private final ScoreHistory history;
+  private final PlacementStrategy strategy;
+  private final CapacityAmounts capacities;
+  private final Map<String, TargetNode> nodes = new LinkedHashMap<>();
+  private final Map<String, ScoredResource> resources = new LinkedHashMap<>();
+  private final List<ScoredResource> roots = new ArrayList<>();
+  private final List<ColocationLink> links = new ArrayList<>();
+
+  /**
+   * Lists the nodes and resources of a decision.
+   *
+   * @param history records how the scores come about
+   */
+  public PlacementInputBuilder(
+      DecisionInput decisionInput,
+      RuleSession session,
+      ValuesByResource<PrimitiveState> states,
+      ScoreHistory history,
+      Instant now) {
+    this.decisionInput = decisionInput;
+    this.session = session;
+    this.history = history;
+    this.strategy =
+        session.facts(PlacementStrategy.class).stream()
+            .reduce(PlacementStrategy::combineWith)
+            .orElse(new PlacementStrategy(false, false, false));
+    List<NodeEntry> entries = decisionInput.nodes().entries();
+    this.capacities = new CapacityAmounts(session, strategy.capacityCounts(), entries, now);
+    for (NodeEntry entry : entries) {
+      nodes.put(entry.id(), new TargetNode(nodes.size(), entry, capacities.ofNode(entry)));
+    }
+    decisionInput.resources().roots().forEach(root -> roots.add(addTree(root, null, states)));
+  }
+
+  private ScoredResource addTree(
+      ScheduledResource resource,
+      @Nullable ScoredResource parent,
+      ValuesByResource<PrimitiveState> states) {
+    ScoredResource added =
+        new ScoredResource(
+            resource,
+            parent,
+            states.get(resource, PrimitiveState.STOPPED),
+            new NodeScores(resource.id(), nodes.size(), history.isEnabled));
+    resources.put(resource.id(), added);
+    added.currentNode = nodes.get(added.state.currentNode());
+    PrimitiveDefinition primitive = decisionInput.resources().primitiveOf(resource);
+    if (primitive != null) {
+      added.requiredCapacity = capacities.requiredBy(resource.id(), primitive.utilization());
+    }
+    resource.members().forEach(member -> added.members.add(addTree(member, added, states)));
+    return added;
+  }
+
+  /** Returns a fact for each primitive that requires capacity that counts. */
+  public List<UsesCapacity> capacityUsers() {
+    return resources.values().stream()
+        .filter(resource -> !resource.requiredCapacity.isEmpty())
+        .map(resource -> new UsesCapacity(resource.id()))
+        .toList();
+  }
+
+  /**
+   * Creates the placer.
+   *
+   * @param configured the configured colocations, in configuration order
+   * @param implied the colocations that only rules have concluded
+   */
+  public ResourcePlacer build(
+      List<Colocation> configured, List<Colocation> implied, EvaluatedHistories histories) {
+    readNodes();
+    readStructure();
+    readRestrictions();
+    readColocations(configured, implied);
+    PlacementInput input =
+        new PlacementInput(
+            List.copyOf(nodes.values()),
+            nodes,
+            roots,
+            links,
+            strategy,
+            new PromotionScoreReader(decisionInput.nodes(), histories));
+    new PreferenceReader(session, input, resources).read(domains(each -> each.currentNode));
+    return new ResourcePlacer(input, history);
+  }
+
+  /** Passes each fact on with the node or resource that it names, if that exists. */
+  static <F, T> void forEach(
+      List<F> facts, Function<F, String> id, Map<String, T> known, BiConsumer<F, T> action) {
+    for (F fact : facts) {
+      T named = known.get(id.apply(fact));
+      if (named != null) {
+        action.accept(fact, named);
+      }
+    }
+  }
+
+  private <F> void forResources(
+      List<F> facts, Function<F, String> id, BiConsumer<F, ScoredResource> action) {
+    forEach(facts, id, resources, action);
+  }
+
+  private void readNodes() {
+    Set<String> usable = session.values(Usable.class, Usable::node);
+    Set<String> connectable = session.values(UsableWhenConnected.class, UsableWhenConnected::node);
+    Set<String> gone = session.values(MemberNodeUnavailable.class, MemberNodeUnavailable::node);
+    Set<String> oneByOne = session.values(EmptiedOneByOne.class, EmptiedOneByOne::node);
+    Map<String, String> connections =
+        session.index(RemoteConnection.class, RemoteConnection::node, RemoteConnection::resource);
+    for (NodeEntry entry : decisionInput.nodes().entries()) {
+      TargetNode node = Objects.requireNonNull(nodes.get(entry.id()));
+      node.isUsable = usable.contains(node.id);
+      node.isUsableWhenConnected = connectable.contains(node.id);
+      node.isGone = gone.contains(node.id);
+      node.isEmptiedOneByOne = oneByOne.contains(node.id);
+      node.connection = resources.get(connections.get(node.id));
+      node.container = resources.get(decisionInput.containerOf(entry));
+    }
+    forResources(
+        session.facts(ReservedNode.class),
+        ReservedNode::resource,
+        (fact, resource) -> {
+          resource.reservedNode = nodes.get(fact.node());
+          if (resource.reservedNode != null) {
+            resource.reservedNode.isReserved = true;
+          }
+        });
+  }
+
+  private void readStructure() {
+    Set<LeadingMember> leading = new HashSet<>(session.facts(LeadingMember.class));
+    Set<RequiredMember> required = new HashSet<>(session.facts(RequiredMember.class));
+    for (ScoredResource member : resources.values()) {
+      ScoredResource parent = member.parent;
+      if (parent != null && leading.contains(new LeadingMember(parent.id(), member.id()))) {
+        parent.leadingMembers.add(member);
+      }
+      if (parent != null && required.contains(new RequiredMember(parent.id(), member.id()))) {
+        parent.requiredMembers.add(member);
+      }
+    }
+    for (ScoredResource root : roots) {
+      if (root.hasInstances() && root.resource.cloneOptions() != null) {
+        root.primitives(ScoredResource::leading).forEach(instance -> instance.collective = root);
+      }
+    }
+    session
+        .index(Priority.class, Priority::resource, Priority::value, Math::max)
+        .forEach(
+            (id, priority) ->
+                Optional.ofNullable(resources.get(id)).ifPresent(each -> each.priority = priority));
+    forResources(
+        session.facts(UsesHostAttributes.class),
+        UsesHostAttributes::resource,
+        (fact, resource) -> resource.usesHostAttributes = true);
+  }
+
+  /** Of several facts of a kind, the last one counts: that with the alphabetically first reason. */
+  private static <F> List<F> byReason(List<F> facts, Function<F, String> reason) {
+    facts.sort(Comparator.comparing(reason).reversed());
+    return facts;
+  }
+
+  private void readRestrictions() {
+    forResources(
+        session.facts(Frozen.class),
+        Frozen::resource,
+        (fact, resource) -> {
+          resource.isPromotionAllowed &= resource.state.role() == Role.PROMOTED;
+          resource.stopCause = resource.state.isActive() ? null : fact;
+        });
+    forResources(
+        session.facts(PromotionNotAllowed.class),
+        PromotionNotAllowed::resource,
+        (fact, resource) -> resource.primitives().forEach(each -> each.isPromotionAllowed = false));
+    forResources(
+        byReason(session.facts(RoleLimit.class), RoleLimit::reason),
+        RoleLimit::resource,
+        (fact, resource) -> {
+          resource.isPromotionAllowed &= fact.role() == Role.PROMOTED;
+          if (fact.role() == Role.STOPPED) {
+            resource.stopCause = fact;
+            resource.reason = fact.reason();
+          }
+        });
+    forResources(
+        byReason(session.facts(MustNotBePlaced.class), MustNotBePlaced::reason),
+        MustNotBePlaced::resource,
+        (fact, resource) -> {
+          resource.stopCause = fact;
+          resource.reason = fact.reason();
+        });
+    forResources(
+        byReason(session.facts(Stays.class), Stays::reason),
+        Stays::resource,
+        (fact, resource) -> {
+          resource.hold = resource.resource.isPrimitive() ? fact : null;
+          resource.reason = fact.reason();
+        });
+    forResources(
+        byReason(session.facts(AvoidsNode.class), AvoidsNode::reason),
+        AvoidsNode::resource,
+        (fact, resource) -> resource.primitives().forEach(each -> each.avoidedNodes.add(0, fact)));
+  }
+
+  private ColocationDomains domains(Function<ScoredResource, @Nullable TargetNode> nodeOf) {
+    return new ColocationDomains(
+        decisionInput,
+        session.values(UsesHostAttributes.class, UsesHostAttributes::resource),
+        container -> Optional.ofNullable(resources.get(container.id())).map(nodeOf).map(node -> node.id).orElse(null));
+  }
+
+  /** A group's own members come first, then the dependents with the highest priority. */
+  private void readColocations(List<Colocation> configured, List<Colocation> implied) {
+    ColocationDomains domains = domains(each -> each.isDecided ? each.node : each.currentNode);
+    List<PlacedWith> placedWith = session.facts(PlacedWith.class);
+    placedWith.sort(
+        Comparator.comparing(PlacedWith::dependent)
+            .thenComparing(PlacedWith::primary)
+            .thenComparing(PlacedWith::score));
+    Set<String> nonCritical = session.values(NonCritical.class, NonCritical::member);
+    Stream.concat(placedWith.stream().map(PlacementInputBuilder::toColocation), implied.stream())
+        .map(each -> nonCritical.contains(each.dependent()) ? each.withInfluence(false) : each)
+        .forEach(colocation -> addLinks(colocation, domains));
+    configured.stream()
+        .sorted(Comparator.comparingInt(colocation -> -priorityOf(colocation.dependent())))
+        .forEach(colocation -> addLinks(colocation, domains));
+  }
+
+  private static Colocation toColocation(PlacedWith fact) {
+    return Colocation.of(
+        "#member", fact.dependent(), fact.primary(), fact.nodeAttribute(), fact.score());
+  }
+
+  private int priorityOf(String id) {
+    ScoredResource resource = resources.get(id);
+    return resource == null ? 0 : resource.priority;
+  }
+
+  private void addLinks(Colocation colocation, ColocationDomains domains) {
+    ScoredResource dependent = resources.get(colocation.dependent());
+    ScoredResource primary = resources.get(colocation.primary());
+    if (dependent == null || primary == null || dependent == primary) {
+      return;
+    }
+    boolean mustFollow = colocation.score().isInfinity();
+    Function<ScoredResource, List<ScoredResource>> marking =
+        mustFollow ? ScoredResource::required : ScoredResource::leading;
+    // In a bundle, only the bundled resource has a role.
+    List<ScoredResource> primaries =
+        primary.primitives(
+            each ->
+                colocation.primaryRole() != null && each.hasInstances()
+                    ? each.members
+                    : marking.apply(each));
+    for (ScoredResource each : ends(dependent, ScoredResource::leading)) {
+      ColocationLink link = new ColocationLink(colocation, each, primaries, domains);
+      links.add(link);
+      each.primaries.add(link);
+      ends(primary, marking).forEach(end -> end.dependents.add(link));
+    }
+  }
+
+  /** A colocation of a group belongs to some of its members. */
+  private static List<ScoredResource> ends(
+      ScoredResource resource, Function<ScoredResource, List<ScoredResource>> selection) {
+    return resource.resource.isGroup() ? resource.primitives(selection) : List.of(resource);
+  }
+}

@@ -1,0 +1,209 @@
+package dev.drover.scheduler.placement;
+
+import dev.drover.model.Role;
+import dev.drover.model.Score;
+import dev.drover.model.fact.Ban;
+import dev.drover.model.fact.ConfinedToNode;
+import dev.drover.model.fact.DefaultNodeScore;
+import dev.drover.model.fact.NodeScoreForAllResources;
+import dev.drover.model.fact.PromotionScoreOnNode;
+import dev.drover.model.fact.ScoreOnAllNodes;
+import dev.drover.model.fact.ScoreOnNode;
+import dev.drover.model.fact.SeparatedFromNode;
+import dev.drover.model.fact.StickinessOnNode;
+import dev.drover.rules.RuleSession;
+import dev.drover.scheduler.facts.ColocationDomains;
+import dev.drover.scheduler.placement.ScoreHistory.AgentScore;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+
+/** Adds up the scores that rules give to resources, and passes them on to members. */
+final class PreferenceReader {
+  private final RuleSession session;
+  private final PlacementInput input;
+  private final Map<String, ScoredResource> resources;
+
+  /** The nodes for which a resource, or one around it, has a score. */
+  private final Map<ScoredResource, BitSet> namedNodes = new HashMap<>();
+
+  PreferenceReader(
+      RuleSession session, PlacementInput input, Map<String, ScoredResource> resources) {
+    this.session = session;
+    this.input = input;
+    this.resources = resources;
+  }
+
+  /**
+   * Fills in the preferences of all resources.
+   *
+   * @param domains names locations by where containers run now
+   */
+  void read(ColocationDomains domains) {
+    readNodeScores();
+    List<ScoreOnNode> locations = session.facts(ScoreOnNode.class);
+    // Sums are capped, so the order of terms matters.
+    locations.sort(
+        Comparator.comparing(ScoreOnNode::resource)
+            .thenComparing(ScoreOnNode::node)
+            .thenComparing(ScoreOnNode::reason)
+            .thenComparing(ScoreOnNode::score));
+    for (ScoreOnNode fact : locations) {
+      apply(fact.resource(), fact.node(), (each, node) -> prefer(each, node, fact.score(), fact));
+    }
+    for (Ban fact : session.facts(Ban.class)) {
+      apply(fact.resource(), fact.node(), (each, node) -> addToAll(each, node, NodeScores.BAN, fact));
+    }
+    for (ScoreOnAllNodes fact : session.facts(ScoreOnAllNodes.class)) {
+      for (TargetNode target : input.nodes()) {
+        apply(fact.resource(), target.id, (each, node) -> addToAll(each, node, fact.score().value(), fact));
+      }
+    }
+    for (PromotionScoreOnNode fact : session.facts(PromotionScoreOnNode.class)) {
+      apply(fact.resource(), fact.node(), (each, node) -> promotion(each).add(node, fact.score().value(), fact));
+    }
+    readSeparations(domains);
+    readConfinements();
+    omitUnnamedNodes();
+    for (StickinessOnNode fact : session.facts(StickinessOnNode.class)) {
+      apply(fact.resource(), fact.node(), (each, node) -> addIfAllowed(each, node, fact.score(), fact));
+    }
+    readAgentScores();
+  }
+
+  private void apply(String resourceId, String nodeId, BiConsumer<ScoredResource, TargetNode> action) {
+    ScoredResource resource = resources.get(resourceId);
+    TargetNode node = input.nodesById().get(nodeId);
+    if (resource != null && node != null) {
+      action.accept(resource, node);
+    }
+  }
+
+  /** If rules conclude several scores for a node, a ban counts, or else the highest. */
+  private void readNodeScores() {
+    Comparator<NodeScoreForAllResources> precedence =
+        Comparator.comparingInt(fact -> fact.score() <= NodeScores.BAN ? Integer.MAX_VALUE : fact.score());
+    Map<String, NodeScoreForAllResources> scores =
+        session.index(
+            NodeScoreForAllResources.class,
+            NodeScoreForAllResources::node,
+            fact -> fact,
+            java.util.function.BinaryOperator.maxBy(precedence));
+    for (TargetNode node : input.nodes()) {
+      NodeScoreForAllResources fact = scores.get(node.id);
+      if (fact != null) {
+        int score = Score.of(fact.score()).value();
+        resources.values().forEach(resource -> resource.preferences.add(node, score, fact));
+      }
+    }
+  }
+
+  /** A score counts once for a group: its other members only inherit a ban. */
+  private void prefer(ScoredResource resource, TargetNode node, Score score, Object cause) {
+    add(resource, node, score.value(), cause);
+    for (ScoredResource member : resource.members) {
+      boolean inherits =
+          resource.leadingMembers.isEmpty()
+              || resource.leadingMembers.contains(member)
+              || (score.isMinusInfinity() && resource.resource.isGroup());
+      prefer(member, node, inherits ? score : Score.ZERO, cause);
+    }
+  }
+
+  private void addToAll(ScoredResource resource, TargetNode node, int score, Object cause) {
+    add(resource, node, score, cause);
+    resource.members.forEach(member -> addToAll(member, node, score, cause));
+  }
+
+  private void add(ScoredResource resource, TargetNode node, int score, Object cause) {
+    resource.preferences.add(node, score, cause);
+    namedNodes.computeIfAbsent(resource, first -> new BitSet()).set(node.index);
+  }
+
+  private static void addIfAllowed(
+      ScoredResource resource, TargetNode node, Score score, Object cause) {
+    for (ScoredResource primitive : resource.primitives()) {
+      primitive.preferences.add(node, score.value(), cause);
+    }
+  }
+
+  private static NodeScores promotion(ScoredResource resource) {
+    if (resource.promotionPreferences == null) {
+      resource.promotionPreferences = resource.preferences.blank();
+    }
+    return resource.promotionPreferences;
+  }
+
+  /** Bans resources from every node of the location that they are separated from. */
+  private void readSeparations(ColocationDomains domains) {
+    for (SeparatedFromNode fact : session.facts(SeparatedFromNode.class)) {
+      ScoredResource resource = resources.get(fact.resource());
+      if (resource == null) {
+        continue;
+      }
+      String occupied = domains.domainOf(fact.nodeAttribute(), fact.node(), resource.resource);
+      for (TargetNode node : input.nodes()) {
+        if (!domains.domainOf(fact.nodeAttribute(), node.id, resource.resource).equals(occupied)) {
+          continue;
+        }
+        if (fact.role() == Role.PROMOTED) {
+          promotion(resource).add(node, NodeScores.BAN, fact);
+        } else {
+          addToAll(resource, node, NodeScores.BAN, fact);
+        }
+      }
+    }
+  }
+
+  private void readConfinements() {
+    Map<String, List<ConfinedToNode>> byResource =
+        session.facts(ConfinedToNode.class).stream()
+            .collect(Collectors.groupingBy(ConfinedToNode::resource));
+    byResource.forEach(
+        (id, facts) -> {
+          for (TargetNode target : input.nodes()) {
+            if (facts.stream().noneMatch(fact -> fact.node().equals(target.id))) {
+              apply(id, target.id, (each, node) -> addToAll(each, node, NodeScores.BAN, facts.get(0)));
+            }
+          }
+        });
+  }
+
+  /** Reserved nodes, and all nodes of an opt-in cluster, are only for resources that name them. */
+  private void omitUnnamedNodes() {
+    Set<String> optIn =
+        session.facts(DefaultNodeScore.class).stream()
+            .filter(fact -> fact.score().isMinusInfinity())
+            .map(DefaultNodeScore::resource)
+            .collect(Collectors.toSet());
+    List<TargetNode> reserved = input.nodes().stream().filter(node -> node.isReserved).toList();
+    BitSet none = new BitSet();
+    for (ScoredResource resource : resources.values()) {
+      for (TargetNode node : optIn.contains(resource.id()) ? input.nodes() : reserved) {
+        if (node != resource.reservedNode && !namedNodes.getOrDefault(resource, none).get(node.index)) {
+          resource.preferences.omit(node);
+        }
+      }
+    }
+  }
+
+  /** An instance prefers the nodes on which it can be promoted. */
+  private void readAgentScores() {
+    for (ScoredResource each : resources.values()) {
+      if (each.resource.isPrimitive() && each.promotableClone() != null && each.reservedNode == null) {
+        for (TargetNode node : input.nodes()) {
+          input
+              .agentScores()
+              .read(each, node)
+              .filter(Score::isPositive)
+              .ifPresent(score -> each.preferences.add(node, score.value(), new AgentScore(true)));
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,171 @@
+package dev.drover.scheduler.placement;
+
+import dev.drover.model.Role;
+import dev.drover.model.Score;
+import dev.drover.model.fact.CloneOptions;
+import dev.drover.model.fact.PromotionCriterion;
+import dev.drover.scheduler.placement.ScoreHistory.AgentScore;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Chooses which of the placed instances of a clone are promoted.
+ *
+ * <p>An instance may be promoted if the sum of its agent's score and the constraints for the
+ * promoted role is not negative. The scores of the clone and of its dependents then only rank the
+ * instances.
+ */
+final class PromotionChooser {
+  private final PlacementInput input;
+  private final ScoredResource clone;
+  private final CloneOptions options;
+
+  /** The clone, and the bundle around it if there is one. */
+  private final List<ScoredResource> owners;
+
+  /**
+   * An instance that has a node.
+   *
+   * @param own the score that decides whether it may be promoted
+   */
+  record RankedInstance(ScoredResource instance, TargetNode node, int own, NodeScores total) {
+    int score() {
+      return total.on(node);
+    }
+
+    ScoredResource first() {
+      return instance.primitives().get(0);
+    }
+  }
+
+  PromotionChooser(PlacementInput input, ScoredResource clone) {
+    this.input = input;
+    this.clone = clone;
+    this.options = Objects.requireNonNull(clone.resource.cloneOptions());
+    this.owners = clone.parent == null ? List.of(clone) : List.of(clone, clone.parent);
+  }
+
+  /** Sets the roles, and returns the instances that were considered, the best first. */
+  List<RankedInstance> promote() {
+    List<RankedInstance> ranked = new ArrayList<>();
+    for (ScoredResource instance : clone.members) {
+      TargetNode node = instance.primitives().get(0).node;
+      if (node != null) {
+        NodeScores scores = ownScores(instance, node);
+        ranked.add(new RankedInstance(instance, node, scores.on(node), scores));
+      }
+    }
+    addSharedScores(ranked.stream().filter(this::mayBePromoted).toList());
+    ranked.sort(order());
+    List<TargetNode> promotedNodes = new ArrayList<>();
+    ranked.stream().filter(PromotionChooser::staysPromoted).forEach(each -> promotedNodes.add(each.node()));
+    for (RankedInstance each : ranked) {
+      if (!staysPromoted(each)
+          && mayBePromoted(each)
+          && promotedNodes.size() < options.promotedMax()
+          && Collections.frequency(promotedNodes, each.node()) < options.promotedNodeMax()) {
+        promotedNodes.add(each.node());
+        each.instance().primitives().forEach(primitive -> primitive.role = Role.PROMOTED);
+      }
+    }
+    clone.isDecided = true;
+    return ranked;
+  }
+
+  private static boolean staysPromoted(RankedInstance ranked) {
+    return ranked.instance().primitives().stream()
+        .anyMatch(primitive -> primitive.isHeld() && primitive.role == Role.PROMOTED);
+  }
+
+  private boolean mayBePromoted(RankedInstance ranked) {
+    return ranked.own() >= 0
+        && clone.isPromotionAllowed
+        && ranked.node().canRunResources()
+        && ranked.instance().primitives().stream()
+            .allMatch(each -> each.node != null && each.isPromotionAllowed && !each.isHeld());
+  }
+
+  private NodeScores ownScores(ScoredResource instance, TargetNode node) {
+    NodeScores scores = instance.preferences.blank();
+    Optional<Score> agentScore =
+        instance.primitives().stream()
+            .flatMap(each -> input.agentScores().read(each, node).stream())
+            .reduce(Score::plus);
+    scores.add(
+        node,
+        agentScore.map(Score::value).orElse(options.defaultPromotionScore()),
+        new AgentScore(agentScore.isPresent()));
+    for (ScoredResource owner : Stream.concat(Stream.of(instance), owners.stream()).toList()) {
+      if (owner.promotionPreferences != null) {
+        scores.addFrom(owner.promotionPreferences, node, node);
+        if (node.isReserved) {
+          scores.addFrom(owner.promotionPreferences, node.host(), node);
+        }
+      }
+      for (ColocationLink link : owner.primaries) {
+        if (!link.affectsPlacement() && link.isDecided()) {
+          scores.add(node, colocationScore(link, node), link.colocation());
+        }
+      }
+    }
+    return scores;
+  }
+
+  /** A colocation of the unpromoted role has the opposite effect on promotion. */
+  private static int colocationScore(ColocationLink link, TargetNode node) {
+    boolean isPromoted = link.colocation().dependentRole() == Role.PROMOTED;
+    int score = link.colocation().score().value();
+    if (link.hasPrimaryAt(node)) {
+      return isPromoted ? score : -score;
+    }
+    return isPromoted ? link.score(false) : 0;
+  }
+
+  /**
+   * Adds what the clone and its dependents think of each node. Dependents of the promoted role
+   * count a second time, so that they outweigh those that any instance can serve.
+   */
+  private void addSharedScores(List<RankedInstance> candidates) {
+    ScoredResource outermost = owners.get(owners.size() - 1);
+    Set<TargetNode> locations = new HashSet<>();
+    candidates.forEach(each -> locations.add(locationOf(each)));
+    NodeScores scores = outermost.preferences.copy();
+    input.nodes().stream().filter(node -> !locations.contains(node)).forEach(scores::omit);
+    List<ColocationLink> links = owners.stream().flatMap(each -> each.dependents.stream()).toList();
+    scores = Unit.withDependents(input, outermost, scores, links);
+    scores =
+        Unit.withDependents(
+            input,
+            outermost,
+            scores,
+            links.stream().filter(link -> link.colocation().primaryRole() == Role.PROMOTED).toList());
+    for (RankedInstance each : candidates) {
+      each.total().addFrom(scores, locationOf(each), each.node());
+    }
+  }
+
+  private static TargetNode locationOf(RankedInstance ranked) {
+    return ranked.node().isReserved ? ranked.node().host() : ranked.node();
+  }
+
+  private Comparator<RankedInstance> order() {
+    Comparator<RankedInstance> order = (one, other) -> 0;
+    for (PromotionCriterion criterion : options.promotionCriteria()) {
+      order =
+          order.thenComparingInt(
+              each ->
+                  switch (criterion) {
+                    case PROMOTION_SCORE -> -each.score();
+                    case CURRENT_ROLE -> -each.first().state.role().compareTo(Role.STOPPED);
+                  });
+    }
+    return order.thenComparing(RankedInstance::first, InstanceDistribution.order(options));
+  }
+}

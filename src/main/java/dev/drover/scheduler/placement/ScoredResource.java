@@ -1,0 +1,141 @@
+package dev.drover.scheduler.placement;
+
+import dev.drover.model.Role;
+import dev.drover.model.fact.AvoidsNode;
+import dev.drover.model.fact.CloneOptions;
+import dev.drover.model.fact.Stays;
+import dev.drover.scheduler.resources.PrimitiveState;
+import dev.drover.scheduler.resources.ScheduledResource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Holds the rules' conclusions about the placement of one resource, and the result. */
+final class ScoredResource {
+  final ScheduledResource resource;
+  final @Nullable ScoredResource parent;
+  final List<ScoredResource> members = new ArrayList<>(0);
+  final PrimitiveState state;
+
+  /** The scores that do not depend on where other resources are placed. */
+  final NodeScores preferences;
+
+  /** The colocations in which this resource is the dependent. */
+  final List<ColocationLink> primaries = new ArrayList<>(0);
+
+  /** The colocations in which this resource is the primary. */
+  final List<ColocationLink> dependents = new ArrayList<>(0);
+
+  final List<ScoredResource> leadingMembers = new ArrayList<>(0);
+  final List<ScoredResource> requiredMembers = new ArrayList<>(0);
+  final List<AvoidsNode> avoidedNodes = new ArrayList<>(0);
+
+  /** The scores for the promoted role; null if there are none. */
+  @Nullable NodeScores promotionPreferences;
+
+  /** The clone or bundle that distributes this primitive as one of its instances. */
+  @Nullable ScoredResource collective;
+
+  /** The guest node that exists for this primitive. */
+  @Nullable TargetNode reservedNode;
+
+  @Nullable TargetNode currentNode;
+  @Nullable Stays hold;
+
+  /** The fact that keeps the primitive from all nodes, whatever its scores. */
+  @Nullable Object stopCause;
+
+  @Nullable String reason;
+  Map<String, Integer> requiredCapacity = Map.of();
+  int priority;
+  boolean isPromotionAllowed = true;
+  boolean usesHostAttributes;
+
+  /** For a primitive, whether its node is chosen; for a promotable clone, whether its roles are. */
+  boolean isDecided;
+
+  @Nullable TargetNode node;
+  Role role = Role.STOPPED;
+
+  ScoredResource(
+      ScheduledResource resource,
+      @Nullable ScoredResource parent,
+      PrimitiveState state,
+      NodeScores preferences) {
+    this.resource = resource;
+    this.parent = parent;
+    this.state = state;
+    this.preferences = preferences;
+  }
+
+  String id() {
+    return resource.id();
+  }
+
+  boolean isHeld() {
+    return hold != null;
+  }
+
+  boolean isActive() {
+    return resource.isPrimitive()
+        ? state.isActive()
+        : members.stream().anyMatch(ScoredResource::isActive);
+  }
+
+  /** Returns whether this is a clone or bundle. */
+  boolean hasInstances() {
+    return !resource.isPrimitive() && !resource.isGroup();
+  }
+
+  /** Returns the promotable clone that is or contains this resource; null if there is none. */
+  @Nullable ScoredResource promotableClone() {
+    CloneOptions options = resource.cloneOptions();
+    if (resource.isClone()) {
+      return options != null && options.promotable() ? this : null;
+    }
+    return parent == null ? null : parent.promotableClone();
+  }
+
+  /** Returns the members that take this resource's scores and colocations. */
+  List<ScoredResource> leading() {
+    return leadingMembers.isEmpty() ? members : leadingMembers;
+  }
+
+  /** Returns the members that a resource needs which must run with this one. */
+  List<ScoredResource> required() {
+    return requiredMembers.isEmpty() ? members : requiredMembers;
+  }
+
+  List<ScoredResource> primitives() {
+    return primitives(each -> each.members);
+  }
+
+  /** Returns the primitives that are reached by selecting members at each level. */
+  List<ScoredResource> primitives(Function<ScoredResource, List<ScoredResource>> selection) {
+    if (resource.isPrimitive()) {
+      return List.of(this);
+    }
+    List<ScoredResource> found = new ArrayList<>();
+    selection.apply(this).forEach(member -> found.addAll(member.primitives(selection)));
+    return found;
+  }
+
+  /** Records the node of a primitive, which uses up capacity there. */
+  void assign(@Nullable TargetNode chosen) {
+    isDecided = true;
+    node = chosen;
+    if (chosen == null) {
+      role = Role.STOPPED;
+      return;
+    }
+    role = isHeld() ? state.role() : promotableClone() == null ? Role.STARTED : Role.UNPROMOTED;
+    chosen.resourceCount++;
+    requiredCapacity.forEach(
+        (name, amount) -> chosen.freeCapacity.merge(name, -amount, Integer::sum));
+    if (currentNode != null && currentNode != chosen) {
+      currentNode.isBeingLeft = true;
+    }
+  }
+}

@@ -1,0 +1,343 @@
+package dev.drover.scheduler.placement;
+
+import dev.drover.model.Score;
+import dev.drover.model.fact.AvoidsNode;
+import dev.drover.model.fact.CapacityScope;
+import dev.drover.model.fact.Colocation;
+import dev.drover.scheduler.placement.ScoreHistory.CapacityShortage;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ranks the nodes for a resource together with everything that must follow it.
+ *
+ * <p>The resource's own scores decide where it may run. Wishes then narrow or reorder these nodes,
+ * the most important first: dependents that must follow, room for all of them, avoided nodes,
+ * optional colocations, and the pull of other dependents. A wish that would leave no node is
+ * dropped, so it never stops the resource.
+ */
+final class Unit {
+  /** Through how many optional colocations in a row the scores of a dependent count. */
+  private static final int LOOK_AHEAD = 2;
+
+  final ScoredResource root;
+
+  /** The sum of the root's own scores and all wishes that were granted. */
+  final NodeScores total;
+
+  private final PlacementInput input;
+  private final NodeScores own;
+  private final List<Follower> followers = new ArrayList<>();
+  private final Set<ScoredResource> seen = new HashSet<>();
+
+  /**
+   * A resource that must follow the root.
+   *
+   * @param first the colocation with the root through which it follows; null for the root
+   * @param widest a colocation on the way that only requires the same node attribute
+   */
+  private record Follower(
+      ScoredResource resource, @Nullable ColocationLink first, @Nullable ColocationLink widest) {
+    Follower next(ColocationLink link) {
+      boolean isByNode = link.colocation().nodeAttribute().equals(Colocation.NODE);
+      return new Follower(
+          link.dependent(),
+          first == null ? link : first,
+          widest != null || isByNode ? widest : link);
+    }
+  }
+
+  private Unit(PlacementInput input, ScoredResource root, NodeScores own) {
+    this.input = input;
+    this.root = root;
+    this.own = own;
+    this.total = own.copy();
+    seen.add(root);
+  }
+
+  /** Ranks the nodes for a primitive, given all that has been placed so far. */
+  static Unit of(PlacementInput input, ScoredResource primitive) {
+    NodeScores own = ownScores(input, primitive);
+    if (primitive.stopCause != null && !primitive.isHeld()) {
+      Object cause = primitive.stopCause;
+      input.nodes().forEach(node -> own.add(node, NodeScores.BAN, cause));
+    }
+    banFullNodes(input, own, primitive.requiredCapacity);
+    Unit unit = new Unit(input, primitive, own);
+    if (!unit.onlyFollows()) {
+      unit.addFollowers(dependentsOf(primitive));
+      unit.requireRoomForAll();
+      unit.avoidNodes();
+      unit.addOptionalColocations();
+      unit.addPulls(dependentsOf(primitive), LOOK_AHEAD);
+    }
+    return unit;
+  }
+
+  /** Returns the scores of a clone plus those that some of its dependents have. */
+  static NodeScores withDependents(
+      PlacementInput input, ScoredResource clone, NodeScores scores, List<ColocationLink> links) {
+    Unit unit = new Unit(input, clone, scores);
+    unit.addFollowers(links);
+    unit.addPulls(links, LOOK_AHEAD);
+    return unit.total;
+  }
+
+  /** Returns whether the root's scores allow a node, whatever state the node is in. */
+  boolean hasAcceptableScore(TargetNode node) {
+    return input.accepts(own.on(node)) || input.accepts(total.on(node));
+  }
+
+  boolean canRunOn(TargetNode node) {
+    return hasAcceptableScore(node)
+        && node.canRunResources()
+        && node.findShortage(root.requiredCapacity).isEmpty();
+  }
+
+  /** Returns a number that is higher for better nodes. Of unwanted nodes, own scores decide. */
+  int rank(TargetNode node) {
+    return total.on(node) > NodeScores.BAN ? total.on(node) : own.on(node) + 2 * NodeScores.BAN;
+  }
+
+  /** Returns whether a primary has left no choice. Long chains then take linear time. */
+  private boolean onlyFollows() {
+    for (ColocationLink link : root.primaries) {
+      if (link.colocation().score().isInfinity() && link.isDecided()) {
+        List<TargetNode> left = nodesNotBanned(own);
+        return left.isEmpty() || (left.size() == 1 && input.accepts(own.on(left.get(0))));
+      }
+    }
+    return false;
+  }
+
+  private List<TargetNode> nodesNotBanned(NodeScores scores) {
+    List<TargetNode> nodes = new ArrayList<>(input.nodes());
+    nodes.removeIf(node -> scores.on(node) == NodeScores.BAN);
+    return nodes;
+  }
+
+  /** Returns the preferences of a resource, without the nodes that placed primaries forbid. */
+  private static NodeScores ownScores(PlacementInput input, ScoredResource resource) {
+    NodeScores scores = resource.preferences.copy();
+    for (ColocationLink link : primariesOf(resource)) {
+      if (link.isMandatory() && link.affectsPlacement() && link.isDecided() && !resource.isHeld()) {
+        link.addTo(scores, input.nodes());
+      }
+    }
+    return scores;
+  }
+
+  private static List<ColocationLink> primariesOf(ScoredResource resource) {
+    return resource.collective == null
+        ? resource.primaries
+        : Stream.concat(resource.primaries.stream(), resource.collective.primaries.stream())
+            .toList();
+  }
+
+  private static List<ColocationLink> dependentsOf(ScoredResource resource) {
+    return resource.collective == null
+        ? resource.dependents
+        : Stream.concat(resource.dependents.stream(), resource.collective.dependents.stream())
+            .toList();
+  }
+
+  private static void banFullNodes(
+      PlacementInput input, NodeScores scores, Map<String, Integer> required) {
+    for (TargetNode node : required.isEmpty() ? List.<TargetNode>of() : input.nodes()) {
+      Map<String, Integer> missing = node.findShortage(required);
+      if (!missing.isEmpty()) {
+        scores.add(node, NodeScores.BAN, new CapacityShortage(missing));
+      }
+    }
+  }
+
+  /** Adds scores to the total unless no node would be left, and returns whether it did. */
+  private boolean grant(NodeScores wish) {
+    for (TargetNode node : input.nodes()) {
+      if (input.accepts(NodeScores.sum(total.on(node), wish.on(node)))
+          && (node.canRunResources() || node.isUsableWhenConnected)) {
+        total.addAll(wish);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Adds the dependents that must follow. One that has no node is shed, with its own dependents. */
+  private void addFollowers(List<ColocationLink> links) {
+    followers.add(new Follower(root, null, null));
+    for (int i = 0; i < followers.size(); i++) {
+      Follower primary = followers.get(i);
+      for (ColocationLink link : i == 0 ? links : primary.resource().dependents) {
+        if (link.colocation().score().isInfinity()
+            && hasInfluence(link, primary.resource())
+            && seen.add(link.dependent())) {
+          Follower follower = primary.next(link);
+          if (grant(inherit(follower, outlook(link), score -> pull(link, score)))) {
+            followers.add(follower);
+          }
+        }
+      }
+    }
+  }
+
+  private static boolean hasInfluence(ColocationLink link, ScoredResource primary) {
+    return link.colocation().influence() || !primary.isActive();
+  }
+
+  /** Returns the scores of a dependent. One that cannot move any more has only its own node. */
+  private NodeScores outlook(ColocationLink link) {
+    ScoredResource dependent = link.dependent();
+    NodeScores scores = ownScores(input, dependent);
+    boolean isFixed = dependent.isHeld() || dependent.isDecided;
+    if (isFixed && dependent.resource.isPrimitive()) {
+      TargetNode fixed = dependent.isHeld() ? dependent.currentNode : dependent.node;
+      Object cause = Objects.requireNonNullElse(dependent.hold, link.colocation());
+      for (TargetNode node : input.nodes()) {
+        if (node != fixed) {
+          scores.add(node, NodeScores.BAN, cause);
+        }
+      }
+    }
+    return scores;
+  }
+
+  /** Scales a dependent's score by the pull of its colocation. A score never shrinks to 0. */
+  private static int pull(ColocationLink link, int score) {
+    long product = (long) score * Math.abs(link.colocation().pull().value());
+    long scaled = Math.max(Math.abs(Long.signum(product)), Math.abs(product) / Score.LIMIT);
+    return (int) scaled * Integer.signum(score);
+  }
+
+  /** Turns the scores of a follower into terms of the root. In a location, its best node counts. */
+  private NodeScores inherit(Follower follower, NodeScores scores, IntUnaryOperator weight) {
+    ColocationLink widest = follower.widest();
+    Map<Object, TargetNode> bestNodes = new HashMap<>();
+    if (widest != null) {
+      for (TargetNode node : input.nodes()) {
+        bestNodes.merge(
+            widest.locationOf(node, follower.resource()),
+            node,
+            (one, other) -> scores.on(other) > scores.on(one) ? other : one);
+      }
+    }
+    NodeScores terms = total.blank();
+    for (TargetNode node : input.nodes()) {
+      TargetNode source =
+          widest == null ? node : bestNodes.getOrDefault(widest.locationOf(node, root), node);
+      int score = weight.applyAsInt(scores.on(source));
+      if (follower.first() == null) {
+        return scores;
+      }
+      terms.add(node, score, follower.first().colocation(), scores.termsOn(source));
+    }
+    return terms;
+  }
+
+  private Map<String, Integer> requiredCapacity() {
+    Map<String, Integer> required = new HashMap<>();
+    for (Follower follower : followers) {
+      if (follower.widest() == null && !follower.resource().isDecided) {
+        follower
+            .resource()
+            .requiredCapacity
+            .forEach((name, amount) -> required.merge(name, amount, Unit::addAmounts));
+      }
+    }
+    return required;
+  }
+
+  private static int addAmounts(int one, int other) {
+    return (int) Math.min(Integer.MAX_VALUE, (long) one + other);
+  }
+
+  private void requireRoomForAll() {
+    if (followers.size() > 1
+        && input.strategy().capacityScope() == CapacityScope.COLOCATED_RESOURCES) {
+      NodeScores wish = total.blank();
+      banFullNodes(input, wish, requiredCapacity());
+      grant(wish);
+    }
+  }
+
+  private void avoidNodes() {
+    NodeScores wish = total.blank();
+    for (Follower follower : followers) {
+      for (AvoidsNode avoided : follower.resource().avoidedNodes) {
+        TargetNode node = input.nodesById().get(avoided.node());
+        if (node != null && follower.widest() == null && wish.on(node) == 0 && !waitsOn(node)) {
+          wish.add(node, NodeScores.BAN, avoided);
+        }
+      }
+    }
+    grant(wish);
+  }
+
+  /** Returns whether the root stays on an avoided node, because another resource leaves first. */
+  private boolean waitsOn(TargetNode node) {
+    return node.isEmptiedOneByOne && node.isBeingLeft && node == root.currentNode;
+  }
+
+  private void addOptionalColocations() {
+    for (Follower follower : followers) {
+      for (ColocationLink link : primariesOf(follower.resource())) {
+        if (!link.isMandatory() && link.affectsPlacement() && link.isDecided()) {
+          NodeScores scores = follower.resource().preferences.blank();
+          link.addTo(scores, input.nodes());
+          grant(inherit(follower, scores, score -> score));
+        }
+      }
+    }
+  }
+
+  /** Adds the scores of dependents that only prefer the unit's node, or want to be apart from it. */
+  private void addPulls(List<ColocationLink> links, int depth) {
+    for (Follower primary : followers) {
+      for (ColocationLink link : primary.first() == null ? links : primary.resource().dependents) {
+        if (!link.colocation().score().isInfinity()
+            && hasInfluence(link, primary.resource())
+            && !seen.contains(link.dependent())) {
+          grant(pullOf(primary.next(link), link, depth));
+        }
+      }
+    }
+  }
+
+  private NodeScores pullOf(Follower follower, ColocationLink link, int depth) {
+    ScoredResource dependent = link.dependent();
+    Unit other = new Unit(input, dependent, outlook(link));
+    other.seen.add(root);
+    other.addFollowers(dependent.dependents);
+    if (link.colocation().score().isPositive()) {
+      other.addOptionalColocations();
+      if (depth > 1) {
+        other.addPulls(dependent.dependents, depth - 1);
+      }
+      Map<String, Integer> both = requiredCapacity();
+      other.requiredCapacity().forEach((name, amount) -> both.merge(name, amount, Unit::addAmounts));
+      NodeScores scores = other.total.blank();
+      for (TargetNode node : input.nodes()) {
+        if (other.total.on(node) < 0 || node.findShortage(both).isEmpty()) {
+          scores.add(node, other.total.on(node), link.colocation(), other.total.termsOn(node));
+        }
+      }
+      return inherit(follower, scores, score -> pull(link, score));
+    }
+    boolean makesWay =
+        link.colocation().primaryMakesWay()
+            && dependent.stopCause == null
+            && nodesNotBanned(other.total).size() == 1;
+    return inherit(
+        follower,
+        other.total,
+        score -> score == NodeScores.BAN && !makesWay ? 0 : -pull(link, score));
+  }
+}
