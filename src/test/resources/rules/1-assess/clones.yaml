@@ -81,9 +81,7 @@
           globallyUnique: true
           promotable: true
           interleave: true
-          placementCriteria:
-            [ACTIVE_ON_FEWER_NODES, NOT_BANNED_FROM_CURRENT_NODE, HIGHER_PRIORITY, ACTIVE, ON_USABLE_NODE,
-             ON_ALLOWED_NODE, NOT_FAILED, COLOCATION_SCORE]
+          placementCriteria: [ON_ALLOWED_NODE, HIGHER_PRIORITY, ACTIVE, ON_USABLE_NODE, NOT_FAILED]
           promotionCriteria: [PROMOTION_SCORE, CURRENT_ROLE]
           defaultPromotionScore: -1
   silent:

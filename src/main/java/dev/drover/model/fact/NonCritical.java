@@ -1,8 +1,9 @@
 package dev.drover.model.fact;
 
 /**
- * A group member's scores do not affect the members before it.
+ * The scores of a group member do not move the active members before it. Those of a connection do
+ * not move its active container.
  *
- * @param member the group member
+ * @param member the group member or connection
  */
 public record NonCritical(String member) {}

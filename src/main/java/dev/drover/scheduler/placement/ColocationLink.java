@@ -11,12 +11,16 @@ import org.jspecify.annotations.Nullable;
  * Connects a dependent with the primitives that it is placed relative to.
  *
  * @param dependent a primitive, clone or bundle
+ * @param dependentRole the role in which it follows; null for any, or if it is not promotable
  * @param primaries the primitives whose nodes count
+ * @param primaryRole the role in which they count; null for any, or if they are not promotable
  */
 record ColocationLink(
     Colocation colocation,
     ScoredResource dependent,
+    @Nullable Role dependentRole,
     List<ScoredResource> primaries,
+    @Nullable Role primaryRole,
     ColocationDomains domains) {
   boolean isMandatory() {
     return colocation.score().isMandatory();
@@ -24,13 +28,13 @@ record ColocationLink(
 
   /** Returns whether the dependent follows in every role, and not only for promotion. */
   boolean affectsPlacement() {
-    return colocation.dependentRole() == null;
+    return dependentRole == null;
   }
 
   /** Returns whether the nodes of the primaries are chosen, and their roles if these matter. */
   boolean isDecided() {
     for (ScoredResource primary : primaries) {
-      ScoredResource clone = colocation.primaryRole() == null ? null : primary.promotableClone();
+      ScoredResource clone = primaryRole == null ? null : primary.promotableClone();
       if (!primary.isDecided || (clone != null && !clone.isDecided)) {
         return false;
       }
@@ -46,19 +50,21 @@ record ColocationLink(
     return domains.domainOf(colocation.nodeAttribute(), node.id, resource.resource);
   }
 
-  /** Returns the locations of those primitives that have a node, and a role if one is given. */
-  List<Object> locationsOf(List<ScoredResource> primitives, @Nullable Role role) {
+  /** Returns where the primaries run. A blocked instance of a clone does not count. */
+  private List<Object> primaryLocations() {
     List<Object> locations = new ArrayList<>(1);
-    for (ScoredResource primitive : primitives) {
-      if (primitive.node != null && (role == null || primitive.role == role)) {
-        locations.add(locationOf(primitive.node, primitive));
+    for (ScoredResource primary : primaries) {
+      if (primary.node != null
+          && (primaryRole == null || primary.role == primaryRole)
+          && !(primary.collective != null && primary.state.blocked())) {
+        locations.add(locationOf(primary.node, primary));
       }
     }
     return locations;
   }
 
   boolean hasPrimaryAt(TargetNode node) {
-    return locationsOf(primaries, colocation.primaryRole()).contains(locationOf(node, dependent));
+    return primaryLocations().contains(locationOf(node, dependent));
   }
 
   /**
@@ -74,7 +80,7 @@ record ColocationLink(
 
   /** Adds to the scores of the dependent what follows from the nodes of the primaries. */
   void addTo(NodeScores scores, List<TargetNode> nodes) {
-    List<Object> locations = locationsOf(primaries, colocation.primaryRole());
+    List<Object> locations = primaryLocations();
     for (TargetNode node : nodes) {
       scores.add(node, score(locations.contains(locationOf(node, dependent))), colocation);
     }

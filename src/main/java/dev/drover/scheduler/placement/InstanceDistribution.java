@@ -52,6 +52,7 @@ final class InstanceDistribution {
     open.sort(Comparator.comparing(unit -> unit.root, order(options)));
     for (Place place : findBestPlaces(open)) {
       if (place.isPresent() && place.unit().canRunOn(place.node())) {
+        banFullNodes(place.unit().total);
         assign(place.unit(), place.node());
       }
     }
@@ -62,7 +63,10 @@ final class InstanceDistribution {
       bestRanks.put(unit, best == null ? Integer.MIN_VALUE : unit.rank(best));
     }
     open.sort(Comparator.comparing(unit -> bestRanks.getOrDefault(unit, 0), Comparator.reverseOrder()));
-    open.forEach(unit -> assign(unit, chooser.choose(unit, this::hasRoom)));
+    for (Unit unit : open) {
+      Unit amongRest = Unit.of(input, unit.root, this::banFullNodes);
+      assign(amongRest, chooser.choose(amongRest, this::hasRoom));
+    }
   }
 
   /** Returns the order in which instances get a place or a role that not all can have. */
@@ -80,11 +84,10 @@ final class InstanceDistribution {
       case HIGHER_PRIORITY -> instance.priority;
       case ACTIVE -> node == null ? 0 : 1;
       case ON_USABLE_NODE -> node == null || node.isGone ? 0 : node.canRunResources() ? 2 : 1;
-      case NOT_FAILED -> instance.state.failed() ? 0 : 1;
-      case ACTIVE_ON_FEWER_NODES -> instance.state.activeNodes().size() > 1 ? 0 : 1;
-      case NOT_BANNED_FROM_CURRENT_NODE, ON_ALLOWED_NODE ->
+      case NOT_FAILED, ACTIVE_ON_FEWER_NODES ->
+          instance.state.failed() || instance.state.activeNodes().size() > 1 ? 0 : 1;
+      case ON_ALLOWED_NODE, NOT_BANNED_FROM_CURRENT_NODE ->
           node != null && instance.preferences.on(node) < 0 ? 0 : 1;
-      // The scores of colocated resources have already chosen the places.
       case COLOCATION_SCORE -> 0;
     };
   }
@@ -160,13 +163,16 @@ final class InstanceDistribution {
     return preference.compare(other, one) > 0 ? other : one;
   }
 
-  private void assign(Unit unit, @Nullable TargetNode chosen) {
+  private void banFullNodes(NodeScores scores) {
     InstanceLimit limit = new InstanceLimit(options.resource());
     for (TargetNode node : input.nodes()) {
-      if (node != chosen && !hasRoom(node) && unit.hasAcceptableScore(node)) {
-        unit.total.add(node, NodeScores.BAN, limit);
+      if (!hasRoom(node) && input.accepts(scores.on(node))) {
+        scores.add(node, NodeScores.BAN, limit);
       }
     }
+  }
+
+  private void assign(Unit unit, @Nullable TargetNode chosen) {
     chooser.assign(unit, chosen);
     if (chosen != null) {
       instanceCounts[chosen.index]++;

@@ -78,7 +78,7 @@ public final class PlacementInputBuilder {
             .orElse(new PlacementStrategy(false, false, false));
     List<NodeEntry> entries = decisionInput.nodes().entries();
     this.capacities = new CapacityAmounts(session, strategy.capacityCounts(), entries, now);
-    for (NodeEntry entry : entries) {
+    for (NodeEntry entry : entries.stream().sorted(Comparator.comparing(NodeEntry::name)).toList()) {
       nodes.put(entry.id(), new TargetNode(nodes.size(), entry, capacities.ofNode(entry)));
     }
     decisionInput.resources().roots().forEach(root -> roots.add(addTree(root, null, states)));
@@ -107,7 +107,7 @@ public final class PlacementInputBuilder {
   /** Returns a fact for each primitive that requires capacity that counts. */
   public List<UsesCapacity> capacityUsers() {
     return resources.values().stream()
-        .filter(resource -> !resource.requiredCapacity.isEmpty())
+        .filter(each -> each.resource.isPrimitive() && !each.requiredCapacity.isEmpty())
         .map(resource -> new UsesCapacity(resource.id()))
         .toList();
   }
@@ -194,6 +194,8 @@ public final class PlacementInputBuilder {
     for (ScoredResource root : roots) {
       if (root.hasInstances() && root.resource.cloneOptions() != null) {
         root.primitives(ScoredResource::leading).forEach(instance -> instance.collective = root);
+        root.requiredCapacity =
+            Unit.requiredCapacity(root.leading().stream().limit(1).flatMap(first -> first.primitives().stream()));
       }
     }
     session
@@ -217,10 +219,7 @@ public final class PlacementInputBuilder {
     forResources(
         session.facts(Frozen.class),
         Frozen::resource,
-        (fact, resource) -> {
-          resource.isPromotionAllowed &= resource.state.role() == Role.PROMOTED;
-          resource.stopCause = resource.state.isActive() ? null : fact;
-        });
+        (fact, resource) -> resource.isPromotionAllowed &= resource.state.role() == Role.PROMOTED);
     forResources(
         session.facts(PromotionNotAllowed.class),
         PromotionNotAllowed::resource,
@@ -232,23 +231,16 @@ public final class PlacementInputBuilder {
           resource.isPromotionAllowed &= fact.role() == Role.PROMOTED;
           if (fact.role() == Role.STOPPED) {
             resource.stopCause = fact;
-            resource.reason = fact.reason();
           }
         });
     forResources(
         byReason(session.facts(MustNotBePlaced.class), MustNotBePlaced::reason),
         MustNotBePlaced::resource,
-        (fact, resource) -> {
-          resource.stopCause = fact;
-          resource.reason = fact.reason();
-        });
+        (fact, resource) -> resource.stopCause = fact);
     forResources(
         byReason(session.facts(Stays.class), Stays::reason),
         Stays::resource,
-        (fact, resource) -> {
-          resource.hold = resource.resource.isPrimitive() ? fact : null;
-          resource.reason = fact.reason();
-        });
+        (fact, resource) -> resource.hold = resource.resource.isPrimitive() ? fact : null);
     forResources(
         byReason(session.facts(AvoidsNode.class), AvoidsNode::reason),
         AvoidsNode::resource,
@@ -295,18 +287,22 @@ public final class PlacementInputBuilder {
     if (dependent == null || primary == null || dependent == primary) {
       return;
     }
-    boolean mustFollow = colocation.score().isInfinity();
+    // Of a cloned group, only other clones need all members.
     Function<ScoredResource, List<ScoredResource>> marking =
-        mustFollow ? ScoredResource::required : ScoredResource::leading;
+        colocation.score().isInfinity() && (primary.resource.isGroup() || dependent.hasInstances())
+            ? ScoredResource::required
+            : ScoredResource::leading;
+    Role primaryRole = primary.isPromotable() ? colocation.primaryRole() : null;
     // In a bundle, only the bundled resource has a role.
     List<ScoredResource> primaries =
         primary.primitives(
-            each ->
-                colocation.primaryRole() != null && each.hasInstances()
-                    ? each.members
-                    : marking.apply(each));
-    for (ScoredResource each : ends(dependent, ScoredResource::leading)) {
-      ColocationLink link = new ColocationLink(colocation, each, primaries, domains);
+            each -> primaryRole != null && each.hasInstances() ? each.members : marking.apply(each));
+    Role dependentRole = dependent.isPromotable() ? colocation.dependentRole() : null;
+    // A member that is held cannot pass the colocation on to the members after it.
+    for (ScoredResource each :
+        ends(dependent, group -> group.leading().stream().anyMatch(ScoredResource::isHeld) ? group.members : group.leading())) {
+      ColocationLink link =
+          new ColocationLink(colocation, each, dependentRole, primaries, primaryRole, domains);
       links.add(link);
       each.primaries.add(link);
       ends(primary, marking).forEach(end -> end.dependents.add(link));

@@ -1,5 +1,6 @@
 package dev.drover.scheduler.placement;
 
+import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.ResourceCriterion;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -53,14 +54,15 @@ final class PlacementOrder {
     if (criteria.isEmpty() || root.primitives().isEmpty()) {
       return new int[] {root.priority};
     }
-    Unit unit = Unit.of(input, root.primitives().get(0));
-    TargetNode current = unit.root.currentNode;
+    Unit unit = Unit.of(input, root.hasInstances() ? root : root.primitives().get(0));
+    TargetNode current =
+        unit.root.primitives().stream().map(each -> each.currentNode).filter(Objects::nonNull).findFirst().orElse(null);
     IntStream merits = IntStream.of(root.priority);
     for (ResourceCriterion criterion : criteria) {
       IntStream next =
           switch (criterion) {
             case SCORE_FOR_CURRENT_NODE ->
-                IntStream.of(current == null ? Integer.MIN_VALUE : unit.total.on(current));
+                IntStream.of(current == null ? Integer.MIN_VALUE : scoreOn(current, unit));
             case SCORE_FOR_BEST_NODES ->
                 input.nodes().stream()
                     .map(node -> node.canRunResources() ? unit.total.on(node) : NodeScores.BAN)
@@ -70,6 +72,16 @@ final class PlacementOrder {
       merits = IntStream.concat(merits, next);
     }
     return merits.toArray();
+  }
+
+  /** A resource has no claim to a node that its primary has to leave. */
+  private static int scoreOn(TargetNode node, Unit unit) {
+    boolean losesPrimary =
+        unit.root.primaries.stream()
+            .filter(link -> link.colocation().score().isInfinity())
+            .filter(link -> link.colocation().nodeAttribute().equals(Colocation.NODE))
+            .anyMatch(link -> link.primaries().stream().allMatch(each -> each.preferences.on(node) == NodeScores.BAN));
+    return losesPrimary ? NodeScores.BAN : unit.total.on(node);
   }
 
   /** Returns all steps. Connections come first, because they decide which nodes exist. */
@@ -144,8 +156,12 @@ final class PlacementOrder {
     for (ColocationLink link : links) {
       if (link.affectsPlacement() != step.isPromotion() && (link.isMandatory() || !onlyMandatory)) {
         for (ScoredResource primary : link.primaries()) {
-          steps.add(placementOf(primary));
-          if (link.colocation().primaryRole() != null) {
+          // If the colocation names a group, all its members go first.
+          ScoredResource group = primary.parent;
+          boolean isWhole =
+              group != null && group.resource.isGroup() && !primary.id().equals(link.colocation().primary());
+          (group != null && isWhole ? group : primary).primitives().forEach(each -> steps.add(placementOf(each)));
+          if (link.primaryRole() != null) {
             addPromotion(primary, steps);
           }
         }

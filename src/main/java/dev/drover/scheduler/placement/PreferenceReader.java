@@ -103,14 +103,14 @@ final class PreferenceReader {
     }
   }
 
-  /** A score counts once for a group: its other members only inherit a ban. */
+  /** A score counts for the leading members only. The others inherit just a ban. */
   private void prefer(ScoredResource resource, TargetNode node, Score score, Object cause) {
     add(resource, node, score.value(), cause);
     for (ScoredResource member : resource.members) {
       boolean inherits =
           resource.leadingMembers.isEmpty()
               || resource.leadingMembers.contains(member)
-              || (score.isMinusInfinity() && resource.resource.isGroup());
+              || score.isMinusInfinity();
       prefer(member, node, inherits ? score : Score.ZERO, cause);
     }
   }
@@ -200,7 +200,7 @@ final class PreferenceReader {
           input
               .agentScores()
               .read(each, node)
-              .filter(Score::isPositive)
+              .filter(score -> score.isPositive() && input.accepts(each.preferences.on(node)))
               .ifPresent(score -> each.preferences.add(node, score.value(), new AgentScore(true)));
         }
       }

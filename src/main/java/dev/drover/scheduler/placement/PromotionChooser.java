@@ -105,9 +105,6 @@ final class PromotionChooser {
     for (ScoredResource owner : Stream.concat(Stream.of(instance), owners.stream()).toList()) {
       if (owner.promotionPreferences != null) {
         scores.addFrom(owner.promotionPreferences, node, node);
-        if (node.isReserved) {
-          scores.addFrom(owner.promotionPreferences, node.host(), node);
-        }
       }
       for (ColocationLink link : owner.primaries) {
         if (!link.affectsPlacement() && link.isDecided()) {
@@ -120,7 +117,7 @@ final class PromotionChooser {
 
   /** A colocation of the unpromoted role has the opposite effect on promotion. */
   private static int colocationScore(ColocationLink link, TargetNode node) {
-    boolean isPromoted = link.colocation().dependentRole() == Role.PROMOTED;
+    boolean isPromoted = link.dependentRole() == Role.PROMOTED;
     int score = link.colocation().score().value();
     if (link.hasPrimaryAt(node)) {
       return isPromoted ? score : -score;
@@ -133,19 +130,19 @@ final class PromotionChooser {
    * count a second time, so that they outweigh those that any instance can serve.
    */
   private void addSharedScores(List<RankedInstance> candidates) {
-    ScoredResource outermost = owners.get(owners.size() - 1);
     Set<TargetNode> locations = new HashSet<>();
     candidates.forEach(each -> locations.add(locationOf(each)));
-    NodeScores scores = outermost.preferences.copy();
+    NodeScores scores = clone.parent == null ? clone.preferences.copy() : clone.preferences.blank();
     input.nodes().stream().filter(node -> !locations.contains(node)).forEach(scores::omit);
-    List<ColocationLink> links = owners.stream().flatMap(each -> each.dependents.stream()).toList();
-    scores = Unit.withDependents(input, outermost, scores, links);
+    List<ColocationLink> links = owners.stream().flatMap(each -> each.dependents.stream())
+        .filter(link -> link.primaryRole() != null || link.colocation().score().isPositive()).toList();
+    scores = Unit.withDependents(input, clone, scores, links);
     scores =
         Unit.withDependents(
             input,
-            outermost,
+            clone,
             scores,
-            links.stream().filter(link -> link.colocation().primaryRole() == Role.PROMOTED).toList());
+            links.stream().filter(link -> link.primaryRole() == Role.PROMOTED).toList());
     for (RankedInstance each : candidates) {
       each.total().addFrom(scores, locationOf(each), each.node());
     }

@@ -3,6 +3,7 @@ package dev.drover.scheduler.placement;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.fact.CloneOptions;
+import dev.drover.model.fact.MustNotBePlaced;
 import dev.drover.model.plan.Decision.AllocationScore;
 import dev.drover.scheduler.placement.ScoreHistory.Candidate;
 import dev.drover.scheduler.resources.Placement;
@@ -69,12 +70,25 @@ public final class ResourcePlacer {
         TargetNode node = primitive.node;
         placements.put(
             primitive.id(), node == null ? Placement.NONE : new Placement(node.id, primitive.role));
-        if (primitive.reason != null) {
-          reasons.put(primitive.id(), primitive.reason);
+        if (node == null || primitive.isHeld()) {
+          reasons.put(primitive.id(), reasonOf(primitive));
         }
       }
     }
     return new PlacementResult(placements, reasons, recordScores ? listScores() : List.of());
+  }
+
+  private String reasonOf(ScoredResource primitive) {
+    if (primitive.hold != null) {
+      return primitive.hold.reason();
+    } else if (primitive.stopCause != null) {
+      return primitive.stopCause instanceof MustNotBePlaced fact ? fact.reason() : "it is to be stopped";
+    } else if (primitive.resource.isRemoved()) {
+      return "it is no longer configured";
+    }
+    return input.nodes().stream().anyMatch(TargetNode::canRunResources)
+        ? "no available node may run it"
+        : "no node is available";
   }
 
   /** If the members of a cloned group need not share a node, each is distributed by itself. */
@@ -124,7 +138,7 @@ public final class ResourcePlacer {
   }
 
   private static List<ScoredResource> findViolators(ColocationLink link) {
-    if (!link.isMandatory() || link.colocation().dependentRole() == Role.UNPROMOTED) {
+    if (!link.isMandatory() || link.dependentRole() == Role.UNPROMOTED) {
       return List.of();
     }
     ScoredResource dependent = link.dependent();

@@ -47,8 +47,10 @@ final class ScoredResource {
   /** The fact that keeps the primitive from all nodes, whatever its scores. */
   @Nullable Object stopCause;
 
-  @Nullable String reason;
+
+  /** For a clone or bundle, what one instance requires. */
   Map<String, Integer> requiredCapacity = Map.of();
+
   int priority;
   boolean isPromotionAllowed = true;
   boolean usesHostAttributes;
@@ -96,6 +98,10 @@ final class ScoredResource {
       return options != null && options.promotable() ? this : null;
     }
     return parent == null ? null : parent.promotableClone();
+  }
+
+  boolean isPromotable() {
+    return promotableClone() != null || members.stream().anyMatch(ScoredResource::isPromotable);
   }
 
   /** Returns the members that take this resource's scores and colocations. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -65,16 +66,22 @@ final class Unit {
 
   /** Ranks the nodes for a primitive, given all that has been placed so far. */
   static Unit of(PlacementInput input, ScoredResource primitive) {
+    return of(input, primitive, own -> {});
+  }
+
+  /** Ranks the nodes after an adjustment of the primitive's own scores. */
+  static Unit of(PlacementInput input, ScoredResource primitive, Consumer<NodeScores> adjustment) {
     NodeScores own = ownScores(input, primitive);
     if (primitive.stopCause != null && !primitive.isHeld()) {
       Object cause = primitive.stopCause;
       input.nodes().forEach(node -> own.add(node, NodeScores.BAN, cause));
     }
-    banFullNodes(input, own, primitive.requiredCapacity);
+    banFullNodes(input.nodes(), own, primitive.requiredCapacity);
+    adjustment.accept(own);
     Unit unit = new Unit(input, primitive, own);
     if (!unit.onlyFollows()) {
       unit.addFollowers(dependentsOf(primitive));
-      unit.requireRoomForAll();
+      unit.requireRoom();
       unit.avoidNodes();
       unit.addOptionalColocations();
       unit.addPulls(dependentsOf(primitive), LOOK_AHEAD);
@@ -150,8 +157,8 @@ final class Unit {
   }
 
   private static void banFullNodes(
-      PlacementInput input, NodeScores scores, Map<String, Integer> required) {
-    for (TargetNode node : required.isEmpty() ? List.<TargetNode>of() : input.nodes()) {
+      List<TargetNode> nodes, NodeScores scores, Map<String, Integer> required) {
+    for (TargetNode node : nodes) {
       Map<String, Integer> missing = node.findShortage(required);
       if (!missing.isEmpty()) {
         scores.add(node, NodeScores.BAN, new CapacityShortage(missing));
@@ -190,13 +197,19 @@ final class Unit {
   }
 
   private static boolean hasInfluence(ColocationLink link, ScoredResource primary) {
-    return link.colocation().influence() || !primary.isActive();
+    return link.colocation().influence()
+        || !primary.isActive()
+        || (primary.currentNode != null && !primary.currentNode.canRunResources());
   }
 
   /** Returns the scores of a dependent. One that cannot move any more has only its own node. */
   private NodeScores outlook(ColocationLink link) {
     ScoredResource dependent = link.dependent();
-    NodeScores scores = ownScores(input, dependent);
+    // A running primary does not move to join a third resource for a dependent that is stopped.
+    NodeScores scores =
+        isInRootGroup(dependent) || dependent.isActive() || !root.isActive()
+            ? ownScores(input, dependent)
+            : dependent.preferences.copy();
     boolean isFixed = dependent.isHeld() || dependent.isDecided;
     if (isFixed && dependent.resource.isPrimitive()) {
       TargetNode fixed = dependent.isHeld() ? dependent.currentNode : dependent.node;
@@ -210,6 +223,11 @@ final class Unit {
     return scores;
   }
 
+  private boolean isInRootGroup(ScoredResource resource) {
+    return resource == root
+        || (resource.parent == root.parent && root.parent != null && root.parent.resource.isGroup());
+  }
+
   /** Scales a dependent's score by the pull of its colocation. A score never shrinks to 0. */
   private static int pull(ColocationLink link, int score) {
     long product = (long) score * Math.abs(link.colocation().pull().value());
@@ -219,6 +237,10 @@ final class Unit {
 
   /** Turns the scores of a follower into terms of the root. In a location, its best node counts. */
   private NodeScores inherit(Follower follower, NodeScores scores, IntUnaryOperator weight) {
+    ColocationLink first = follower.first();
+    if (first == null) {
+      return scores;
+    }
     ColocationLink widest = follower.widest();
     Map<Object, TargetNode> bestNodes = new HashMap<>();
     if (widest != null) {
@@ -233,38 +255,44 @@ final class Unit {
     for (TargetNode node : input.nodes()) {
       TargetNode source =
           widest == null ? node : bestNodes.getOrDefault(widest.locationOf(node, root), node);
-      int score = weight.applyAsInt(scores.on(source));
-      if (follower.first() == null) {
-        return scores;
-      }
-      terms.add(node, score, follower.first().colocation(), scores.termsOn(source));
+      terms.add(node, weight.applyAsInt(scores.on(source)), first.colocation(), scores.termsOn(source));
     }
     return terms;
   }
 
-  private Map<String, Integer> requiredCapacity() {
+  /** Adds up what some resources require of each capacity. */
+  static Map<String, Integer> requiredCapacity(Stream<ScoredResource> resources) {
     Map<String, Integer> required = new HashMap<>();
-    for (Follower follower : followers) {
-      if (follower.widest() == null && !follower.resource().isDecided) {
-        follower
-            .resource()
-            .requiredCapacity
-            .forEach((name, amount) -> required.merge(name, amount, Unit::addAmounts));
-      }
-    }
+    resources.forEach(
+        each -> each.requiredCapacity.forEach((name, amount) -> required.merge(name, amount, Unit::addAmounts)));
     return required;
+  }
+
+  /** Returns those of the first followers that still need room on the root's node. */
+  private Stream<ScoredResource> needingRoom(int count) {
+    return followers.stream()
+        .limit(count)
+        .filter(follower -> follower.widest() == null && !follower.resource().isDecided)
+        .map(Follower::resource);
   }
 
   private static int addAmounts(int one, int other) {
     return (int) Math.min(Integer.MAX_VALUE, (long) one + other);
   }
 
-  private void requireRoomForAll() {
-    if (followers.size() > 1
-        && input.strategy().capacityScope() == CapacityScope.COLOCATED_RESOURCES) {
+  /**
+   * Prefers nodes with room for all followers, or else for as many of the first ones as can be. A
+   * running resource moves only if all fit.
+   */
+  private void requireRoom() {
+    List<TargetNode> nodes = new ArrayList<>(input.nodes());
+    boolean isGranted = input.strategy().capacityScope() != CapacityScope.COLOCATED_RESOURCES;
+    for (int count = followers.size(); count > 1 && !isGranted; count--) {
+      Map<String, Integer> required = requiredCapacity(needingRoom(count));
       NodeScores wish = total.blank();
-      banFullNodes(input, wish, requiredCapacity());
-      grant(wish);
+      banFullNodes(nodes, wish, required);
+      isGranted = required.isEmpty() || grant(wish);
+      nodes.remove(root.currentNode);
     }
   }
 
@@ -289,7 +317,7 @@ final class Unit {
   private void addOptionalColocations() {
     for (Follower follower : followers) {
       for (ColocationLink link : primariesOf(follower.resource())) {
-        if (!link.isMandatory() && link.affectsPlacement() && link.isDecided()) {
+        if (!link.isMandatory() && link.affectsPlacement() && link.isDecided() && isInRootGroup(follower.resource())) {
           NodeScores scores = follower.resource().preferences.blank();
           link.addTo(scores, input.nodes());
           grant(inherit(follower, scores, score -> score));
@@ -303,8 +331,7 @@ final class Unit {
     for (Follower primary : followers) {
       for (ColocationLink link : primary.first() == null ? links : primary.resource().dependents) {
         if (!link.colocation().score().isInfinity()
-            && hasInfluence(link, primary.resource())
-            && !seen.contains(link.dependent())) {
+            && hasInfluence(link, primary.resource())) {
           grant(pullOf(primary.next(link), link, depth));
         }
       }
@@ -317,12 +344,12 @@ final class Unit {
     other.seen.add(root);
     other.addFollowers(dependent.dependents);
     if (link.colocation().score().isPositive()) {
-      other.addOptionalColocations();
       if (depth > 1) {
         other.addPulls(dependent.dependents, depth - 1);
       }
-      Map<String, Integer> both = requiredCapacity();
-      other.requiredCapacity().forEach((name, amount) -> both.merge(name, amount, Unit::addAmounts));
+      Map<String, Integer> both =
+          requiredCapacity(
+              Stream.concat(needingRoom(followers.size()), other.needingRoom(other.followers.size())).distinct());
       NodeScores scores = other.total.blank();
       for (TargetNode node : input.nodes()) {
         if (other.total.on(node) < 0 || node.findShortage(both).isEmpty()) {
@@ -338,6 +365,6 @@ final class Unit {
     return inherit(
         follower,
         other.total,
-        score -> score == NodeScores.BAN && !makesWay ? 0 : -pull(link, score));
+        score -> score > 0 || (score == NodeScores.BAN && makesWay) ? -pull(link, score) : 0);
   }
 }

@@ -36,6 +36,7 @@ class SchedulerFactsTest {
           "AssessmentBuilder", StageNames.FENCE,
           "CapacityAmounts", StageNames.PLACE,
           "PlacementInputBuilder", StageNames.PLACE,
+          "PreferenceReader", StageNames.PLACE,
           "ConstraintFacts", StageNames.PLACE);
 
   /** {@code Scheduler} itself reads these facts, each in another stage. */

@@ -1,0 +1,23 @@
+"The scores and colocations of a bundle apply to its containers":
+  fires:
+    given: [{BundleReplica: {bundle: box, container: box-podman-0}}]
+    concludes: [{LeadingMember: [box, box-podman-0]}, {RequiredMember: [box, box-podman-0]}]
+  silent:
+    - without: BundleReplica
+
+"The connection to a bundle's container needs the container, and does not move it":
+  fires:
+    given: [{BundleReplica: {bundle: box, container: box-podman-0, connection: box-0}}]
+    concludes: [{PlacedWith: [box-0, box-podman-0, "#any", INFINITY]}, {NonCritical: box-0}]
+  silent:
+    - changed: {BundleReplica: {connection: ""}}
+
+"The node inside a bundle's container and the bundled instance belong to each other":
+  fires:
+    given:
+      - BundleReplica: {bundle: box, container: box-podman-0, connection: box-0, service: "db:0"}
+      - RemoteConnection: [box-0, n1]
+    concludes: [{ReservedNode: [n1, "db:0"]}, {ConfinedToNode: ["db:0", n1, belonging to another container]}]
+  silent:
+    - changed: {BundleReplica: {service: ""}}
+    - changed: {RemoteConnection: {resource: other}}

@@ -1,0 +1,70 @@
+"The first member of a group that must share a node chooses the node for all":
+  fires:
+    given: [{GroupMember: {group: site, member: ip, position: 0}}]
+    concludes: [{LeadingMember: [site, ip]}]
+  silent:
+    - changed: {GroupMember: {position: 1}}
+    - with: {NonCollocatedGroup: site}
+    - with: {GroupColocation: [site, 100]}
+
+"A member of a group runs only on the node of the member before it":
+  fires:
+    given: [{LeadingMember: [site, ip]}, {GroupMember: [site, web, ip, 1]}]
+    concludes: [{PlacedWith: [web, ip, "#uname", INFINITY]}]
+  silent:
+    - changed: {GroupMember: {position: 0}}
+    - changed: {GroupMember: {group: other}}
+
+"A member of a group with a finite colocation score prefers the node of the member before it":
+  fires:
+    given: [{GroupColocation: [site, 100]}, {GroupMember: [site, web, ip, 1]}]
+    concludes: [{PlacedWith: [web, ip, "#uname", 100]}]
+  silent:
+    - changed: {GroupColocation: {score: INFINITY}}
+    - with: {GroupColocation: [site, 0]}
+    - with: {NonCollocatedGroup: site}
+
+"A resource that must run with a group needs the group up to its last member":
+  fires:
+    given: [{LeadingMember: [site, ip]}, {GroupMember: [site, web, ip, 1]}]
+    concludes: [{RequiredMember: [site, web]}]
+  silent:
+    - changed: {LeadingMember: {collective: other}}
+
+"If a rule holds a group, clone or bundle, its active members stay":
+  fires:
+    given: [{Stays: [site, a backup]}, {Resource: {id: web, parent: site}}, {Active: [web, n1, STARTED]}]
+    concludes: [{Stays: [web, a backup]}]
+  silent:
+    - with: {ManagementSuspended: site}
+    - with: {HeldWithoutFencing: site}
+    - changed: {Resource: {parent: other}}
+
+"If a rule holds a member of a group, the healthy members on its node stay with it":
+  fires:
+    given:
+      - Stays: [web, a backup]
+      - Active: [web, n1, STARTED]
+      - Active: [ip, n1, STARTED]
+      - GroupMember: {group: site, member: ip}
+      - GroupMember: [site, web, ip, 1]
+      - LeadingMember: [site, ip]
+    concludes: [{Stays: [ip, another member of its group stays]}]
+  silent:
+    - with: {ManagementSuspended: web}
+    - with: {HeldWithoutFencing: web}
+    - with: {Failed: ip}
+    - with: {RoleLimit: [ip, STOPPED, target-role=Stopped]}
+
+"The members before a member that stays run on no other node":
+  fires:
+    given:
+      - Stays: [web, unmanaged]
+      - Active: [web, n1, STARTED]
+      - GroupMember: {group: site, member: ip}
+      - GroupMember: [site, web, ip, 1]
+      - LeadingMember: [site, ip]
+    concludes: [{ConfinedToNode: [ip, n1, a later member of its group staying on another node]}]
+  silent:
+    - with: {Stays: [ip, unmanaged]}
+    - changed: {Stays: {resource: ip}}
