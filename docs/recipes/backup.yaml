@@ -15,9 +15,8 @@ cluster:
     - {locate: fencer, on: n3, score: 100}
     - {locate: shop, on: n3, score: -INFINITY}
 steps:
-  - when: [{reports: {node: n1, name: backup, value: db}}]
-    then: [{runs: shop, on: n1}]
-  - when: [{standby: n1}]
+  - then: [{runs: shop, on: n1}]
+  - when: [{reports: {node: n1, name: backup, value: db}}, {standby: n1}]
     then: [{happens: nothing}]
   - when: [{reports: {node: n1, name: backup, value: shop}}]
     then: [{happens: nothing}]

@@ -1,14 +1,14 @@
 "The scores and colocations of a bundle apply to its containers":
   fires:
     given: [{BundleReplica: {bundle: box, container: box-podman-0}}]
-    concludes: [{LeadingMember: [box, box-podman-0]}, {RequiredMember: [box, box-podman-0]}]
+    concludes: [{LeadingMember: [box, box-podman-0]}]
   silent:
     - without: BundleReplica
 
-"The connection to a bundle's container needs the container, and does not move it":
+"The connection to a bundle's container does not move the running container":
   fires:
     given: [{BundleReplica: {bundle: box, container: box-podman-0, connection: box-0}}]
-    concludes: [{PlacedWith: [box-0, box-podman-0, "#any", INFINITY]}, {NonCritical: box-0}]
+    concludes: [{NonCritical: box-0}]
   silent:
     - changed: {BundleReplica: {connection: ""}}
 

@@ -7,20 +7,12 @@
     - with: {NonCollocatedGroup: site}
     - with: {GroupColocation: [site, 100]}
 
-"A member of a group runs only on the node of the member before it":
+"A member of a group follows the member before it":
   fires:
-    given: [{LeadingMember: [site, ip]}, {GroupMember: [site, web, ip, 1]}]
-    concludes: [{PlacedWith: [web, ip, "#uname", INFINITY]}]
+    given: [{GroupMember: [site, web, ip, 1]}]
+    concludes: [{PlacedWith: [web, ip]}]
   silent:
     - changed: {GroupMember: {position: 0}}
-    - changed: {GroupMember: {group: other}}
-
-"A member of a group with a finite colocation score prefers the node of the member before it":
-  fires:
-    given: [{GroupColocation: [site, 100]}, {GroupMember: [site, web, ip, 1]}]
-    concludes: [{PlacedWith: [web, ip, "#uname", 100]}]
-  silent:
-    - changed: {GroupColocation: {score: INFINITY}}
     - with: {GroupColocation: [site, 0]}
     - with: {NonCollocatedGroup: site}
 

@@ -8,7 +8,7 @@
 "With strategy utilization, a node needs free capacity, and the one with fewer resources comes first":
   fires:
     given: [{ClusterOption: [placement-strategy, utilization]}]
-    concludes: [{PlacementStrategy: [0, true, COLOCATED_RESOURCES, [CURRENT_NODE, FEWER_RESOURCES], [SCORE_FOR_CURRENT_NODE, SCORE_FOR_BEST_NODES]]}]
+    concludes: [{PlacementStrategy: [0, true, COLOCATED_RESOURCES, [CURRENT_NODE_IF_PREFERRED, FEWER_RESOURCES, CURRENT_NODE], [SCORE_FOR_CURRENT_NODE, SCORE_FOR_BEST_NODES]]}]
   silent:
     - changed: {ClusterOption: [placement-strategy, balanced]}
 

@@ -68,7 +68,7 @@ class UnusualConclusionsTest {
             "3-score/d.drl",
             fact("Also", "Resource(id == \"db\")", "Ban(\"db\", \"n3\", \"x\")"));
     assertEquals("n1", decision.placements().get("db").node());
-    assertEquals("n3", decision.placements().get("web").node());
+    assertEquals("n2", decision.placements().get("web").node());
   }
 
   @ParameterizedTest

@@ -1,10 +1,10 @@
 package dev.drover.model.fact;
 
 /**
- * A resource that must run with a group or bundle needs this member on its node. Without this fact,
- * any member is enough.
+ * A resource that must run with a group needs this member on its node. Without this fact, any
+ * {@link LeadingMember} is enough.
  *
- * @param collective the id of the group or bundle
+ * @param collective the group's id
  * @param member the member's id
  */
 public record RequiredMember(String collective, String member) {}

@@ -7,6 +7,6 @@ package dev.drover.model.fact;
 public enum ResourceCriterion {
   /** The resource with the higher score for its current node comes first, inactive ones last. */
   SCORE_FOR_CURRENT_NODE,
-  /** The resource with the higher score for the best node comes first, then for the next ones. */
+  /** The resource with the higher score for the best node comes first, then node by node. */
   SCORE_FOR_BEST_NODES
 }

@@ -64,6 +64,7 @@ final class SchedulerFacts {
               "DefaultNodeScore",
               "EmptiedOneByOne",
               "Frozen",
+              "GroupColocation",
               "LeadingMember",
               "MemberNodeUnavailable",
               "MustNotBePlaced",

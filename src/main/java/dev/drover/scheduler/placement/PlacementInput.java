@@ -3,6 +3,7 @@ package dev.drover.scheduler.placement;
 import dev.drover.model.fact.PlacementStrategy;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Holds everything that placement reads. The rules have evaluated all options before.
@@ -18,6 +19,11 @@ record PlacementInput(
     List<ColocationLink> links,
     PlacementStrategy strategy,
     PromotionScoreReader agentScores) {
+  PlacementInput {
+    Objects.requireNonNull(strategy.nodeCriteria());
+    Objects.requireNonNull(strategy.capacityScope());
+  }
+
   /** Returns whether a resource may run on a node for which it has a score. */
   boolean accepts(int score) {
     return score > NodeScores.BAN && score >= Math.min(0, strategy.minimumScore().value());

@@ -1,10 +1,11 @@
 package dev.drover.scheduler.placement;
 
 import dev.drover.model.Role;
-import dev.drover.model.fact.AvoidsNode;
+import dev.drover.model.Score;
 import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.EmptiedOneByOne;
 import dev.drover.model.fact.Frozen;
+import dev.drover.model.fact.GroupColocation;
 import dev.drover.model.fact.LeadingMember;
 import dev.drover.model.fact.MemberNodeUnavailable;
 import dev.drover.model.fact.MustNotBePlaced;
@@ -136,20 +137,15 @@ public final class PlacementInputBuilder {
     return new ResourcePlacer(input, history);
   }
 
-  /** Passes each fact on with the node or resource that it names, if that exists. */
-  static <F, T> void forEach(
-      List<F> facts, Function<F, String> id, Map<String, T> known, BiConsumer<F, T> action) {
+  /** Passes each fact on with the resource that it names, if that exists. */
+  private <F> void forResources(
+      List<F> facts, Function<F, String> id, BiConsumer<F, ScoredResource> action) {
     for (F fact : facts) {
-      T named = known.get(id.apply(fact));
+      ScoredResource named = resources.get(id.apply(fact));
       if (named != null) {
         action.accept(fact, named);
       }
     }
-  }
-
-  private <F> void forResources(
-      List<F> facts, Function<F, String> id, BiConsumer<F, ScoredResource> action) {
-    forEach(facts, id, resources, action);
   }
 
   private void readNodes() {
@@ -198,11 +194,9 @@ public final class PlacementInputBuilder {
             Unit.requiredCapacity(root.leading().stream().limit(1).flatMap(first -> first.primitives().stream()));
       }
     }
-    session
-        .index(Priority.class, Priority::resource, Priority::value, Math::max)
-        .forEach(
-            (id, priority) ->
-                Optional.ofNullable(resources.get(id)).ifPresent(each -> each.priority = priority));
+    Map<String, Integer> priorities =
+        session.index(Priority.class, Priority::resource, Priority::value, Math::max);
+    resources.forEach((id, resource) -> resource.priority = priorities.getOrDefault(id, 0));
     forResources(
         session.facts(UsesHostAttributes.class),
         UsesHostAttributes::resource,
@@ -241,10 +235,6 @@ public final class PlacementInputBuilder {
         byReason(session.facts(Stays.class), Stays::reason),
         Stays::resource,
         (fact, resource) -> resource.hold = resource.resource.isPrimitive() ? fact : null);
-    forResources(
-        byReason(session.facts(AvoidsNode.class), AvoidsNode::reason),
-        AvoidsNode::resource,
-        (fact, resource) -> resource.primitives().forEach(each -> each.avoidedNodes.add(0, fact)));
   }
 
   private ColocationDomains domains(Function<ScoredResource, @Nullable TargetNode> nodeOf) {
@@ -260,10 +250,12 @@ public final class PlacementInputBuilder {
     List<PlacedWith> placedWith = session.facts(PlacedWith.class);
     placedWith.sort(
         Comparator.comparing(PlacedWith::dependent)
-            .thenComparing(PlacedWith::primary)
-            .thenComparing(PlacedWith::score));
+            .thenComparing(PlacedWith::primary));
+    Map<String, Integer> groupScores =
+        session.index(
+            GroupColocation.class, GroupColocation::group, fact -> fact.score().value(), Math::min);
     Set<String> nonCritical = session.values(NonCritical.class, NonCritical::member);
-    Stream.concat(placedWith.stream().map(PlacementInputBuilder::toColocation), implied.stream())
+    Stream.concat(placedWith.stream().map(fact -> toColocation(fact, groupScores)), implied.stream())
         .map(each -> nonCritical.contains(each.dependent()) ? each.withInfluence(false) : each)
         .forEach(colocation -> addLinks(colocation, domains));
     configured.stream()
@@ -271,9 +263,13 @@ public final class PlacementInputBuilder {
         .forEach(colocation -> addLinks(colocation, domains));
   }
 
-  private static Colocation toColocation(PlacedWith fact) {
+  /** The score is {@code INFINITY} unless the dependent's group has a lower one. */
+  private Colocation toColocation(PlacedWith fact, Map<String, Integer> groupScores) {
+    ScoredResource member = resources.get(fact.dependent());
+    String group = member == null || member.parent == null ? "" : member.parent.id();
+    int score = groupScores.getOrDefault(group, Score.LIMIT);
     return Colocation.of(
-        "#member", fact.dependent(), fact.primary(), fact.nodeAttribute(), fact.score());
+        "#member", fact.dependent(), fact.primary(), Colocation.NODE, new Score(score));
   }
 
   private int priorityOf(String id) {

@@ -6,7 +6,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -57,6 +56,10 @@ final class PlacementOrder {
     Unit unit = Unit.of(input, root.hasInstances() ? root : root.primitives().get(0));
     TargetNode current =
         unit.root.primitives().stream().map(each -> each.currentNode).filter(Objects::nonNull).findFirst().orElse(null);
+    int[] scores =
+        input.nodes().stream()
+            .mapToInt(node -> node.canRunResources() ? unit.total.on(node) : NodeScores.BAN)
+            .toArray();
     IntStream merits = IntStream.of(root.priority);
     for (ResourceCriterion criterion : criteria) {
       IntStream next =
@@ -64,10 +67,8 @@ final class PlacementOrder {
             case SCORE_FOR_CURRENT_NODE ->
                 IntStream.of(current == null ? Integer.MIN_VALUE : scoreOn(current, unit));
             case SCORE_FOR_BEST_NODES ->
-                input.nodes().stream()
-                    .map(node -> node.canRunResources() ? unit.total.on(node) : NodeScores.BAN)
-                    .sorted(Comparator.reverseOrder())
-                    .mapToInt(score -> score);
+                IntStream.concat(
+                    IntStream.of(Arrays.stream(scores).max().orElse(0)), Arrays.stream(scores));
           };
       merits = IntStream.concat(merits, next);
     }

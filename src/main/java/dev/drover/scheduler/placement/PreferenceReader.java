@@ -2,6 +2,7 @@ package dev.drover.scheduler.placement;
 
 import dev.drover.model.Role;
 import dev.drover.model.Score;
+import dev.drover.model.fact.AvoidsNode;
 import dev.drover.model.fact.Ban;
 import dev.drover.model.fact.ConfinedToNode;
 import dev.drover.model.fact.DefaultNodeScore;
@@ -19,8 +20,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
 /** Adds up the scores that rules give to resources, and passes them on to members. */
@@ -67,21 +70,25 @@ final class PreferenceReader {
     for (PromotionScoreOnNode fact : session.facts(PromotionScoreOnNode.class)) {
       apply(fact.resource(), fact.node(), (each, node) -> promotion(each).add(node, fact.score().value(), fact));
     }
+    List<AvoidsNode> avoided = session.facts(AvoidsNode.class);
+    avoided.sort(Comparator.comparing(AvoidsNode::reason));
+    for (AvoidsNode fact : avoided) {
+      apply(fact.resource(), fact.node(), (each, node) -> avoid(each, node, fact));
+    }
     readSeparations(domains);
     readConfinements();
     omitUnnamedNodes();
     for (StickinessOnNode fact : session.facts(StickinessOnNode.class)) {
-      apply(fact.resource(), fact.node(), (each, node) -> addIfAllowed(each, node, fact.score(), fact));
+      apply(fact.resource(), fact.node(), (each, node) -> stick(each, node, fact));
     }
     readAgentScores();
   }
 
-  private void apply(String resourceId, String nodeId, BiConsumer<ScoredResource, TargetNode> action) {
-    ScoredResource resource = resources.get(resourceId);
-    TargetNode node = input.nodesById().get(nodeId);
-    if (resource != null && node != null) {
-      action.accept(resource, node);
-    }
+  /** If a name is unknown, the decision fails, and the scheduler reports the rule. */
+  private void apply(String resource, String node, BiConsumer<ScoredResource, TargetNode> action) {
+    action.accept(
+        Objects.requireNonNull(resources.get(resource), resource),
+        Objects.requireNonNull(input.nodesById().get(node), node));
   }
 
   /** If rules conclude several scores for a node, a ban counts, or else the highest. */
@@ -93,7 +100,7 @@ final class PreferenceReader {
             NodeScoreForAllResources.class,
             NodeScoreForAllResources::node,
             fact -> fact,
-            java.util.function.BinaryOperator.maxBy(precedence));
+            BinaryOperator.maxBy(precedence));
     for (TargetNode node : input.nodes()) {
       NodeScoreForAllResources fact = scores.get(node.id);
       if (fact != null) {
@@ -125,11 +132,13 @@ final class PreferenceReader {
     namedNodes.computeIfAbsent(resource, first -> new BitSet()).set(node.index);
   }
 
-  private static void addIfAllowed(
-      ScoredResource resource, TargetNode node, Score score, Object cause) {
-    for (ScoredResource primitive : resource.primitives()) {
-      primitive.preferences.add(node, score.value(), cause);
-    }
+  private static void avoid(ScoredResource resource, TargetNode node, AvoidsNode cause) {
+    resource.primitives().forEach(each -> each.avoidedNodes.putIfAbsent(node, cause));
+  }
+
+  /** Stickiness allows no node that is not allowed anyway. */
+  private static void stick(ScoredResource resource, TargetNode node, StickinessOnNode cause) {
+    resource.primitives().forEach(each -> each.preferences.add(node, cause.score().value(), cause));
   }
 
   private static NodeScores promotion(ScoredResource resource) {

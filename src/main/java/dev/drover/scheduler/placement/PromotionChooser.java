@@ -88,6 +88,7 @@ final class PromotionChooser {
     return ranked.own() >= 0
         && clone.isPromotionAllowed
         && ranked.node().canRunResources()
+        && (ranked.node().container == null || ranked.node().container.node != null)
         && ranked.instance().primitives().stream()
             .allMatch(each -> each.node != null && each.isPromotionAllowed && !each.isHeld());
   }

@@ -7,6 +7,7 @@ import dev.drover.scheduler.assessment.EvaluatedHistories;
 import dev.drover.scheduler.assessment.EvaluatedHistories.EvaluatedHistory;
 import dev.drover.scheduler.facts.NodeTable;
 import dev.drover.scheduler.facts.NodeTable.NodeEntry;
+import dev.drover.scheduler.resources.NodesByResource;
 import dev.drover.scheduler.resources.ScheduledResource;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,18 +20,20 @@ import java.util.stream.Stream;
  * {@code master-web:0}.
  *
  * <p>An attribute can outlast the data that it describes. It therefore counts only once the node
- * has reported on the resource, or while no node has.
+ * has reported on the resource, or for an instance on which no node has.
  */
 final class PromotionScoreReader {
   private static final String PREFIX = "master-";
 
   private final NodeTable nodes;
+  private final NodesByResource knownNodes;
 
   /** The name under which each node has recorded a resource, by {@link #keyOf} and node id. */
   private final Map<String, Map<String, String>> recordedNames = new HashMap<>();
 
   PromotionScoreReader(NodeTable nodes, EvaluatedHistories histories) {
     this.nodes = nodes;
+    this.knownNodes = histories.knownNodes();
     for (EvaluatedHistory entry : histories.entries()) {
       Role role = entry.state().role();
       if (role != Role.UNKNOWN && entry.resource().enclosingClone() != null) {
@@ -56,7 +59,7 @@ final class PromotionScoreReader {
     String key = keyOf(primitive.resource);
     Map<String, String> names = recordedNames.getOrDefault(key, Map.of());
     NodeEntry holder = nodes.byId((primitive.usesHostAttributes ? node.host() : node).id);
-    if (holder == null || !(names.isEmpty() || names.containsKey(node.id) || node.isReserved)) {
+    if (holder == null || !(!knownNodes.hasAny(primitive.resource) || names.containsKey(node.id) || node.isReserved)) {
       return Optional.empty();
     }
     return Stream.of(names.getOrDefault(node.id, primitive.id()), key)

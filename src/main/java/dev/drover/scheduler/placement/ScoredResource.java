@@ -7,6 +7,7 @@ import dev.drover.model.fact.Stays;
 import dev.drover.scheduler.resources.PrimitiveState;
 import dev.drover.scheduler.resources.ScheduledResource;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -30,7 +31,7 @@ final class ScoredResource {
 
   final List<ScoredResource> leadingMembers = new ArrayList<>(0);
   final List<ScoredResource> requiredMembers = new ArrayList<>(0);
-  final List<AvoidsNode> avoidedNodes = new ArrayList<>(0);
+  final Map<TargetNode, AvoidsNode> avoidedNodes = new LinkedHashMap<>();
 
   /** The scores for the promoted role; null if there are none. */
   @Nullable NodeScores promotionPreferences;
@@ -111,7 +112,7 @@ final class ScoredResource {
 
   /** Returns the members that a resource needs which must run with this one. */
   List<ScoredResource> required() {
-    return requiredMembers.isEmpty() ? members : requiredMembers;
+    return requiredMembers.isEmpty() ? leading() : requiredMembers;
   }
 
   List<ScoredResource> primitives() {

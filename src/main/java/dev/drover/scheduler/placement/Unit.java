@@ -1,7 +1,6 @@
 package dev.drover.scheduler.placement;
 
 import dev.drover.model.Score;
-import dev.drover.model.fact.AvoidsNode;
 import dev.drover.model.fact.CapacityScope;
 import dev.drover.model.fact.Colocation;
 import dev.drover.scheduler.placement.ScoreHistory.CapacityShortage;
@@ -210,7 +209,7 @@ final class Unit {
         isInRootGroup(dependent) || dependent.isActive() || !root.isActive()
             ? ownScores(input, dependent)
             : dependent.preferences.copy();
-    boolean isFixed = dependent.isHeld() || dependent.isDecided;
+    boolean isFixed = dependent.isDecided || (dependent.isHeld() && link.colocation().score().isInfinity());
     if (isFixed && dependent.resource.isPrimitive()) {
       TargetNode fixed = dependent.isHeld() ? dependent.currentNode : dependent.node;
       Object cause = Objects.requireNonNullElse(dependent.hold, link.colocation());
@@ -299,12 +298,15 @@ final class Unit {
   private void avoidNodes() {
     NodeScores wish = total.blank();
     for (Follower follower : followers) {
-      for (AvoidsNode avoided : follower.resource().avoidedNodes) {
-        TargetNode node = input.nodesById().get(avoided.node());
-        if (node != null && follower.widest() == null && wish.on(node) == 0 && !waitsOn(node)) {
-          wish.add(node, NodeScores.BAN, avoided);
-        }
-      }
+      follower
+          .resource()
+          .avoidedNodes
+          .forEach(
+              (node, cause) -> {
+                if (follower.widest() == null && wish.on(node) == 0 && !waitsOn(node)) {
+                  wish.add(node, NodeScores.BAN, cause);
+                }
+              });
     }
     grant(wish);
   }
