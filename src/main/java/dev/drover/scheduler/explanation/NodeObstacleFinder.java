@@ -145,7 +145,8 @@ final class NodeObstacleFinder {
     if (context.trace.scores().result(primitive, node.id()).isAllowed()) {
       return Optional.empty();
     }
-    Optional<Score> total = Optional.ofNullable(context.trace.scores().result(primitive, node.id()).total());
+    Optional<Score> total =
+        Optional.ofNullable(context.trace.scores().result(primitive, node.id()).total());
     Optional<ScoreTerm> ban = findBan(primitive, node);
     if (ban.isPresent()) {
       return Optional.of(describe(primitive, node, ban.get()));
@@ -262,7 +263,8 @@ final class NodeObstacleFinder {
         .orElse("another resource");
   }
 
-  private Reason describeColocation(String primitive, NodeAssessment node, Colocation colocation, List<ScoreTerm> sources) {
+  private Reason describeColocation(
+      String primitive, NodeAssessment node, Colocation colocation, List<ScoreTerm> sources) {
     boolean follows = context.namesInConstraints(primitive).contains(colocation.dependent());
     String name = follows ? colocation.primary() : colocation.dependent();
     boolean isPromoted =

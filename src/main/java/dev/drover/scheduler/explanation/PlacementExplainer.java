@@ -234,7 +234,8 @@ final class PlacementExplainer {
         criterion == null
             ? "%s comes first by name".formatted(name)
             : switch (criterion) {
-              case CURRENT_NODE, CURRENT_NODE_IF_PREFERRED -> "it runs on %s already".formatted(name);
+              case CURRENT_NODE, CURRENT_NODE_IF_PREFERRED ->
+                  "it runs on %s already".formatted(name);
               case MORE_FREE_CAPACITY -> "%s has more free capacity (%s)".formatted(name, strategy);
               case FEWER_RESOURCES ->
                   "fewer resources were placed on %s (%s)".formatted(name, strategy);

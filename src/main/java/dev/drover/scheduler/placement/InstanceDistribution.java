@@ -62,7 +62,8 @@ final class InstanceDistribution {
       TargetNode best = chooser.choose(unit, this::hasRoom);
       bestRanks.put(unit, best == null ? Integer.MIN_VALUE : unit.rank(best));
     }
-    open.sort(Comparator.comparing(unit -> bestRanks.getOrDefault(unit, 0), Comparator.reverseOrder()));
+    open.sort(
+        Comparator.comparing(unit -> bestRanks.getOrDefault(unit, 0), Comparator.reverseOrder()));
     for (Unit unit : open) {
       Unit amongRest = Unit.of(input, unit.root, this::banFullNodes);
       assign(amongRest, chooser.choose(amongRest, this::hasRoom));

@@ -63,7 +63,8 @@ final class NodeChooser {
   private static int compare(NodeCriterion criterion, Unit unit, TargetNode one, TargetNode other) {
     int current = Boolean.compare(one == unit.root.currentNode, other == unit.root.currentNode);
     return switch (criterion) {
-      case CURRENT_NODE_IF_PREFERRED -> unit.total.on(one) > 0 && !isUnique(unit.root) ? current : 0;
+      case CURRENT_NODE_IF_PREFERRED ->
+          unit.total.on(one) > 0 && !isUnique(unit.root) ? current : 0;
       case MORE_FREE_CAPACITY -> one.compareFreeCapacity(other);
       case FEWER_RESOURCES -> Integer.compare(other.resourceCount, one.resourceCount);
       case CURRENT_NODE -> current;

@@ -79,7 +79,8 @@ public final class PlacementInputBuilder {
             .orElse(new PlacementStrategy(false, false, false));
     List<NodeEntry> entries = decisionInput.nodes().entries();
     this.capacities = new CapacityAmounts(session, strategy.capacityCounts(), entries, now);
-    for (NodeEntry entry : entries.stream().sorted(Comparator.comparing(NodeEntry::name)).toList()) {
+    for (NodeEntry entry :
+        entries.stream().sorted(Comparator.comparing(NodeEntry::name)).toList()) {
       nodes.put(entry.id(), new TargetNode(nodes.size(), entry, capacities.ofNode(entry)));
     }
     decisionInput.resources().roots().forEach(root -> roots.add(addTree(root, null, states)));
@@ -191,7 +192,8 @@ public final class PlacementInputBuilder {
       if (root.hasInstances() && root.resource.cloneOptions() != null) {
         root.primitives(ScoredResource::leading).forEach(instance -> instance.collective = root);
         root.requiredCapacity =
-            Unit.requiredCapacity(root.leading().stream().limit(1).flatMap(first -> first.primitives().stream()));
+            Unit.requiredCapacity(
+                root.leading().stream().limit(1).flatMap(first -> first.primitives().stream()));
       }
     }
     Map<String, Integer> priorities =
@@ -241,21 +243,24 @@ public final class PlacementInputBuilder {
     return new ColocationDomains(
         decisionInput,
         session.values(UsesHostAttributes.class, UsesHostAttributes::resource),
-        container -> Optional.ofNullable(resources.get(container.id())).map(nodeOf).map(node -> node.id).orElse(null));
+        container ->
+            Optional.ofNullable(resources.get(container.id()))
+                .map(nodeOf)
+                .map(node -> node.id)
+                .orElse(null));
   }
 
   /** A group's own members come first, then the dependents with the highest priority. */
   private void readColocations(List<Colocation> configured, List<Colocation> implied) {
     ColocationDomains domains = domains(each -> each.isDecided ? each.node : each.currentNode);
     List<PlacedWith> placedWith = session.facts(PlacedWith.class);
-    placedWith.sort(
-        Comparator.comparing(PlacedWith::dependent)
-            .thenComparing(PlacedWith::primary));
+    placedWith.sort(Comparator.comparing(PlacedWith::dependent).thenComparing(PlacedWith::primary));
     Map<String, Integer> groupScores =
         session.index(
             GroupColocation.class, GroupColocation::group, fact -> fact.score().value(), Math::min);
     Set<String> nonCritical = session.values(NonCritical.class, NonCritical::member);
-    Stream.concat(placedWith.stream().map(fact -> toColocation(fact, groupScores)), implied.stream())
+    Stream.concat(
+            placedWith.stream().map(fact -> toColocation(fact, groupScores)), implied.stream())
         .map(each -> nonCritical.contains(each.dependent()) ? each.withInfluence(false) : each)
         .forEach(colocation -> addLinks(colocation, domains));
     configured.stream()
@@ -292,11 +297,17 @@ public final class PlacementInputBuilder {
     // In a bundle, only the bundled resource has a role.
     List<ScoredResource> primaries =
         primary.primitives(
-            each -> primaryRole != null && each.hasInstances() ? each.members : marking.apply(each));
+            each ->
+                primaryRole != null && each.hasInstances() ? each.members : marking.apply(each));
     Role dependentRole = dependent.isPromotable() ? colocation.dependentRole() : null;
     // A member that is held cannot pass the colocation on to the members after it.
     for (ScoredResource each :
-        ends(dependent, group -> group.leading().stream().anyMatch(ScoredResource::isHeld) ? group.members : group.leading())) {
+        ends(
+            dependent,
+            group ->
+                group.leading().stream().anyMatch(ScoredResource::isHeld)
+                    ? group.members
+                    : group.leading())) {
       ColocationLink link =
           new ColocationLink(colocation, each, dependentRole, primaries, primaryRole, domains);
       links.add(link);

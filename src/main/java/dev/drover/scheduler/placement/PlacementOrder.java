@@ -55,7 +55,11 @@ final class PlacementOrder {
     }
     Unit unit = Unit.of(input, root.hasInstances() ? root : root.primitives().get(0));
     TargetNode current =
-        unit.root.primitives().stream().map(each -> each.currentNode).filter(Objects::nonNull).findFirst().orElse(null);
+        unit.root.primitives().stream()
+            .map(each -> each.currentNode)
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElse(null);
     int[] scores =
         input.nodes().stream()
             .mapToInt(node -> node.canRunResources() ? unit.total.on(node) : NodeScores.BAN)
@@ -81,7 +85,10 @@ final class PlacementOrder {
         unit.root.primaries.stream()
             .filter(link -> link.colocation().score().isInfinity())
             .filter(link -> link.colocation().nodeAttribute().equals(Colocation.NODE))
-            .anyMatch(link -> link.primaries().stream().allMatch(each -> each.preferences.on(node) == NodeScores.BAN));
+            .anyMatch(
+                link ->
+                    link.primaries().stream()
+                        .allMatch(each -> each.preferences.on(node) == NodeScores.BAN));
     return losesPrimary ? NodeScores.BAN : unit.total.on(node);
   }
 
@@ -89,7 +96,9 @@ final class PlacementOrder {
   Collection<Step> steps(List<ScoredResource> roots) {
     List<Step> wanted = new ArrayList<>();
     Set<ScoredResource> connections = new HashSet<>();
-    input.nodes().stream().filter(node -> !node.isReserved).forEach(node -> connections.add(node.connection));
+    input.nodes().stream()
+        .filter(node -> !node.isReserved)
+        .forEach(node -> connections.add(node.connection));
     for (ScoredResource root : roots) {
       root.primitives().stream()
           .filter(connections::contains)
@@ -148,7 +157,8 @@ final class PlacementOrder {
       resource.parent.members.stream()
           .filter(member -> !onlyMandatory && member != resource)
           .flatMap(member -> member.primaries.stream())
-          .filter(link -> link.primaries().stream().noneMatch(each -> each.parent == resource.parent))
+          .filter(
+              link -> link.primaries().stream().noneMatch(each -> each.parent == resource.parent))
           .forEach(links::add);
     }
     if (resource.reservedNode != null && resource.reservedNode.connection != null) {
@@ -160,8 +170,12 @@ final class PlacementOrder {
           // If the colocation names a group, all its members go first.
           ScoredResource group = primary.parent;
           boolean isWhole =
-              group != null && group.resource.isGroup() && !primary.id().equals(link.colocation().primary());
-          (group != null && isWhole ? group : primary).primitives().forEach(each -> steps.add(placementOf(each)));
+              group != null
+                  && group.resource.isGroup()
+                  && !primary.id().equals(link.colocation().primary());
+          (group != null && isWhole ? group : primary)
+              .primitives()
+              .forEach(each -> steps.add(placementOf(each)));
           if (link.primaryRole() != null) {
             addPromotion(primary, steps);
           }

@@ -60,15 +60,22 @@ final class PreferenceReader {
       apply(fact.resource(), fact.node(), (each, node) -> prefer(each, node, fact.score(), fact));
     }
     for (Ban fact : session.facts(Ban.class)) {
-      apply(fact.resource(), fact.node(), (each, node) -> addToAll(each, node, NodeScores.BAN, fact));
+      apply(
+          fact.resource(), fact.node(), (each, node) -> addToAll(each, node, NodeScores.BAN, fact));
     }
     for (ScoreOnAllNodes fact : session.facts(ScoreOnAllNodes.class)) {
       for (TargetNode target : input.nodes()) {
-        apply(fact.resource(), target.id, (each, node) -> addToAll(each, node, fact.score().value(), fact));
+        apply(
+            fact.resource(),
+            target.id,
+            (each, node) -> addToAll(each, node, fact.score().value(), fact));
       }
     }
     for (PromotionScoreOnNode fact : session.facts(PromotionScoreOnNode.class)) {
-      apply(fact.resource(), fact.node(), (each, node) -> promotion(each).add(node, fact.score().value(), fact));
+      apply(
+          fact.resource(),
+          fact.node(),
+          (each, node) -> promotion(each).add(node, fact.score().value(), fact));
     }
     List<AvoidsNode> avoided = session.facts(AvoidsNode.class);
     avoided.sort(Comparator.comparing(AvoidsNode::reason));
@@ -94,7 +101,8 @@ final class PreferenceReader {
   /** If rules conclude several scores for a node, a ban counts, or else the highest. */
   private void readNodeScores() {
     Comparator<NodeScoreForAllResources> precedence =
-        Comparator.comparingInt(fact -> fact.score() <= NodeScores.BAN ? Integer.MAX_VALUE : fact.score());
+        Comparator.comparingInt(
+            fact -> fact.score() <= NodeScores.BAN ? Integer.MAX_VALUE : fact.score());
     Map<String, NodeScoreForAllResources> scores =
         session.index(
             NodeScoreForAllResources.class,
@@ -177,7 +185,10 @@ final class PreferenceReader {
         (id, facts) -> {
           for (TargetNode target : input.nodes()) {
             if (facts.stream().noneMatch(fact -> fact.node().equals(target.id))) {
-              apply(id, target.id, (each, node) -> addToAll(each, node, NodeScores.BAN, facts.get(0)));
+              apply(
+                  id,
+                  target.id,
+                  (each, node) -> addToAll(each, node, NodeScores.BAN, facts.get(0)));
             }
           }
         });
@@ -194,7 +205,8 @@ final class PreferenceReader {
     BitSet none = new BitSet();
     for (ScoredResource resource : resources.values()) {
       for (TargetNode node : optIn.contains(resource.id()) ? input.nodes() : reserved) {
-        if (node != resource.reservedNode && !namedNodes.getOrDefault(resource, none).get(node.index)) {
+        if (node != resource.reservedNode
+            && !namedNodes.getOrDefault(resource, none).get(node.index)) {
           resource.preferences.omit(node);
         }
       }
@@ -204,7 +216,9 @@ final class PreferenceReader {
   /** An instance prefers the nodes on which it can be promoted. */
   private void readAgentScores() {
     for (ScoredResource each : resources.values()) {
-      if (each.resource.isPrimitive() && each.promotableClone() != null && each.reservedNode == null) {
+      if (each.resource.isPrimitive()
+          && each.promotableClone() != null
+          && each.reservedNode == null) {
         for (TargetNode node : input.nodes()) {
           input
               .agentScores()

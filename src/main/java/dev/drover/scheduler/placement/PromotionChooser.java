@@ -65,7 +65,9 @@ final class PromotionChooser {
     addSharedScores(ranked.stream().filter(this::mayBePromoted).toList());
     ranked.sort(order());
     List<TargetNode> promotedNodes = new ArrayList<>();
-    ranked.stream().filter(PromotionChooser::staysPromoted).forEach(each -> promotedNodes.add(each.node()));
+    ranked.stream()
+        .filter(PromotionChooser::staysPromoted)
+        .forEach(each -> promotedNodes.add(each.node()));
     for (RankedInstance each : ranked) {
       if (!staysPromoted(each)
           && mayBePromoted(each)
@@ -135,8 +137,11 @@ final class PromotionChooser {
     candidates.forEach(each -> locations.add(locationOf(each)));
     NodeScores scores = clone.parent == null ? clone.preferences.copy() : clone.preferences.blank();
     input.nodes().stream().filter(node -> !locations.contains(node)).forEach(scores::omit);
-    List<ColocationLink> links = owners.stream().flatMap(each -> each.dependents.stream())
-        .filter(link -> link.primaryRole() != null || link.colocation().score().isPositive()).toList();
+    List<ColocationLink> links =
+        owners.stream()
+            .flatMap(each -> each.dependents.stream())
+            .filter(link -> link.primaryRole() != null || link.colocation().score().isPositive())
+            .toList();
     scores = Unit.withDependents(input, clone, scores, links);
     scores =
         Unit.withDependents(

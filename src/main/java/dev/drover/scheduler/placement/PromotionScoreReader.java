@@ -59,7 +59,10 @@ final class PromotionScoreReader {
     String key = keyOf(primitive.resource);
     Map<String, String> names = recordedNames.getOrDefault(key, Map.of());
     NodeEntry holder = nodes.byId((primitive.usesHostAttributes ? node.host() : node).id);
-    if (holder == null || !(!knownNodes.hasAny(primitive.resource) || names.containsKey(node.id) || node.isReserved)) {
+    if (holder == null
+        || !(!knownNodes.hasAny(primitive.resource)
+            || names.containsKey(node.id)
+            || node.isReserved)) {
       return Optional.empty();
     }
     return Stream.of(names.getOrDefault(node.id, primitive.id()), key)

@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Chooses a node and a role for every primitive, one step of the {@link PlacementOrder} at a time. */
+/**
+ * Chooses a node and a role for every primitive, one step of the {@link PlacementOrder} at a time.
+ */
 public final class ResourcePlacer {
   /**
    * Holds the placement of every primitive, with reasons and scores.
@@ -82,7 +84,9 @@ public final class ResourcePlacer {
     if (primitive.hold != null) {
       return primitive.hold.reason();
     } else if (primitive.stopCause != null) {
-      return primitive.stopCause instanceof MustNotBePlaced fact ? fact.reason() : "it is to be stopped";
+      return primitive.stopCause instanceof MustNotBePlaced fact
+          ? fact.reason()
+          : "it is to be stopped";
     } else if (primitive.resource.isRemoved()) {
       return "it is no longer configured";
     }

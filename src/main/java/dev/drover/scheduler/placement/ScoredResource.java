@@ -48,7 +48,6 @@ final class ScoredResource {
   /** The fact that keeps the primitive from all nodes, whatever its scores. */
   @Nullable Object stopCause;
 
-
   /** For a clone or bundle, what one instance requires. */
   Map<String, Integer> requiredCapacity = Map.of();
 

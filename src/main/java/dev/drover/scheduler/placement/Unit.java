@@ -177,7 +177,9 @@ final class Unit {
     return false;
   }
 
-  /** Adds the dependents that must follow. One that has no node is shed, with its own dependents. */
+  /**
+   * Adds the dependents that must follow. One that has no node is shed, with its own dependents.
+   */
   private void addFollowers(List<ColocationLink> links) {
     followers.add(new Follower(root, null, null));
     for (int i = 0; i < followers.size(); i++) {
@@ -209,7 +211,8 @@ final class Unit {
         isInRootGroup(dependent) || dependent.isActive() || !root.isActive()
             ? ownScores(input, dependent)
             : dependent.preferences.copy();
-    boolean isFixed = dependent.isDecided || (dependent.isHeld() && link.colocation().score().isInfinity());
+    boolean isFixed =
+        dependent.isDecided || (dependent.isHeld() && link.colocation().score().isInfinity());
     if (isFixed && dependent.resource.isPrimitive()) {
       TargetNode fixed = dependent.isHeld() ? dependent.currentNode : dependent.node;
       Object cause = Objects.requireNonNullElse(dependent.hold, link.colocation());
@@ -224,7 +227,9 @@ final class Unit {
 
   private boolean isInRootGroup(ScoredResource resource) {
     return resource == root
-        || (resource.parent == root.parent && root.parent != null && root.parent.resource.isGroup());
+        || (resource.parent == root.parent
+            && root.parent != null
+            && root.parent.resource.isGroup());
   }
 
   /** Scales a dependent's score by the pull of its colocation. A score never shrinks to 0. */
@@ -254,7 +259,8 @@ final class Unit {
     for (TargetNode node : input.nodes()) {
       TargetNode source =
           widest == null ? node : bestNodes.getOrDefault(widest.locationOf(node, root), node);
-      terms.add(node, weight.applyAsInt(scores.on(source)), first.colocation(), scores.termsOn(source));
+      terms.add(
+          node, weight.applyAsInt(scores.on(source)), first.colocation(), scores.termsOn(source));
     }
     return terms;
   }
@@ -263,7 +269,9 @@ final class Unit {
   static Map<String, Integer> requiredCapacity(Stream<ScoredResource> resources) {
     Map<String, Integer> required = new HashMap<>();
     resources.forEach(
-        each -> each.requiredCapacity.forEach((name, amount) -> required.merge(name, amount, Unit::addAmounts)));
+        each ->
+            each.requiredCapacity.forEach(
+                (name, amount) -> required.merge(name, amount, Unit::addAmounts)));
     return required;
   }
 
@@ -319,7 +327,10 @@ final class Unit {
   private void addOptionalColocations() {
     for (Follower follower : followers) {
       for (ColocationLink link : primariesOf(follower.resource())) {
-        if (!link.isMandatory() && link.affectsPlacement() && link.isDecided() && isInRootGroup(follower.resource())) {
+        if (!link.isMandatory()
+            && link.affectsPlacement()
+            && link.isDecided()
+            && isInRootGroup(follower.resource())) {
           NodeScores scores = follower.resource().preferences.blank();
           link.addTo(scores, input.nodes());
           grant(inherit(follower, scores, score -> score));
@@ -328,12 +339,13 @@ final class Unit {
     }
   }
 
-  /** Adds the scores of dependents that only prefer the unit's node, or want to be apart from it. */
+  /**
+   * Adds the scores of dependents that only prefer the unit's node, or want to be apart from it.
+   */
   private void addPulls(List<ColocationLink> links, int depth) {
     for (Follower primary : followers) {
       for (ColocationLink link : primary.first() == null ? links : primary.resource().dependents) {
-        if (!link.colocation().score().isInfinity()
-            && hasInfluence(link, primary.resource())) {
+        if (!link.colocation().score().isInfinity() && hasInfluence(link, primary.resource())) {
           grant(pullOf(primary.next(link), link, depth));
         }
       }
@@ -351,7 +363,9 @@ final class Unit {
       }
       Map<String, Integer> both =
           requiredCapacity(
-              Stream.concat(needingRoom(followers.size()), other.needingRoom(other.followers.size())).distinct());
+              Stream.concat(
+                      needingRoom(followers.size()), other.needingRoom(other.followers.size()))
+                  .distinct());
       NodeScores scores = other.total.blank();
       for (TargetNode node : input.nodes()) {
         if (other.total.on(node) < 0 || node.findShortage(both).isEmpty()) {
