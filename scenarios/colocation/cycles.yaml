@@ -26,8 +26,8 @@ steps:
   - then:
       - {runs: [db, web], on: a}
       - happens: start x
-      - happens: start y
-      - stopped: z
+      - happens: start z
+      - stopped: y
   - when:
       - resource-options: {resource: db, values: {target-role: Stopped}}
     then:

@@ -84,7 +84,6 @@ final class SchedulerFacts {
               "ScoreOnNode",
               "SeparatedFromNode",
               "Stays",
-              "Stickiness",
               "StickinessOnNode",
               "Usable",
               "UsableWhenConnected"),

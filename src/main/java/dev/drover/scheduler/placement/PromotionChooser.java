@@ -75,6 +75,13 @@ final class PromotionChooser {
           && Collections.frequency(promotedNodes, each.node()) < options.promotedNodeMax()) {
         promotedNodes.add(each.node());
         each.instance().primitives().forEach(primitive -> primitive.role = Role.PROMOTED);
+      } else if (staysPromoted(each)) {
+        // The other members of a cloned group keep the role of the member that is held.
+        each.instance().primitives().stream()
+            .filter(member -> !member.isHeld() && member.isPromotionAllowed)
+            .filter(member -> member.node != null && member.node == member.currentNode)
+            .filter(member -> member.state.role() == Role.PROMOTED)
+            .forEach(member -> member.role = Role.PROMOTED);
       }
     }
     clone.isDecided = true;

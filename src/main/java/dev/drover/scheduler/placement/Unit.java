@@ -71,10 +71,6 @@ final class Unit {
   /** Ranks the nodes after an adjustment of the primitive's own scores. */
   static Unit of(PlacementInput input, ScoredResource primitive, Consumer<NodeScores> adjustment) {
     NodeScores own = ownScores(input, primitive);
-    if (primitive.stopCause != null && !primitive.isHeld()) {
-      Object cause = primitive.stopCause;
-      input.nodes().forEach(node -> own.add(node, NodeScores.BAN, cause));
-    }
     banFullNodes(input.nodes(), own, primitive.requiredCapacity);
     adjustment.accept(own);
     Unit unit = new Unit(input, primitive, own);
@@ -103,7 +99,8 @@ final class Unit {
   }
 
   boolean canRunOn(TargetNode node) {
-    return hasAcceptableScore(node)
+    return root.stopCause == null
+        && hasAcceptableScore(node)
         && node.canRunResources()
         && node.findShortage(root.requiredCapacity).isEmpty();
   }
