@@ -1,0 +1,10 @@
+package dev.drover.model.fact;
+
+/**
+ * A primitive runs only on the node of another one. Unlike a {@link Colocation}, this affects
+ * placement only. Within a group, a finite {@link GroupColocation} weakens it to a preference.
+ *
+ * @param dependent the primitive that follows
+ * @param primary the primitive that is followed
+ */
+public record PlacedWith(String dependent, String primary) {}

@@ -1,0 +1,88 @@
+package dev.drover.scheduler.placement;
+
+import dev.drover.model.Role;
+import dev.drover.model.fact.Colocation;
+import dev.drover.scheduler.facts.ColocationDomains;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects a dependent with the primitives that it is placed relative to.
+ *
+ * @param dependent a primitive, clone or bundle
+ * @param dependentRole the role in which it follows; null for any, or if it is not promotable
+ * @param primaries the primitives whose nodes count
+ * @param primaryRole the role in which they count; null for any, or if they are not promotable
+ */
+record ColocationLink(
+    Colocation colocation,
+    ScoredResource dependent,
+    @Nullable Role dependentRole,
+    List<ScoredResource> primaries,
+    @Nullable Role primaryRole,
+    ColocationDomains domains) {
+  boolean isMandatory() {
+    return colocation.score().isMandatory();
+  }
+
+  /** Returns whether the dependent follows in every role, and not only for promotion. */
+  boolean affectsPlacement() {
+    return dependentRole == null;
+  }
+
+  /** Returns whether the nodes of the primaries are chosen, and their roles if these matter. */
+  boolean isDecided() {
+    for (ScoredResource primary : primaries) {
+      ScoredResource clone = primaryRole == null ? null : primary.promotableClone();
+      if (!primary.isDecided || (clone != null && !clone.isDecided)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Returns a value that is equal for all nodes that count as one location. */
+  Object locationOf(TargetNode node, ScoredResource resource) {
+    if (colocation.nodeAttribute().equals(Colocation.NODE)) {
+      return node.isReserved ? node.host() : node;
+    }
+    return domains.domainOf(colocation.nodeAttribute(), node.id, resource.resource);
+  }
+
+  /** Returns where the primaries run. A blocked instance of a clone does not count. */
+  private List<Object> primaryLocations() {
+    List<Object> locations = new ArrayList<>(1);
+    for (ScoredResource primary : primaries) {
+      if (primary.node != null
+          && (primaryRole == null || primary.role == primaryRole)
+          && !(primary.collective != null && primary.state.blocked())) {
+        locations.add(locationOf(primary.node, primary));
+      }
+    }
+    return locations;
+  }
+
+  boolean hasPrimaryAt(TargetNode node) {
+    return primaryLocations().contains(locationOf(node, dependent));
+  }
+
+  /**
+   * Returns what the colocation adds to the score of a node. A mandatory one only bans nodes, so
+   * that other scores can choose among the rest.
+   */
+  int score(boolean isShared) {
+    if (colocation.score().isInfinity()) {
+      return isShared ? 0 : NodeScores.BAN;
+    }
+    return isShared ? colocation.score().value() : 0;
+  }
+
+  /** Adds to the scores of the dependent what follows from the nodes of the primaries. */
+  void addTo(NodeScores scores, List<TargetNode> nodes) {
+    List<Object> locations = primaryLocations();
+    for (TargetNode node : nodes) {
+      scores.add(node, score(locations.contains(locationOf(node, dependent))), colocation);
+    }
+  }
+}
