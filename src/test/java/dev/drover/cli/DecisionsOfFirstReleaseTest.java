@@ -23,6 +23,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,7 +71,19 @@ class DecisionsOfFirstReleaseTest {
 
   /** Sections that later releases added follow behind the report. */
   private static void assertBeginsWith(String report, String output) {
-    assertEquals(report, output.substring(0, Math.min(report.length(), output.length())));
+    assertEquals(
+        withSortedActions(report),
+        withSortedActions(output.substring(0, Math.min(report.length(), output.length()))));
+  }
+
+  /** Independent actions may be listed in any sequence. The expectations check the order. */
+  private static String withSortedActions(String report) {
+    return Pattern.compile("(?m)(^  \\* (Resource|Pseudo) action: .*\n)+")
+        .matcher(report)
+        .replaceAll(
+            actions ->
+                Matcher.quoteReplacement(
+                    actions.group().lines().sorted().collect(Collectors.joining("\n", "", "\n"))));
   }
 
   @ParameterizedTest
