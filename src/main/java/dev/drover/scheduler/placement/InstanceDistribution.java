@@ -135,7 +135,10 @@ final class InstanceDistribution {
         if (counts[node.index] < options.nodeMax()) {
           Deque<Place> active = present.get(node);
           best = better(best, active == null ? null : active.peek(), counts, units);
-          best = better(best, vacant.get(node), counts, units);
+          // An anonymous instance never displaces another one.
+          if (active == null || active.isEmpty() || options.globallyUnique()) {
+            best = better(best, vacant.get(node), counts, units);
+          }
         }
       }
       if (best == null) {

@@ -143,6 +143,20 @@ final class PlacementOrder {
     return sorted;
   }
 
+  /** Whether a primary of a clone must in turn follow its role. The role is then chosen first. */
+  private static boolean followsRoleOf(ColocationLink link, ScoredResource clone) {
+    return clone.dependents.stream()
+        .filter(back -> back.primaryRole() != null && back.isMandatory())
+        .flatMap(back -> back.dependent().primitives().stream())
+        .anyMatch(
+            follower ->
+                link.primaries().stream()
+                    .anyMatch(
+                        each ->
+                            each == follower
+                                || (each.parent != null && each.parent == follower.parent)));
+  }
+
   private List<Step> prerequisites(Step step, boolean onlyMandatory) {
     ScoredResource resource = step.resource();
     List<Step> steps = new ArrayList<>();
@@ -150,6 +164,7 @@ final class PlacementOrder {
     if (step.isPromotion()) {
       resource.primitives().forEach(primitive -> steps.add(placementOf(primitive)));
       links.addAll(resource.parent == null ? List.of() : resource.parent.primaries);
+      links.removeIf(link -> followsRoleOf(link, resource));
     } else if (resource.hasInstances()) {
       resource.primitives(ScoredResource::leading).forEach(each -> links.addAll(each.primaries));
     } else if (resource.parent != null && resource.parent.leadingMembers.contains(resource)) {

@@ -147,6 +147,7 @@ final class PromotionChooser {
     List<ColocationLink> links =
         owners.stream()
             .flatMap(each -> each.dependents.stream())
+            .filter(link -> link.primaryRole() != Role.UNPROMOTED)
             .filter(link -> link.primaryRole() != null || link.colocation().score().isPositive())
             .toList();
     scores = Unit.withDependents(input, clone, scores, links);

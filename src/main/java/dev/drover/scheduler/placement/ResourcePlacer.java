@@ -52,6 +52,7 @@ public final class ResourcePlacer {
    * @param recordScores whether the result contains the scores
    */
   public PlacementResult place(boolean recordScores) {
+    input.roots().forEach(root -> root.primitives().forEach(ScoredResource::reserveIfHeld));
     PlacementOrder order = new PlacementOrder(input);
     List<ScoredResource> roots = order.sortRoots();
     for (PlacementOrder.Step step : order.steps(roots)) {

@@ -138,10 +138,22 @@ final class ScoredResource {
     }
     role = isHeld() ? state.role() : promotableClone() == null ? Role.STARTED : Role.UNPROMOTED;
     chosen.resourceCount++;
-    requiredCapacity.forEach(
-        (name, amount) -> chosen.freeCapacity.merge(name, -amount, Integer::sum));
+    useCapacityOf(chosen);
     if (currentNode != null && currentNode != chosen) {
       currentNode.isBeingLeft = true;
     }
+  }
+
+  /** Uses up the capacity of a primitive that cannot leave, before any other one can take it. */
+  void reserveIfHeld() {
+    if (isHeld() && currentNode != null) {
+      useCapacityOf(currentNode);
+      requiredCapacity = Map.of();
+    }
+  }
+
+  private void useCapacityOf(TargetNode host) {
+    requiredCapacity.forEach(
+        (name, amount) -> host.freeCapacity.merge(name, -amount, Integer::sum));
   }
 }

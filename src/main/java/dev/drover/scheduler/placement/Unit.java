@@ -28,6 +28,9 @@ final class Unit {
   /** Through how many optional colocations in a row the scores of a dependent count. */
   private static final int LOOK_AHEAD = 2;
 
+  /** What a node gains if it makes way for a dependent. INFINITY would hide all other scores. */
+  private static final int MAX_REWARD = Score.LIMIT / 10;
+
   final ScoredResource root;
 
   /** The sum of the root's own scores and all wishes that were granted. */
@@ -196,7 +199,7 @@ final class Unit {
 
   private static boolean hasInfluence(ColocationLink link, ScoredResource primary) {
     return link.colocation().influence()
-        || !primary.isActive()
+        || !Objects.requireNonNullElse(primary.collective, primary).isActive()
         || (primary.currentNode != null && !primary.currentNode.canRunResources());
   }
 
@@ -378,6 +381,11 @@ final class Unit {
     return inherit(
         follower,
         other.total,
-        score -> score > 0 || (score == NodeScores.BAN && makesWay) ? -pull(link, score) : 0);
+        score ->
+            score > 0
+                ? -pull(link, score)
+                : score == NodeScores.BAN && makesWay
+                    ? Math.min(-pull(link, score), MAX_REWARD)
+                    : 0);
   }
 }
