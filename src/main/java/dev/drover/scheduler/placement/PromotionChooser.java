@@ -135,10 +135,7 @@ final class PromotionChooser {
     return isPromoted ? link.score(false) : 0;
   }
 
-  /**
-   * Adds what the clone and its dependents think of each node. Dependents of the promoted role
-   * count a second time, so that they outweigh those that any instance can serve.
-   */
+  /** Adds what the clone and the dependents of its promoted role think of each node. */
   private void addSharedScores(List<RankedInstance> candidates) {
     Set<TargetNode> locations = new HashSet<>();
     candidates.forEach(each -> locations.add(locationOf(each)));
@@ -147,16 +144,9 @@ final class PromotionChooser {
     List<ColocationLink> links =
         owners.stream()
             .flatMap(each -> each.dependents.stream())
-            .filter(link -> link.primaryRole() != Role.UNPROMOTED)
-            .filter(link -> link.primaryRole() != null || link.colocation().score().isPositive())
+            .filter(link -> link.primaryRole() == Role.PROMOTED)
             .toList();
     scores = Unit.withDependents(input, clone, scores, links);
-    scores =
-        Unit.withDependents(
-            input,
-            clone,
-            scores,
-            links.stream().filter(link -> link.primaryRole() == Role.PROMOTED).toList());
     for (RankedInstance each : candidates) {
       each.total().addFrom(scores, locationOf(each), each.node());
     }
