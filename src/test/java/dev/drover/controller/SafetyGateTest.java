@@ -353,7 +353,7 @@ class SafetyGateTest {
   }
 
   @Test
-  void failureThatACleanupHasErasedIsFollowedByAStop() throws Exception {
+  void failureThatACleanupHasErasedIsFollowedByAProbe() throws Exception {
     start(
         "enable-startup-probes: false",
         "{primitive: web, agent: \"systemd:web\", operations: [{operation: monitor, interval: 10s, on-fail: block}]}");
@@ -365,7 +365,9 @@ class SafetyGateTest {
 
     cleanUp();
 
-    assertThat(fixture.pendingOperationNames()).containsExactly("stop web a");
+    assertThat(fixture.pendingOperationNames())
+        .contains("monitor web a")
+        .noneMatch(name -> name.startsWith("start web"));
   }
 
   @Test

@@ -146,6 +146,8 @@ final class PromotionChooser {
             .flatMap(each -> each.dependents.stream())
             .filter(link -> link.primaryRole() == Role.PROMOTED)
             .toList();
+    // They count twice, as in earlier releases. Otherwise an upgrade could move the role.
+    scores = Unit.withDependents(input, clone, scores, links);
     scores = Unit.withDependents(input, clone, scores, links);
     for (RankedInstance each : candidates) {
       each.total().addFrom(scores, locationOf(each), each.node());
