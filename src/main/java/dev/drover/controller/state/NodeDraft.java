@@ -319,7 +319,9 @@ public final class NodeDraft {
     if (agent != null
         && Claim.appliesTo(agent)
         && (NodeState.lists(flags.get(NodeState.UNMANAGED_RESOURCES), primitive)
-            || (isLost && (history.mayBeActive() || history.attributes().containsKey(ResourceHistory.PROBE_AGAIN))))
+            || (isLost
+                && (history.mayBeActive()
+                    || history.attributes().containsKey(ResourceHistory.PROBE_AGAIN))))
         && Claim.find(flags, history.resource()) == null
         && history
             .latestOperation()
