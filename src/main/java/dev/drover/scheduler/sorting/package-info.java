@@ -1,7 +1,4 @@
-/**
- * Sorts where the library cannot: very many items, and comparisons that must give Pacemaker's
- * order.
- */
+/** Sorts very many items faster than the library does. */
 @NullMarked
 package dev.drover.scheduler.sorting;
 
