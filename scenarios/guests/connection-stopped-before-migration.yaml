@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../docs/schema/scenario.schema.json
 scenario: connection-stopped-before-migration
 about: >
-  The cluster plans again after it has closed the connection to a guest node for a live migration. It cannot tell what runs
-  there, so it restarts the virtual machine on the new host instead.
+  The leader changes while the connection to a guest node is closed for a live migration. The new leader continues the
+  migration, and the resources in the guest keep running.
 cluster:
   nodes: [a, b]
   resources:
@@ -19,5 +19,6 @@ steps:
       - standby: a
       - during: {action: stop vm on a, event: {leader: changes}}
     then:
-      - in-order: [stop machine on a, start machine on b, start web on vm]
-      - never: migrate machine
+      - in-order: [stop vm on a, migrate machine, start vm on b]
+      - never: [stop web, start web]
+      - {runs: web, on: vm}

@@ -131,7 +131,7 @@
     given:
       - RecordedResult: &h {historyId: web@n1, resource: web, node: n1, operation: start, rc: 1, lastFailure: true, change: RESTART}
     concludes:
-      - ClearFailCount: [web@n1, n1, resource parameters have changed]
+      - ClearFailCount: [web@n1, n1, it failed with other parameters]
   silent:
     - changed: {RecordedResult: {lastFailure: false}}
     - changed: {RecordedResult: {change: NONE}}

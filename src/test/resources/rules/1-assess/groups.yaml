@@ -9,18 +9,6 @@
     - changed: {Resource: {options: {ordered: false}}}
     - changed: {GroupMember: {group: other}}
 
-"A group's members start in any order where its ordered option is off":
-  fires:
-    given:
-      - GroupMember: {group: site, member: web, previous: ip, position: 1}
-      - Resource: {id: site, kind: GROUP, options: {ordered: false}}
-    concludes:
-      - GroupMemberOrder: {member: web, group: site, previous: ip, position: 1, ordered: false}
-  silent:
-    - changed: {Resource: {options: {}}}
-    - changed: {Resource: {options: {ordered: true}}}
-    - changed: {GroupMember: {group: other}}
-
 "The members of a group share a node unless its collocated option is off":
   fires:
     given:

@@ -51,15 +51,6 @@
     - changed: {MultiplyActive: other}
     - with: {UnfinishedMigration: [web, n1, n2]}
 
-"A failed resource that need not be stopped is promoted again":
-  fires:
-    given: [{Failed: [db, n1, false]}, {Placed: [db, n1, PROMOTED]}]
-    concludes: [{PromoteAgain: db}]
-  silent:
-    - changed: {Failed: {mustStop: true}}
-    - changed: {Placed: {role: UNPROMOTED}}
-    - with: {Failed: [db, n2, true]}
-
 "A failure with on-fail restart has the resource stopped where it failed":
   fires:
     given: [{HistorySummary: {resource: web, node: n1, role: STARTED, failureResponse: RESTART}}]

@@ -1,10 +1,3 @@
-"A resource that needs nothing may start whatever the quorum":
-  fires:
-    given: [{Requires: [web, nothing]}]
-    concludes: [{RequiresNothing: web}]
-  silent:
-    - changed: {Requires: {requirement: quorum}}
-
 "Without quorum, no-quorum-policy stop lets nothing start":
   fires:
     given: [{QuorumPolicy: stop}, {Requires: [web, quorum]}]

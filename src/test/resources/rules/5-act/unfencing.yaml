@@ -79,7 +79,7 @@
       - RecordedResult: *monitor
       - Resource: {id: fabric, standard: stonith}
       - CanBeUnfenced: n1
-    concludes: [{Unfence: [n1, Device parameters changed (reschedule)]}]
+    concludes: [{Unfence: [n1, Device parameters changed for its monitor]}]
   silent:
     - changed: {Resource: {standard: ocf}}
     - changed: {CanBeUnfenced: {node: n2}}
@@ -87,7 +87,7 @@
 "A node is unfenced again when a fencing device there is reloaded with new parameters":
   fires:
     given: [{Reload: [fabric, n1]}, {Resource: {id: fabric, standard: stonith}}, {CanBeUnfenced: n1}]
-    concludes: [{Unfence: [n1, Device parameters changed (reload)]}]
+    concludes: [{Unfence: [n1, Device parameters changed without a restart]}]
   silent:
     - changed: {Resource: {standard: ocf}}
     - changed: {CanBeUnfenced: {node: n2}}

@@ -1,82 +1,87 @@
-"A clone stops completely before it starts, and runs after it has started":
-  fires:
-    given: [{Resource: {id: web-clone, kind: CLONE}}]
-    concludes:
-      - CollectiveTaskOrder: [web-clone, FIRST_MUST_RUN, ORDERED, FIRST_MUST_RUN]
-  silent:
-    - changed: {Resource: {kind: GROUP}}
-
-"A promotable clone is demoted before it stops, and runs before it is promoted":
-  fires:
-    given: [{CloneOptions: {resource: db-clone, promotable: true}}]
-    concludes:
-      - TaskOrder: [db-clone, demoted, db-clone, stop, ORDERED]
-      - TaskOrder: [db-clone, running, db-clone, promote, FIRST_MUST_RUN]
-  silent:
-    - changed: {CloneOptions: {promotable: false}}
-
-"An instance starts between its clone's start and its clone being running":
-  fires:
-    given: [{CloneOptions: web-clone}, {Resource: {id: "web:0", parent: web-clone, instance: 0}}]
-    concludes:
-      - MemberTaskWithinCollective: [web-clone, start, "web:0", start, running, [FIRST_MUST_RUN, THEN_INCLUDES_FIRST], FIRST_INCLUDES_THEN]
-  silent:
-    - changed: {Resource: {parent: other}}
-
-"An instance stops between its clone's stop and its clone being stopped":
-  fires:
-    given: [{CloneOptions: web-clone}, {Resource: {id: "web:0", parent: web-clone, instance: 0}}]
-    concludes:
-      - MemberTaskWithinCollective: [web-clone, stop, "web:0", stop, stopped, THEN_INCLUDES_FIRST, FIRST_INCLUDES_THEN]
-  silent:
-    - changed: {Resource: {parent: other}}
-
-"Instances of an ordered clone start one after the other, and stop in reverse":
+"The instances of an ordered clone start by number, and stop in reverse":
   fires:
     given:
-      - CloneOptions: {resource: web-clone, ordered: true}
-      - Resource: {id: "web:0", parent: web-clone, instance: 0}
-      - Resource: {id: "web:1", parent: web-clone, instance: 1}
+      - CloneOptions: {resource: dbs, ordered: true}
+      - Resource: {id: "db:0", parent: dbs, instance: 0}
+      - Resource: {id: "db:1", parent: dbs, instance: 1}
     concludes:
-      - StartStopOrder: ["web:0", "web:1", ORDERED, ORDERED]
+      - Precedes: ["db:0", start, "db:1", start, false, ""]
+      - Precedes: ["db:1", stop, "db:0", stop, false, ""]
   silent:
     - changed: {CloneOptions: {ordered: false}}
-    - changed: {Resource: {id: "web:1", instance: 0}}
-    - changed: {Resource: {id: "web:1", parent: other}}
 
-"A promotable clone is demoted and stopped before it starts or is promoted, and demoting ends with being demoted":
-  fires:
-    given: [{CloneOptions: {resource: db-clone, promotable: true}}]
-    concludes:
-      - TaskOrder: [db-clone, stopped, db-clone, promote, ORDERED]
-      - TaskOrder: [db-clone, demoted, db-clone, start, ORDERED]
-      - TaskOrder: [db-clone, demoted, db-clone, promote, ORDERED]
-      - TaskOrder: [db-clone, demote, db-clone, demoted, ORDERED]
-  silent:
-    - changed: {CloneOptions: {promotable: false}}
-
-"An instance is promoted between its clone's promotion and its clone being promoted":
-  fires:
-    given: [{CloneOptions: {resource: db-clone, promotable: true}}, {Resource: {id: "db:0", parent: db-clone, instance: 0}}]
-    concludes:
-      - TaskOrder: ["db:0", demote, "db:0", promote, ORDERED]
-      - MemberTaskWithinCollective: [db-clone, promote, "db:0", promote, promoted, ORDERED, ORDERED]
-      - MemberTaskWithinCollective: [db-clone, demote, "db:0", demote, demoted, THEN_INCLUDES_FIRST, FIRST_INCLUDES_THEN]
-  silent:
-    - changed: {CloneOptions: {promotable: false}}
-    - changed: {Resource: {parent: other}}
-
-"Instances of an ordered promotable clone are promoted one after the other, and demoted in reverse":
+"The instances of an ordered clone are promoted by number, and demoted in reverse":
   fires:
     given:
-      - CloneOptions: {resource: db-clone, promotable: true, ordered: true}
-      - Resource: {id: "db:0", parent: db-clone, instance: 0}
-      - Resource: {id: "db:1", parent: db-clone, instance: 1}
+      - CloneOptions: {resource: dbs, ordered: true, promotable: true}
+      - Resource: {id: "db:0", parent: dbs, instance: 0}
+      - Resource: {id: "db:1", parent: dbs, instance: 1}
     concludes:
-      - TaskOrder: ["db:0", promote, "db:1", promote, ORDERED]
-      - TaskOrder: ["db:1", demote, "db:0", demote, ORDERED]
+      - Precedes: ["db:0", promote, "db:1", promote, false, ""]
+      - Precedes: ["db:1", demote, "db:0", demote, false, ""]
   silent:
     - changed: {CloneOptions: {promotable: false}}
-    - changed: {CloneOptions: {ordered: false}}
-    - changed: {Resource: {id: "db:1", instance: 2}}
-    - changed: {Resource: {id: "db:1", parent: other}}
+
+"A clone is unavailable in a role that none of its instances has":
+  fires:
+    given: [{CloneOptions: dbs}]
+    concludes:
+      - Unavailable: [dbs, STARTED]
+      - Unavailable: [dbs, PROMOTED]
+  silent:
+    - with: {Resource: {id: "db:0", parent: dbs, instance: 0}}
+
+"A clone is unavailable in a role that fewer instances have than its clone-min":
+  fires:
+    given:
+      - CloneOptions: {resource: dbs, cloneMin: 1}
+      - DependsOn: [web, STARTED, dbs, STARTED, false, true]
+    concludes: [{Unavailable: [dbs, STARTED]}]
+  silent:
+    - with: {Resource: {id: "db:0", parent: dbs, instance: 0}}
+    - changed: {CloneOptions: {cloneMin: 0}}
+
+"An order without require-all is satisfied by any instance of a clone":
+  fires:
+    given:
+      - OrderPair: &order {first: db, firstAction: start, next: web, nextAction: start, kind: MANDATORY, symmetry: FORWARD}
+      - Resource: {id: db, kind: CLONE}
+    concludes: [{InstanceScope: [*order, false]}]
+  silent:
+    - changed: {OrderPair: {requireAll: true}}
+
+"An order after a clone with clone-min is satisfied by any instances of that number":
+  fires:
+    given:
+      - OrderPair: &order {first: db, firstAction: start, next: web, nextAction: start, kind: MANDATORY, symmetry: FORWARD}
+      - CloneOptions: {resource: db, cloneMin: 2}
+    concludes: [{InstanceScope: [*order, false]}]
+  silent:
+    - changed: {CloneOptions: {cloneMin: 0}}
+
+"An interleaved clone or bundle depends on another one node by node":
+  fires:
+    given:
+      - OrderPair: &order {first: db, firstAction: start, next: web, nextAction: start, kind: MANDATORY, symmetry: FORWARD, requireAll: true}
+      - Resource: {id: web, kind: BUNDLE, options: {interleave: "true"}}
+      - Resource: {id: db, kind: CLONE}
+    concludes: [{InstanceScope: [*order, true]}]
+  silent:
+    - changed: {OrderPair: {requireAll: false}}
+    - with: {CloneOptions: {resource: db, cloneMin: 2}}
+
+"An interleaved instance needs the instance on its own node":
+  fires:
+    given:
+      - InstanceScope: [{first: db, next: web}, true]
+      - DependsOn: [web, STARTED, db, STARTED, false, true]
+    concludes: [{DependsOn: [web, STARTED, db, STARTED, true, true]}]
+  silent:
+    - changed: {InstanceScope: {sameNode: false}}
+
+"An interleaved instance restarts with the instance on its own node":
+  fires:
+    given: [{InstanceScope: [{first: db, next: web, symmetry: FORWARD}, true]}]
+    concludes: [{RestartsWith: [web, STARTED, db, STARTED, true]}]
+  silent:
+    - changed: {InstanceScope: {sameNode: false}}

@@ -31,6 +31,7 @@ import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.scheduler.actions.ActionPlanner;
 import dev.drover.scheduler.actions.PlannedAgentCallBuilder;
+import dev.drover.scheduler.actions.PlanningInput;
 import dev.drover.scheduler.assessment.AssessmentBuilder;
 import dev.drover.scheduler.assessment.EvaluatedHistories;
 import dev.drover.scheduler.assessment.ResourceStateBuilder;
@@ -42,8 +43,6 @@ import dev.drover.scheduler.facts.MemoryFacts;
 import dev.drover.scheduler.facts.MissingDigests;
 import dev.drover.scheduler.facts.NodeTable;
 import dev.drover.scheduler.facts.OptionDefaults;
-import dev.drover.scheduler.ordering.ActionOrderer;
-import dev.drover.scheduler.ordering.draft.OrderingInput;
 import dev.drover.scheduler.placement.PlacementInputBuilder;
 import dev.drover.scheduler.placement.ResourcePlacer.PlacementResult;
 import dev.drover.scheduler.placement.ScoreHistory;
@@ -272,8 +271,9 @@ public final class Scheduler {
       session.fireStage(SCORE);
       PlacementResult placementResult = place(constraintFacts, evaluatedHistories, primitiveStates);
       act(evaluatedHistories, primitiveStates, placementResult);
-      ActionPlanner actionPlanner =
-          createActions(constraintFacts, evaluatedHistories, primitiveStates, placementResult);
+      colocations = constraintFacts.configuredColocations(session);
+      Supplier<ActionPlanner.Plan> planned =
+          planActions(evaluatedHistories, primitiveStates, placementResult);
       ExecutionPolicy executionPolicy =
           ExecutionPolicyBuilder.build(
               session, decisionInput.nodes(), deviceAccess, waitFacts.toTimedWaits());
@@ -282,14 +282,14 @@ public final class Scheduler {
       }
       orders = constraintFacts.orders();
       afterLastStage.run();
-      // The facts use most of the memory, and ordering does not need them.
+      // The facts use most of the memory, and the actions do not need them.
       session.close();
-      ActionOrderer.OrderedActions ordered = actionPlanner.order();
+      ActionPlanner.Plan ordered = planned.get();
       actionOrder = ordered.order();
       return new Decision(
           assessment,
-          resourcePlacements(ordered.placements(), placementResult),
-          ordered.transitionGraph(),
+          resourcePlacements(placementResult.placements(), placementResult),
+          ordered.transition(),
           executionPolicy,
           placementResult.scores(),
           List.of());
@@ -453,26 +453,22 @@ public final class Scheduler {
       session.insertAll(FencingLevelFacts.of(session, state, decisionInput.nodes(), now));
     }
 
-    /** Decides how actions depend on each other, and creates them. */
-    private ActionPlanner createActions(
-        ConstraintFacts constraintFacts,
+    /** Decides how resources depend on each other, and derives their actions. */
+    private Supplier<ActionPlanner.Plan> planActions(
         EvaluatedHistories evaluatedHistories,
         ValuesByResource<PrimitiveState> primitiveStates,
         PlacementResult placementResult) {
       session.fireStage(ORDER);
       session.fireStage(EXECUTE);
       waitFacts.insertWithheldStarts();
-      colocations = constraintFacts.configuredColocations(session);
-      OrderingInput orderingInput =
-          OrderingInputBuilder.of(
-              decisionInput, session, primitiveStates, placementResult.placements(), colocations);
-      ActionPlanner actionPlanner =
-          new ActionPlanner(decisionInput, evaluatedHistories, orderingInput, session);
-      actionPlanner.createActions(
-          actions ->
-              TaskDependencyBuilder.of(
-                  session, constraintFacts.orders(), actions, decisionInput.resources()));
-      return actionPlanner;
+      PlanningInput input =
+          new PlanningInput(
+              decisionInput,
+              evaluatedHistories,
+              primitiveStates,
+              placementResult.placements(),
+              colocations);
+      return new ActionPlanner(input, session, () -> session.fireStage(ORDER)).plan();
     }
 
     private Map<String, ResourcePlacement> resourcePlacements(

@@ -4,6 +4,7 @@ import dev.drover.model.Role;
 import dev.drover.model.fact.Active;
 import dev.drover.model.fact.Ban;
 import dev.drover.model.fact.BanUntil;
+import dev.drover.model.fact.Cause;
 import dev.drover.model.fact.LastFencing;
 import dev.drover.model.fact.LastLocation;
 import dev.drover.model.fact.MustStop;
@@ -11,6 +12,7 @@ import dev.drover.model.fact.PastMove;
 import dev.drover.model.fact.Placed;
 import dev.drover.model.fact.RecheckAt;
 import dev.drover.model.fact.Resource;
+import dev.drover.model.fact.RoleBlocked;
 import dev.drover.model.fact.StartNotAllowed;
 import dev.drover.model.fact.StartNotBefore;
 import dev.drover.model.plan.TimedWaits;
@@ -78,14 +80,14 @@ final class WaitFacts {
     if (pending.isEmpty()) {
       return;
     }
-    Map<String, List<String>> starting = startingPrimitivesByName();
+    Map<String, List<Starting>> starting = startingPrimitivesByName();
     for (StartNotBefore wait : pending) {
       Instant until = toInstant(wait.time());
-      List<String> withheld = starting.getOrDefault(wait.resource(), List.of());
+      List<Starting> withheld = starting.getOrDefault(wait.resource(), List.of());
       if (!withheld.isEmpty()) {
         waits.add(new Wait(wait.resource(), null, until, wait.reason()));
         String reason = "%s (waits until %s)".formatted(wait.reason(), until);
-        insert(wait, withheld.stream().map(id -> new StartNotAllowed(id, reason)));
+        insert(wait, withheld.stream().map(each -> each.withhold(reason)));
       }
     }
   }
@@ -105,28 +107,37 @@ final class WaitFacts {
     }
   }
 
+  /** A primitive that is to start, or that runs and is only to be promoted. */
+  private record Starting(String resource, boolean isOnlyPromoted) {
+    Object withhold(String reason) {
+      return isOnlyPromoted
+          ? new RoleBlocked(resource, Role.PROMOTED, Cause.about(Cause.Kind.NOT_ALLOWED, reason))
+          : new StartNotAllowed(resource, reason);
+    }
+  }
+
   /** Returns the primitives that are to start or be promoted, by their names and their parents'. */
-  private Map<String, List<String>> startingPrimitivesByName() {
+  private Map<String, List<Starting>> startingPrimitivesByName() {
     Map<String, Resource> resources =
         session.index(Resource.class, Resource::id, Function.identity());
     Map<List<String>, Role> roles =
         session.index(
             Active.class, active -> List.of(active.resource(), active.node()), Active::role);
     Set<String> restarting = session.values(MustStop.class, MustStop::resource);
-    Map<String, List<String>> byName = new HashMap<>();
+    Map<String, List<Starting>> byName = new HashMap<>();
     for (Placed placed : sorted(Placed.class).filter(Placed::hasNode).toList()) {
       Role role = roles.get(List.of(placed.resource(), placed.node()));
       boolean isPromotion = placed.role() == Role.PROMOTED && role != Role.PROMOTED;
       if (role == null || isPromotion || restarting.contains(placed.resource())) {
+        Starting starting =
+            new Starting(
+                placed.resource(), role != null && !restarting.contains(placed.resource()));
         for (Resource each = resources.get(placed.resource());
             each != null;
             each = resources.get(each.parent())) {
           names(each)
               .forEach(
-                  name ->
-                      byName
-                          .computeIfAbsent(name, first -> new ArrayList<>())
-                          .add(placed.resource()));
+                  name -> byName.computeIfAbsent(name, first -> new ArrayList<>()).add(starting));
         }
       }
     }

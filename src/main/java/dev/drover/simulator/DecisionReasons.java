@@ -36,6 +36,7 @@ final class DecisionReasons {
           entry("its daemon should be running but does not answer", "peer is unexpectedly down"),
           entry("its join state is not recognized", "peer was in an unknown state"),
           entry("the connection is due for another attempt", "reconnect interval is set"),
+          entry("it failed with other parameters", "resource parameters have changed"),
           entry("bans it from", "keeps it away from"),
           entry("by a command", "by hand"),
           entry("(is|are) unhealthy", "$1 in bad health"),
@@ -43,6 +44,9 @@ final class DecisionReasons {
           entry(
               "insufficient capacity \\(service limit\\)",
               "too little room under its limit of services"),
+          entry("changed for its monitor", "changed (reschedule)"),
+          entry("changed without a restart", "changed (reload)"),
+          entry("unrunnable (\\S+ (start|running|promote|promoted))", "required $1"),
           entry("has not completed yet", "has not ended yet"),
           entry("its dependencies form a cycle", "it waits for itself"),
           entry(

@@ -9,7 +9,6 @@ import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.reader.ScenarioReader;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests what happens below a service whose stop has failed while fencing is disabled. */
@@ -85,18 +84,33 @@ class BlockedStopTest {
     assertThat(step.holds()).isTrue();
   }
 
-  /** Pacemaker plans these too. */
+  @Test
+  void nothingIsStoppedOrDemotedUnderneathABlockedResource() throws InputException {
+    for (String blocked : List.of("mount", "web")) {
+      StepReport step = failStop(blocked);
+
+      assertThat(step.servicesAfter().get("a"))
+          .containsKey("mount")
+          .containsEntry("disk", Role.PROMOTED);
+      assertThat(step.holds()).isTrue();
+    }
+  }
+
+  /** Pacemaker plans this too. */
   @Test
   void stopUnderneathFailsOnlyStrictSafety() throws InputException {
-    for (Map.Entry<String, String> each :
-        Map.of("mount", "demote disk", "web", "stop mount on a").entrySet()) {
-      StepReport step = failStop(each.getKey());
+    StepReport step =
+        run(
+            SCENARIO.replace(
+                "{fails: {resource: %s, operation: stop, on: a}}, {standby: a}",
+                "{resource-options: {resource: other, values: {is-managed: false}}},"
+                    + " {add-constraint: {order: [mount, other]}},"
+                    + " {resource-options: {resource: mount, values: {target-role: Stopped}}}"));
 
-      assertThat(step.violations()).isEmpty();
-      assertThat(step.expectationResults().get(0).actual())
-          .startsWith(each.getValue())
-          .endsWith("although " + each.getKey() + " must stop first and still runs on a");
-    }
+    assertThat(step.violations()).isEmpty();
+    assertThat(step.expectationResults().get(0).actual())
+        .startsWith("stop mount on a")
+        .endsWith("although other must stop first and still runs on a");
   }
 
   @Test

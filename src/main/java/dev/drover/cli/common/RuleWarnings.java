@@ -5,6 +5,8 @@ import dev.drover.rules.compiler.SuspiciousRuleFinder;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.PolicyManifest;
+import dev.drover.rules.source.RuleCatalogue;
+import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.SafetyRules;
 import dev.drover.rules.source.StageNames;
@@ -14,10 +16,28 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Warns of rules that compile, but are probably wrong. */
 public final class RuleWarnings {
+  private static final Pattern FORMER_ORDER =
+      Pattern.compile("\\b(?:DependencyType|Bond)\\.([A-Z_]+)");
+
   private RuleWarnings() {}
+
+  /** Names today's form of each type of dependency that rules still use. */
+  public static void printFormerOrders(RuleCatalogue rules, PrintWriter err) {
+    for (RuleDescription rule : rules.rules()) {
+      Matcher type = FORMER_ORDER.matcher(rule.text());
+      if (type.find()) {
+        Diagnostics.warning(
+            err,
+            "%s:%d: `%s` is a former way to order actions; it still works%nhint: conclude `Precedes`, `DependsOn`, `RestartsWith` or `RunsWithout`; `drover rules facts` gives the form for each name"
+                .formatted(rule.file(), rule.line(), type.group()));
+      }
+    }
+  }
 
   /** Prints a warning for each such rule in a directory, and returns their number. */
   public static int print(Path folder, PrintWriter err) {

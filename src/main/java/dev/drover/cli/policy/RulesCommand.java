@@ -217,6 +217,7 @@ public final class RulesCommand implements Callable<Integer> {
       engine.openSession().close();
       PrintWriter err = spec.commandLine().getErr();
       engine.renamingNotices().forEach(notice -> Diagnostics.warning(err, notice));
+      RuleWarnings.printFormerOrders(engine.catalogue(), err);
       int warnings = RuleWarnings.print(checkedFolder, err);
       PrintWriter out = spec.commandLine().getOut();
       out.println(

@@ -6,6 +6,9 @@ import java.util.Set;
 /**
  * Orders the stop, the next start and the completion of both for a group or clone as a whole.
  *
+ * <p>This fact of earlier releases has no effect: members always act within the task of their group
+ * or clone.
+ *
  * @param resource the group or clone
  * @param stopDependency the dependency between its stop and its being stopped; not empty
  * @param restartDependency the dependency between its being stopped and its next start; not empty

@@ -2,99 +2,98 @@ package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
 
-/**
- * Says how two ordered actions depend on each other. An order has one or more of these types.
- *
- * <p>The comments call the actions "first" and "then". An action is required if it must be done,
- * and runnable if it can be done. The types follow the action relations of Pacemaker's scheduler,
- * with whose results Drover is compared.
- */
+/** The names by which rules of releases up to 0.3.0 say what an order means. Each is an alias. */
 @FormerName("Bond")
 public enum DependencyType {
-  /** First comes before then if both are done. Nothing else follows. */
-  ORDERED,
-  /** The order only applies if first is not part of a live migration. */
-  UNLESS_FIRST_MIGRATES,
-  /** If then is required, first is required too. */
-  THEN_REQUIRES_FIRST,
-  /**
-   * If first is required, then is required too. For a clone or bundle on which others depend, this
-   * needs an instance for which the action is both required and runnable.
-   */
-  FIRST_REQUIRES_THEN,
-  /** If then is required and its resource is to be promoted, first is required too. */
-  PROMOTED_THEN_REQUIRES_FIRST,
-  /**
-   * First is runnable only if then is runnable and can migrate. If then is required, first is
-   * required too.
-   */
-  UNMIGRATABLE_THEN_BLOCKS_FIRST,
-  /** Then is runnable only if first is. */
-  FIRST_MUST_RUN,
-  /** If first is not runnable, then becomes a real action that cannot be part of a migration. */
+  /** Stands for {@code Precedes.ifPossible}. */
+  ORDERED(Effect.ORDER),
+  /** Stands for {@code Precedes.ifPossible}. */
+  UNLESS_FIRST_MIGRATES(Effect.ORDER),
+  /** Stands for {@code Precedes.always}. */
+  THEN_REQUIRES_FIRST(Effect.MANDATORY_ORDER),
+  /** Stands for {@code Precedes.always} and {@code RestartsWith}. */
+  FIRST_REQUIRES_THEN(Effect.RESTART),
+  /** Stands for {@code Precedes.ifPossible}. */
+  PROMOTED_THEN_REQUIRES_FIRST(Effect.ORDER),
+  /** Stands for nothing. */
+  UNMIGRATABLE_THEN_BLOCKS_FIRST(Effect.NONE),
+  /** Stands for {@code Precedes.always} and {@code DependsOn.toKeep}. */
+  FIRST_MUST_RUN(Effect.NEED_TO_KEEP),
+  /** Stands for {@code Precedes.ifPossible}. */
   @FormerName("FIRST_ELSE_THEN")
-  BLOCKED_FIRST_STARTS_THEN,
-  /** If first is required, the counterpart of then on the same node is required too. */
-  FIRST_REQUIRES_THEN_ON_SAME_NODE,
-  /**
-   * Like {@link #FIRST_MUST_RUN}, but without effect if first is not runnable and its resource is
-   * active.
-   */
-  NESTED_REMOTE_PROBE,
-  /**
-   * First is a stop that is required if then is required or not runnable. If first is not runnable,
-   * then is not runnable either.
-   */
-  INTERMEDIATE_STOP,
-  /** The actions must not run at the same time. Either may come first. */
-  SERIALIZE,
-  /** The order only applies if both actions are on the same node. */
-  SAME_NODE,
-  /** If then is required, first is included in the transition even if no other action needs it. */
+  BLOCKED_FIRST_STARTS_THEN(Effect.ORDER),
+  /** Stands for {@code Precedes.always} and {@code RestartsWith}. */
+  FIRST_REQUIRES_THEN_ON_SAME_NODE(Effect.RESTART),
+  /** Stands for {@code Precedes.always} and {@code DependsOn.toKeep}. */
+  NESTED_REMOTE_PROBE(Effect.NEED_TO_KEEP),
+  /** Stands for {@code Precedes.always} and {@code DependsOn.toTake}. */
+  INTERMEDIATE_STOP(Effect.NEED_TO_TAKE),
+  /** Stands for {@code Precedes.ifPossible}. */
+  SERIALIZE(Effect.ORDER),
+  /** Stands for {@code Precedes.ifPossible} within {@code #uname}. */
+  SAME_NODE(Effect.ORDER_ON_SAME_NODE),
+  /** Stands for {@code Precedes.ifPossible}. */
   @FormerName("THEN_GRAPHS_FIRST")
-  THEN_INCLUDES_FIRST,
-  /** If first is required and runnable, then is included in the transition. */
+  THEN_INCLUDES_FIRST(Effect.ORDER),
+  /** Stands for {@code Precedes.ifPossible}. */
   @FormerName("FIRST_GRAPHS_THEN")
-  FIRST_INCLUDES_THEN,
-  /**
-   * Then is runnable only if first is, or if the resource of then is already started or stopped as
-   * the action wants.
-   */
+  FIRST_INCLUDES_THEN(Effect.ORDER),
+  /** Stands for {@code Precedes.always} and {@code DependsOn.toTake}. */
   @FormerName("ASYMMETRIC")
-  FIRST_MUST_RUN_UNLESS_DONE,
-  /**
-   * The order only applies if both actions are on the same node, or first migrates to that node.
-   */
-  SAME_NODE_OR_TARGET,
-  /** Then is runnable if enough instances of first are. */
+  FIRST_MUST_RUN_UNLESS_DONE(Effect.NEED_TO_TAKE),
+  /** Stands for {@code Precedes.ifPossible} within {@code #uname}. */
+  SAME_NODE_OR_TARGET(Effect.ORDER_ON_SAME_NODE),
+  /** Stands for {@code Precedes.ifPossible}. */
   @FormerName("MIN_RUNNABLE")
-  ANY_N_OF,
-  /** The order only applies if first is required and on the same node as then. */
-  REQUIRED_ON_SAME_NODE,
-  /** The order applies even if first runs on a guest node that then creates. */
-  GUEST_ALLOWED,
-  /** If then is required, first is no longer required. */
+  ANY_N_OF(Effect.ORDER),
+  /** Stands for {@code Precedes.ifPossible} within {@code #uname}. */
+  REQUIRED_ON_SAME_NODE(Effect.ORDER_ON_SAME_NODE),
+  /** Stands for {@code Precedes.ifPossible}. */
+  GUEST_ALLOWED(Effect.ORDER),
+  /** Stands for nothing. */
   @FormerName("THEN_CANCELS_FIRST")
-  REQUIRED_THEN_CANCELS_FIRST,
-  /**
-   * The order does not apply to probes of the first resource. They may come after then, when the
-   * resource around the first one is active again.
-   */
-  NOT_FOR_PROBES,
-  /** The order is dropped if it would create a cycle. */
+  REQUIRED_THEN_CANCELS_FIRST(Effect.NONE),
+  /** Stands for {@code Precedes.ifPossible}. */
+  NOT_FOR_PROBES(Effect.ORDER),
+  /** Stands for {@code Precedes.ifPossible}. */
   @FormerName("UNLESS_FIRST_WAITS_FOR_THEN")
-  UNLESS_CYCLE,
-  /** If first is required, then is runnable only if first is. */
-  REQUIRED_FIRST_MUST_RUN,
-  /**
-   * If the order would create a cycle, the resource of then is stopped and started instead of being
-   * migrated live.
-   */
+  UNLESS_CYCLE(Effect.ORDER),
+  /** Stands for {@code Precedes.always}. */
+  REQUIRED_FIRST_MUST_RUN(Effect.MANDATORY_ORDER),
+  /** Stands for {@code Precedes.ifPossible}. */
   @FormerName("NOT_LIVE_IN_LOOP")
-  NO_MIGRATION_IN_CYCLE,
-  /**
-   * The order only applies if first is runnable, whatever its other types are. A clone is runnable
-   * if any of its instances is. If two orders have the same actions, both need this type.
-   */
-  UNLESS_FIRST_BLOCKED
+  NO_MIGRATION_IN_CYCLE(Effect.ORDER),
+  /** Stands for {@code Precedes.ifPossible} and {@code RunsWithout}. */
+  UNLESS_FIRST_BLOCKED(Effect.NO_NEED);
+
+  private final Effect effect;
+
+  DependencyType(Effect effect) {
+    this.effect = effect;
+  }
+
+  /** Returns what the name stands for. */
+  public Effect effect() {
+    return effect;
+  }
+
+  /** Lists what the names stand for. */
+  public enum Effect {
+    /** Nothing. */
+    NONE,
+    /** An order that never prevents a task. */
+    ORDER,
+    /** The same for tasks on one node. */
+    ORDER_ON_SAME_NODE,
+    /** An order, and no dependency even if a constraint implies one. */
+    NO_NEED,
+    /** An order that is always kept. */
+    MANDATORY_ORDER,
+    /** The same, and the next resource needs the first to take its role. */
+    NEED_TO_TAKE,
+    /** The same, and the next resource needs the first to keep its role. */
+    NEED_TO_KEEP,
+    /** An order that is always kept, and the next resource restarts with the first. */
+    RESTART
+  }
 }

@@ -7,6 +7,9 @@ import java.util.Set;
  * Orders a member's action between the beginning and the end of a task of its group, clone or
  * bundle.
  *
+ * <p>This fact of earlier releases has no effect: members always act within the task of their group
+ * or clone.
+ *
  * @param collective the group, clone or bundle
  * @param beginTask the task that comes first, such as {@code start}
  * @param member the member

@@ -8,4 +8,9 @@ import dev.drover.model.FormerName;
  * @param resource the resource's id
  * @param reason the reason as explanations show it
  */
-public record MustStop(String resource, @FormerName("why") String reason) {}
+public record MustStop(String resource, @FormerName("why") String reason) {
+  /** Whether the stop only serves a move, so that a live migration makes it unnecessary. */
+  public boolean isForMove() {
+    return reason.equals("move");
+  }
+}

@@ -1,6 +1,7 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.Role;
 import dev.drover.model.task.Task;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,35 @@ public record OrderPair(
   @FormerName("isFirstUp")
   public boolean isFirstStartOrPromote() {
     return Task.START.matches(firstAction) || Task.PROMOTE.matches(firstAction);
+  }
+
+  /** Whether the next action is a start or a promotion. */
+  public boolean isNextStartOrPromote() {
+    return Task.find(nextAction).isStartOrPromote();
+  }
+
+  /** Whether the order, as it is written, makes a start or promotion depend on another one. */
+  public boolean isDependency() {
+    return kind == Kind.MANDATORY
+        && symmetry != Symmetry.INVERSE
+        && isFirstStartOrPromote()
+        && isNextStartOrPromote();
+  }
+
+  /** The role that the first action takes or gives up. */
+  public Role firstRole() {
+    return roleOf(firstAction);
+  }
+
+  /** The role that the next action takes or gives up. */
+  public Role nextRole() {
+    return roleOf(nextAction);
+  }
+
+  static Role roleOf(@Nullable String action) {
+    return Task.PROMOTE.matches(action) || Task.DEMOTE.matches(action)
+        ? Role.PROMOTED
+        : Role.STARTED;
   }
 
   /** Says how strongly the second action depends on the first. */

@@ -9,6 +9,9 @@ import java.util.Set;
  * States which dependency a configured order creates between its two actions, and so what follows
  * if the first cannot run. If rules conclude several for one pair, the types of all count.
  *
+ * <p>This is the former form of {@link Precedes}, {@link DependsOn}, {@link RestartsWith} and
+ * {@link RunsWithout}.
+ *
  * @param pair the ordered pair of actions
  * @param dependencyTypes the types of the dependency; not empty
  */

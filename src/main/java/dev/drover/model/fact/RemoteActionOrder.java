@@ -8,6 +8,8 @@ import java.util.Set;
 /**
  * Orders one kind of action on a remote or guest node relative to the start or stop of a resource.
  *
+ * <p>This is the former form of {@link ConnectionOrder}.
+ *
  * @param node the remote or guest node
  * @param kind the kind of action on that node
  * @param resource the resource whose start comes before the action, or whose stop comes after it

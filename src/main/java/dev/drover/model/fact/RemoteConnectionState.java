@@ -11,6 +11,11 @@ import dev.drover.model.FormerName;
  */
 @FormerName("Link")
 public record RemoteConnectionState(String node, String resource, State state) {
+  /** Whether the connection must start before any action can run on the node. */
+  public boolean isDown() {
+    return state == State.RECONNECTING || state == State.UNKNOWN;
+  }
+
   /** Lists the states of a connection. */
   public enum State {
     /** The connection is up and stays up, or moves in an orderly way. */

@@ -7,6 +7,8 @@ import java.util.Set;
  * Orders the start of a resource after the start of another, and its stop before the stop of the
  * other.
  *
+ * <p>This is the former form of {@link Precedes}, {@link DependsOn} and {@link RestartsWith}.
+ *
  * @param first the resource that starts first and stops last
  * @param second the resource that starts last and stops first
  * @param startDependency the dependency between the starts; not empty

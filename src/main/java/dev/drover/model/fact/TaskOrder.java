@@ -6,6 +6,8 @@ import java.util.Set;
 /**
  * Orders the actions of one resource before those of another.
  *
+ * <p>This is the former form of {@link Precedes}, {@link DependsOn} and {@link RestartsWith}.
+ *
  * @param first the resource whose action comes first
  * @param firstTask its task, such as {@code start} or {@code running}
  * @param next the resource whose action follows

@@ -7,6 +7,8 @@ import java.util.Set;
  * Orders the actions of one resource before those of another if both happen on the same node or
  * location.
  *
+ * <p>This is the former form of {@link Precedes}.
+ *
  * @param first the resource whose action comes first
  * @param firstTask its task, such as {@code stop}; {@code monitor} for its probes
  * @param next the resource whose action follows

@@ -12,7 +12,14 @@ final class SchedulerFacts {
       Set.of("Placed", "ResultSinceStart", "StateUnknown", "UsesCapacity");
 
   /** The facts that the scheduler inserts after it knows which nodes are fenced. */
-  static final Set<String> INSERTED_AFTER_FENCING = Set.of("MatchingFencingLevel");
+  static final Set<String> INSERTED_AFTER_FENCING =
+      Set.of(
+          "AwaitsProbe",
+          "MatchingFencingLevel",
+          "MigrationInCycle",
+          "NeedsPrimary",
+          "Obstructed",
+          "Part");
 
   /**
    * The facts that the scheduler reads, by the last stage after which it does. Facts that no rule
@@ -46,6 +53,7 @@ final class SchedulerFacts {
               "NeverReported",
               "NodeReturnAwaited",
               "NodeWarning",
+              "Online",
               "PacemakerConflict",
               "RecoverForGuestNode",
               "RunsOn",
@@ -89,35 +97,41 @@ final class SchedulerFacts {
               "UsableWhenConnected"),
           StageNames.EXECUTE,
           Set.of(
-              "CanBeFenced",
               "ClearFailCount",
-              "ConnectionPlaced",
               "ExclusiveDiscoveryNode",
               "ExemptFromProbing",
               "Fence",
+              "FencingBlocked",
               "FencingDelay",
               "FencingRevoked",
-              "GuestNodeDown",
+              "InstanceScope",
+              "Interrupted",
+              "LeftAsIs",
               "LockedToNode",
               "ManuallyOperatedResource",
-              "Migrate",
-              "MigrationAllowed",
+              "MustStop",
               "NodePending",
               "NodeToProbe",
               "NotProbedOn",
-              "Online",
+              "Pinned",
+              "Precedes",
               "ProbesDisabledOnNode",
-              "RecurringOperationsOn",
+              "RecoveryTask",
               "RedoOperation",
               "Reload",
               "RescheduleRecurring",
+              "RoleBlocked",
+              "RoleDue",
               "ShutDownNode",
               "SkippableFencingDelay",
-              "StopForAgentChange",
-              "UnconditionalStop",
+              "StopsBeforeUnfencing",
+              "TakesRole",
+              "Unavailable",
               "Unclean",
+              "UnconditionalStop",
+              "Unfence",
               "UnmanagedNode",
-              "UnrecoverableRemoteNode"));
+              "Unreachable"));
 
   /** The facts that exist only for the checks of {@code cluster verify}. */
   static final Set<String> ONLY_FOR_CHECKS =

@@ -121,7 +121,7 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
     for (Entry entry : manifest.entries()) {
       String name = entry.currentName();
       List<String> names = findRules(entry, builtIn);
-      if (names.isEmpty()) {
+      if (names.isEmpty() && RetiredRules.successorsOf(name).isEmpty()) {
         problems.accept(
             manifest.problemAt(entry, "the name of a built-in rule", suggestName(name, builtIn)));
       } else if (names.stream().anyMatch(changes::containsKey)) {
@@ -140,13 +140,17 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
     return changes;
   }
 
-  /** Returns the built-in rules of an entry: one by its name, or all of a disabled check. */
+  /**
+   * Returns the built-in rules of an entry: one by its name, the successors of a retired one, or
+   * all of a disabled check.
+   */
   private static List<String> findRules(Entry entry, RuleCatalogue builtIn) {
     String name = entry.currentName();
+    List<String> names = RetiredRules.successorsOf(name).orElse(List.of(name));
     return builtIn.rules().stream()
         .filter(
             rule ->
-                rule.name().equals(name)
+                names.contains(rule.name())
                     || (entry.change() == Change.DISABLE && rule.checkIds().contains(name)))
         .map(RuleDescription::name)
         .toList();

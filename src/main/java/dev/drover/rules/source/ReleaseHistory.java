@@ -57,7 +57,10 @@ public record ReleaseHistory(List<Release> releases, Map<String, String> success
     Release origin = releases.get(0);
     long mostRules = 0;
     for (Release release : releases) {
-      long rules = copy.stream().filter(release::contains).count();
+      long rules =
+          copy.stream()
+              .filter(rule -> !RetiredRules.isAdded(rule) && release.contains(rule))
+              .count();
       if (rules > mostRules) {
         origin = release;
         mostRules = rules;

@@ -63,7 +63,7 @@ public record RuleFolder(Path path, List<RuleFile> files) {
   private static RuleFolder read(Path folder, Consumer<RuleProblem> problems) {
     return Policy.read(folder)
         .map(policy -> policy.extend(BuiltInRules.read(), problems))
-        .orElseGet(() -> readWholeCopy(folder));
+        .orElseGet(() -> RetiredRules.replaceIn(readWholeCopy(folder), BuiltInRules::read));
   }
 
   /** Reads a directory that has no manifest, and therefore contains all rules. */
@@ -89,7 +89,7 @@ public record RuleFolder(Path path, List<RuleFile> files) {
   }
 
   /** Reads only the rule files in a directory; there may be none. */
-  static RuleFolder readFiles(Path folder) {
+  public static RuleFolder readFiles(Path folder) {
     if (!Files.isDirectory(folder)) {
       String found = Files.exists(folder) ? "a file" : "nothing";
       throw new InvalidRulesException(

@@ -3,6 +3,7 @@ package dev.drover.rules.source;
 import dev.drover.rules.source.PolicyManifest.Change;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,9 +20,11 @@ public final class SafetyRules {
   private static final Pattern MARKER =
       Pattern.compile("rule \"[^\"\\n]*\" // safety(?:, corrected after (\\S+))?\\n");
 
+  private final RuleFolder folder;
   private final List<RuleDescription> builtIn;
 
   public SafetyRules(RuleFolder builtIn) {
+    this.folder = builtIn;
     this.builtIn = RuleCatalogue.of(builtIn).rules();
   }
 
@@ -64,7 +67,8 @@ public final class SafetyRules {
 
   /** Finds the safety rules that a whole copy lacks; empty if it has all. */
   public Optional<Gaps> findGaps(RuleFolder copy) {
-    List<RuleDescription> rules = RuleCatalogue.of(copy).rules();
+    List<RuleDescription> rules =
+        RuleCatalogue.of(RetiredRules.replaceIn(copy, () -> folder)).rules();
     Map<String, RuleDescription> byName =
         rules.stream()
             .collect(
@@ -99,7 +103,12 @@ public final class SafetyRules {
     List<String> names =
         builtIn.stream().filter(SafetyRules::isMarked).map(RuleDescription::name).toList();
     return manifest.entries().stream()
-        .filter(entry -> names.contains(entry.currentName()))
+        .filter(
+            entry ->
+                !Collections.disjoint(
+                    names,
+                    RetiredRules.successorsOf(entry.currentName())
+                        .orElse(List.of(entry.currentName()))))
         .map(
             entry ->
                 "%s:%d: the safety rule `%s` is %s%nhint: to use the built-in rule, remove this entry%s"

@@ -9,6 +9,7 @@ import dev.drover.rules.source.PolicyManifest.Change;
 import dev.drover.rules.source.PolicyManifest.Entry;
 import dev.drover.rules.source.Release;
 import dev.drover.rules.source.ReleaseHistory;
+import dev.drover.rules.source.RetiredRules;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFolder;
@@ -68,7 +69,8 @@ public final class CopyConversion {
    *
    * @throws InvalidRulesException if it is no copy of the built-in rules of any release
    */
-  public static Result convert(RuleFolder copy, RuleFolder builtIn) {
+  public static Result convert(RuleFolder written, RuleFolder builtIn) {
+    RuleFolder copy = RetiredRules.replaceIn(written, () -> builtIn);
     List<RuleDescription> builtInRules = RuleCatalogue.of(builtIn).rules();
     RuleFolder translated = CurrentFactNames.applyTo(copy);
     CopyConversion conversion = new CopyConversion(copy, translated, builtInRules);
@@ -132,7 +134,8 @@ public final class CopyConversion {
         copied.stream()
             .anyMatch(rule -> history.releases().stream().noneMatch(each -> isIn(each, rule)));
     boolean isDeleted =
-        !names.containsAll(originalNames) && copied.stream().allMatch(rule -> isIn(origin, rule));
+        (!names.containsAll(originalNames) && copied.stream().allMatch(rule -> isIn(origin, rule)))
+            || (copied.isEmpty() && RetiredRules.isNew(builtIn));
     if (!isEdited && !isDeleted) {
       return;
     }

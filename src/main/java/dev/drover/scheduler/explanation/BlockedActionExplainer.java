@@ -4,6 +4,7 @@ import dev.drover.model.ResourceKind;
 import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.fact.Frozen;
 import dev.drover.model.fact.OrderPair;
+import dev.drover.model.fact.RoleBlocked;
 import dev.drover.model.fact.StartNotAllowed;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.NodeAssessment;
@@ -83,12 +84,15 @@ final class BlockedActionExplainer {
   }
 
   private Optional<StopReason> findRule(ResourceAssessment primitive) {
-    return Stream.<Object>concat(
-            context
-                .conclusions
+    ConclusionIndex facts = context.conclusions;
+    return Stream.of(
+            facts
                 .factsAbout(primitive.id(), StartNotAllowed.class, StartNotAllowed::resource)
                 .stream(),
-            context.conclusions.factsAbout(primitive.id(), Frozen.class, Frozen::resource).stream())
+            facts.factsAbout(primitive.id(), RoleBlocked.class, RoleBlocked::resource).stream()
+                .filter(context.ownRules::isTimed),
+            facts.factsAbout(primitive.id(), Frozen.class, Frozen::resource).stream())
+        .<Object>flatMap(each -> each)
         .min(Comparator.comparing(context.ownRules::isTimed))
         .map(fact -> new StopReason(context.explain(fact), context.ownRules.isTimed(fact), false));
   }
@@ -167,9 +171,9 @@ final class BlockedActionExplainer {
         .or(
             () ->
                 starts
-                    .findImpossibleAction(primitive, task)
-                    .filter(action -> action.task() == Task.START)
-                    .flatMap(action -> context.resource(String.valueOf(action.resource()))))
+                    .findCause(primitive, task)
+                    .filter(cause -> Task.START.matches(cause.task()))
+                    .flatMap(cause -> context.resource(cause.subject())))
         .filter(first -> first.kind() == ResourceKind.PRIMITIVE && !explained.contains(first.id()))
         .map(
             first ->

@@ -69,7 +69,6 @@ final class ExplanationContext {
   private final Set<String> fencedNodes = new HashSet<>();
 
   private final Map<Integer, List<Action>> actionsBefore = new HashMap<>();
-  private final Map<Integer, List<Action>> impossibleActionsBefore = new HashMap<>();
 
   /** What trials have found out. Explanations of other resources often need the same ones. */
   private final Map<StateReference, Boolean> isDecisive = new ConcurrentHashMap<>();
@@ -124,11 +123,6 @@ final class ExplanationContext {
     Map<Integer, List<Integer>> actionsAfter = new HashMap<>();
     for (ActionDependency dependency : transition.dependencies()) {
       Action first = transition.actions().get(dependency.before() - 1);
-      if (!first.runnable()) {
-        impossibleActionsBefore
-            .computeIfAbsent(dependency.after(), after -> new ArrayList<>())
-            .add(first);
-      }
       if (dependency.isInGraph()) {
         actionsBefore.computeIfAbsent(dependency.after(), after -> new ArrayList<>()).add(first);
         actionsAfter
@@ -385,10 +379,5 @@ final class ExplanationContext {
   /** Returns the executed actions that an action waits for. */
   List<Action> actionsBefore(Action action) {
     return actionsBefore.getOrDefault(action.id(), List.of());
-  }
-
-  /** Returns the actions that are ordered before an action and cannot run. */
-  List<Action> impossibleActionsBefore(Action action) {
-    return impossibleActionsBefore.getOrDefault(action.id(), List.of());
   }
 }

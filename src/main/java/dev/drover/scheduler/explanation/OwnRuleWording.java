@@ -5,6 +5,7 @@ import dev.drover.model.fact.Ban;
 import dev.drover.model.fact.BanUntil;
 import dev.drover.model.fact.Frozen;
 import dev.drover.model.fact.PromotionNotAllowed;
+import dev.drover.model.fact.RoleBlocked;
 import dev.drover.model.fact.RoleLimit;
 import dev.drover.model.fact.StartNotAllowed;
 import dev.drover.model.fact.StartNotBefore;
@@ -74,7 +75,9 @@ final class OwnRuleWording {
         fact,
         limitsPromotion
             ? "prevents its promotion"
-            : fact instanceof StartNotAllowed || fact instanceof Frozen
+            : fact instanceof StartNotAllowed
+                    || fact instanceof RoleBlocked
+                    || fact instanceof Frozen
                 ? "holds it back"
                 : fact instanceof Stays ? "leaves it as it is" : "keeps it stopped");
   }
@@ -116,7 +119,7 @@ final class OwnRuleWording {
           conclusions.factsAbout(ban.node(), BanUntil.class, BanUntil::node).stream()
               .filter(wait -> haveSameOrigin(wait, ban))
               .map(wait -> new Wait(wait.time(), wait.reason()));
-    } else if (fact instanceof StartNotAllowed) {
+    } else if (fact instanceof StartNotAllowed || fact instanceof RoleBlocked) {
       waits =
           conclusions.facts(StartNotBefore.class).stream()
               .filter(wait -> haveSameOrigin(wait, fact))

@@ -1,6 +1,9 @@
 package dev.drover.scheduler.explanation;
 
-import dev.drover.model.ResourceKind;
+import dev.drover.model.Role;
+import dev.drover.model.fact.Cause;
+import dev.drover.model.fact.Pinned;
+import dev.drover.model.fact.RoleBlocked;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.ResourceAssessment;
@@ -10,10 +13,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds out which other actions the start of a resource waits for, or why it is not possible. */
 final class StartExplainer {
@@ -104,11 +107,7 @@ final class StartExplainer {
   /** Returns why an action that no rule and no constraint prevents cannot run. */
   Reason explainBlocked(ResourceAssessment primitive, Task task) {
     return findUnfencedNode()
-        .or(
-            () ->
-                findImpossibleAction(primitive, task)
-                    .map(
-                        action -> Reason.of(describe(action) + " must come first, but cannot run")))
+        .or(() -> findCause(primitive, task).map(cause -> Reason.of(describe(cause))))
         .orElseGet(() -> Reason.of("an action that must come first cannot run"));
   }
 
@@ -120,39 +119,44 @@ final class StartExplainer {
         .flatMap(new NodeObstacleFinder(context)::findForAll);
   }
 
-  /**
-   * Returns the nearest action of a primitive that must come before an action and cannot run, or
-   * else that of a group or clone.
-   */
-  Optional<Action> findImpossibleAction(ResourceAssessment primitive, Task task) {
-    List<Action> found = new ArrayList<>();
-    Set<Action> visited = new LinkedHashSet<>();
-    decision.transition().actions().stream()
-        .filter(action -> primitive.id().equals(action.resource()) && action.task() == task)
-        .forEach(visited::add);
-    Deque<Action> toVisit = new ArrayDeque<>(visited);
-    while (!toVisit.isEmpty()) {
-      for (Action before : context.impossibleActionsBefore(toVisit.remove())) {
-        if (visited.add(before)) {
-          toVisit.add(before);
-          found.add(before);
-        }
-      }
-    }
-    return found.stream()
-        .filter(
-            action ->
-                action.resource() != null
-                    && (action.isProbe() || !primitive.id().equals(action.resource())))
-        .min(
-            Comparator.comparing((Action action) -> !isOfPrimitive(action))
-                .thenComparing(action -> !action.required()));
+  /** Returns the other resource or task because of which the rules block a task of a primitive. */
+  Optional<Cause> findCause(ResourceAssessment primitive, Task task) {
+    Role role = task == Task.PROMOTE ? Role.PROMOTED : Role.STARTED;
+    Stream<Cause> causes =
+        task == Task.STOP
+            ? context
+                .conclusions
+                .factsAbout(primitive.id(), Pinned.class, Pinned::resource)
+                .stream()
+                .map(Pinned::cause)
+            : context
+                .conclusions
+                .factsAbout(primitive.id(), RoleBlocked.class, RoleBlocked::resource)
+                .stream()
+                .filter(blocked -> blocked.role() == role)
+                .map(RoleBlocked::cause);
+    return causes
+        .filter(cause -> cause.kind() != Cause.Kind.NOT_ALLOWED && !cause.subject().isEmpty())
+        .min(Comparator.comparing(Cause::kind).thenComparing(Cause::subject));
   }
 
-  private boolean isOfPrimitive(Action action) {
-    return context
-        .resource(String.valueOf(action.resource()))
-        .filter(each -> each.kind() == ResourceKind.PRIMITIVE)
-        .isPresent();
+  private String describe(Cause cause) {
+    return switch (cause.kind()) {
+      case NO_PEER -> cause.subject() + ", which must start first, has no instance on its node";
+      case PRIMARY_BLOCKED ->
+          "it must run with %s, which cannot take its role".formatted(cause.subject());
+      default ->
+          decision.transition().actions().stream()
+                  .filter(action -> !action.runnable() && action.task().text().equals(cause.task()))
+                  .filter(
+                      action ->
+                          context.resource(cause.subject()).stream()
+                              .flatMap(ResourceAssessment::primitives)
+                              .anyMatch(part -> part.id().equals(action.resource())))
+                  .findFirst()
+                  .map(StartExplainer::describe)
+                  .orElse("the %s of %s".formatted(cause.task(), cause.subject()))
+              + " must come first, but cannot run";
+    };
   }
 }

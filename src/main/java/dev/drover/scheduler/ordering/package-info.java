@@ -1,4 +1,4 @@
-/** Orders actions: turns constraints between resources into dependencies between actions. */
+/** Holds the graph of a transition: its steps, the edges between them, and their cycles. */
 @NullMarked
 package dev.drover.scheduler.ordering;
 

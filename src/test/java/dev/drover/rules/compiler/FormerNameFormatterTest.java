@@ -2,6 +2,7 @@ package dev.drover.rules.compiler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.drover.rules.source.RetiredRules;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import java.io.IOException;
@@ -46,7 +47,9 @@ class FormerNameFormatterTest {
     List<String> wrong = new ArrayList<>();
     for (String line : Files.readAllLines(RULE_NAMES)) {
       String[] formerAndCurrent = line.split("\t", -1);
-      if (names.contains(formerAndCurrent[0]) || !names.contains(formerAndCurrent[1])) {
+      if (names.contains(formerAndCurrent[0])
+          || !(names.contains(formerAndCurrent[1])
+              || RetiredRules.successorsOf(formerAndCurrent[1]).isPresent())) {
         wrong.add(line);
       }
     }

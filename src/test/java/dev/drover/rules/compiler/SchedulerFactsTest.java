@@ -23,7 +23,7 @@ class SchedulerFactsTest {
   private static final Path SCHEDULER = Path.of("src/main/java/dev/drover/scheduler");
   private static final Pattern READ =
       Pattern.compile(
-          "(?:session\\s*\\.(?:facts|values|index)|firstReasonByResource)\\(\\s*(\\w+)\\.class");
+          "(?:session\\s*\\.(?:facts|values|index)|firstReasonByResource|Steps\\.group)\\((?:\\s*session,)?\\s*(\\w+)\\.class");
 
   /** The last stage before which a class reads facts; all others do so at the end. */
   private static final Map<String, String> STAGES =

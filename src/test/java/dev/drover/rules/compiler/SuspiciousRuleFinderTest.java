@@ -6,6 +6,7 @@ import dev.drover.rules.RuleFolderWriter;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleFolder.RuleFile;
+import dev.drover.rules.upgrade.FirstReleaseCopy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,7 +109,7 @@ class SuspiciousRuleFinderTest {
   void rulesOfTheFirstReleaseDoNotCompete() throws Exception {
     assertEquals(
         List.of(),
-        describe(RuleFolder.read(Path.of("src/test/resources/formats/rules-1"))).stream()
+        describe(RuleFolder.read(FirstReleaseCopy.FOLDER)).stream()
             .filter(problem -> problem.contains("only one rule that sets this value"))
             .toList());
   }

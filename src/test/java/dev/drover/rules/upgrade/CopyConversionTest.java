@@ -9,6 +9,7 @@ import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.PolicyManifest.Entry;
 import dev.drover.rules.source.Release;
 import dev.drover.rules.source.ReleaseHistory;
+import dev.drover.rules.source.RetiredRules;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFolder;
@@ -108,7 +109,14 @@ class CopyConversionTest {
     ReleaseHistory history = ReleaseHistory.endingWith(builtIn);
     for (Release release : history.releases()) {
       assertThat(builtIn.stream().map(RuleDescription::name))
-          .containsAll(release.fingerprints().keySet().stream().map(history::successorOf).toList());
+          .containsAll(
+              release.fingerprints().keySet().stream()
+                  .flatMap(
+                      name ->
+                          RetiredRules.successorsOf(name)
+                              .orElse(List.of(history.successorOf(name)))
+                              .stream())
+                  .toList());
     }
   }
 

@@ -39,7 +39,7 @@ public final class ReleaseTableWriter {
     List<Path> releases = Stream.of(folders).map(Path::of).toList();
     Map<String, Map<Path, Set<String>>> rows = new TreeMap<>();
     for (Path release : releases) {
-      RuleFolder rules = RuleFolder.read(release);
+      RuleFolder rules = RuleFolder.readFiles(release);
       for (RuleFolder variant : List.of(rules, CurrentFactNames.applyTo(rules))) {
         for (RuleDescription rule : RuleCatalogue.of(variant).rules()) {
           rows.computeIfAbsent(rule.currentName(), name -> new TreeMap<>())

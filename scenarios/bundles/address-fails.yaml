@@ -1,0 +1,8 @@
+# yaml-language-server: $schema=../../docs/schema/scenario.schema.json
+scenario: address-fails
+about: >
+  The address of a container cannot be started. The container stops.
+cluster: address-fails.xml
+steps:
+  - then:
+      - {because: proxy, says: "only while its address does"}

@@ -1,0 +1,9 @@
+package dev.drover.model.fact;
+
+/**
+ * The state of a resource is unknown on a node that is still joining, and cannot be probed yet.
+ *
+ * @param resource the primitive, or the clone or bundle of interchangeable instances around it
+ * @param node the node's id
+ */
+public record AwaitsProbe(String resource, String node) {}

@@ -1,0 +1,12 @@
+package dev.drover.model.fact;
+
+import dev.drover.model.Role;
+
+/**
+ * A primitive must give up a role if it has it, whether or not it takes the role again.
+ *
+ * @param resource the primitive's id
+ * @param role {@code STARTED} or {@code PROMOTED}
+ * @param cause the immediate cause
+ */
+public record Interrupted(String resource, Role role, Cause cause) {}

@@ -1,0 +1,18 @@
+package dev.drover.model.fact;
+
+import dev.drover.model.Role;
+
+/**
+ * A primitive lacks something that it needs for a role.
+ *
+ * @param resource the primitive's id
+ * @param role {@code STARTED} or {@code PROMOTED}
+ * @param toKeepRole whether it also gives up the role for that reason
+ * @param cause the immediate cause
+ */
+public record Lacks(String resource, Role role, boolean toKeepRole, Cause cause) {
+  /** The primitive neither takes nor keeps the role. */
+  public static Lacks toKeep(String resource, Role role, Cause cause) {
+    return new Lacks(resource, role, true, cause);
+  }
+}

@@ -1,0 +1,11 @@
+package dev.drover.model.fact;
+
+/**
+ * The transition migrates a primitive live.
+ *
+ * @param resource the primitive's id
+ * @param source the id of the node that it leaves
+ * @param target the id of the node that it moves to
+ * @param alreadyBegun whether {@code migrate_to} has succeeded before this transition
+ */
+public record MovesLive(String resource, String source, String target, boolean alreadyBegun) {}

@@ -1,0 +1,9 @@
+package dev.drover.model.fact;
+
+/** Divides the actions on a node in two. */
+public enum NodeActions {
+  /** Stops, demotions, cancellations and live migrations to other nodes. */
+  LEAVING,
+  /** All others, such as probes, starts, promotions and monitors. */
+  ARRIVING
+}

@@ -1,0 +1,264 @@
+package dev.drover.scheduler.actions;
+
+import dev.drover.model.Role;
+import dev.drover.model.fact.CancelRecordedOperation;
+import dev.drover.model.fact.CancelRecurring;
+import dev.drover.model.fact.Operation;
+import dev.drover.model.fact.RecordedResult;
+import dev.drover.model.fact.RedoOperation;
+import dev.drover.model.fact.Reload;
+import dev.drover.model.fact.RescheduleRecurring;
+import dev.drover.model.fact.RestartRecurring;
+import dev.drover.model.fact.RunRecurring;
+import dev.drover.model.fact.RunRecurringForStopped;
+import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.model.plan.Notification;
+import dev.drover.model.status.OperationRecord;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
+import dev.drover.rules.RuleSession;
+import dev.drover.scheduler.assessment.EvaluatedHistories.EvaluatedHistory;
+import dev.drover.scheduler.facts.SortedHistory;
+import dev.drover.scheduler.ordering.Step;
+import dev.drover.scheduler.ordering.Step.Status;
+import dev.drover.scheduler.resources.ScheduledResource;
+import dev.drover.scheduler.resources.ValuesByResource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Starts and cancels the recurring operations of primitives, and reloads primitives. */
+final class RecurringSteps {
+  private static final Comparator<Operation> BY_NAME_AND_INTERVAL =
+      Comparator.comparing(Operation::name).thenComparingLong(Operation::intervalMs);
+
+  private static final Set<TaskName> ENDS_RECURRING =
+      Set.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE, Task.MIGRATE_FROM);
+
+  /** A recurring operation of a primitive on a node. */
+  private record Recurrence(String node, String name, long intervalMs) {
+    static Recurrence of(String node, Operation operation) {
+      return new Recurrence(node, operation.name(), operation.intervalMs());
+    }
+
+    static Recurrence of(RecordedResult result) {
+      return new Recurrence(result.node(), result.operation(), result.intervalMs());
+    }
+  }
+
+  private final PlanningInput input;
+  private final Outcomes outcomes;
+  private final Steps steps;
+  private final ValuesByResource<List<Recurrence>> running = new ValuesByResource<>();
+  private final Map<String, List<RunRecurring>> wanted;
+  private final Map<String, List<RunRecurringForStopped>> wantedWhereStopped;
+  private final Map<String, List<CancelRecurring>> unwanted;
+  private final Map<String, List<CancelRecordedOperation>> obsolete;
+  private final Map<String, List<RedoOperation>> redone;
+  private final Map<String, List<RescheduleRecurring>> rescheduled;
+  private final Map<String, List<Reload>> reloads;
+  private final Set<RestartRecurring> restarts;
+
+  RecurringSteps(PlanningInput input, Outcomes outcomes, Steps steps, RuleSession session) {
+    this.input = input;
+    this.outcomes = outcomes;
+    this.steps = steps;
+    wanted = Steps.group(session, RunRecurring.class, RunRecurring::resource);
+    wantedWhereStopped =
+        Steps.group(session, RunRecurringForStopped.class, RunRecurringForStopped::resource);
+    unwanted = Steps.group(session, CancelRecurring.class, CancelRecurring::resource);
+    obsolete =
+        Steps.group(session, CancelRecordedOperation.class, CancelRecordedOperation::resource);
+    redone = Steps.group(session, RedoOperation.class, RedoOperation::resource);
+    rescheduled = Steps.group(session, RescheduleRecurring.class, RescheduleRecurring::resource);
+    reloads = Steps.group(session, Reload.class, Reload::resource);
+    restarts = Set.copyOf(session.facts(RestartRecurring.class));
+    for (EvaluatedHistory entry : input.histories().entries()) {
+      if (entry.history().hasRecurringOperation()) {
+        addRunning(entry.resource(), entry.history());
+      }
+    }
+  }
+
+  /** A recurring operation runs from its first result until the next change of role. */
+  private void addRunning(ScheduledResource primitive, SortedHistory history) {
+    List<Recurrence> found = new ArrayList<>(1);
+    for (OperationRecord record : history.records()) {
+      if (record.awaitsResult()) {
+        continue;
+      }
+      if (ENDS_RECURRING.contains(record.operation())) {
+        found.clear();
+      } else if (record.intervalMs() > 0) {
+        found.add(new Recurrence(history.node(), record.operation().text(), record.intervalMs()));
+      }
+    }
+    found.addAll(running.get(primitive, List.of()));
+    running.put(primitive, found);
+  }
+
+  /** Adds the steps of a primitive whose probes and changes of role exist. */
+  void add(ScheduledResource primitive) {
+    addCancellations(primitive);
+    addReloads(primitive);
+    Role role = input.placementOf(primitive).role();
+    if (!isBlocked(primitive, Task.START) && !isBlocked(primitive, Task.PROMOTE)) {
+      for (RunRecurring fact :
+          sorted(wanted, primitive, RunRecurring::operation, RunRecurring::node)) {
+        Map<String, String> expected =
+            role == Role.PROMOTED ? ProbeSteps.EXPECT_PROMOTED : Map.of();
+        addIfDue(primitive, Recurrence.of(fact.node(), fact.operation()), expected);
+      }
+    }
+    for (RunRecurringForStopped fact :
+        sorted(
+            wantedWhereStopped,
+            primitive,
+            RunRecurringForStopped::operation,
+            RunRecurringForStopped::node)) {
+      boolean staysActive =
+          input.stateOf(primitive).isActiveOn(fact.node())
+              && steps.executedOn(primitive, fact.node(), Task.STOP).isEmpty();
+      if (!outcomes.isUnclean(fact.node()) && !staysActive) {
+        addIfDue(
+            primitive, Recurrence.of(fact.node(), fact.operation()), ProbeSteps.EXPECT_STOPPED);
+      }
+    }
+  }
+
+  private boolean isBlocked(ScheduledResource primitive, Task task) {
+    return steps.of(primitive, task).stream().anyMatch(Step::isImpossible);
+  }
+
+  private <F> List<F> sorted(
+      Map<String, List<F>> facts,
+      ScheduledResource primitive,
+      Function<F, Operation> operation,
+      Function<F, String> node) {
+    List<F> found = facts.getOrDefault(primitive.id(), List.of());
+    if (found.size() > 1) {
+      found.sort(Comparator.comparing(operation, BY_NAME_AND_INTERVAL).thenComparing(node));
+    }
+    return found;
+  }
+
+  /** Starts an operation that does not run, has changed, or is ended by another task. */
+  private void addIfDue(
+      ScheduledResource primitive, Recurrence recurrence, Map<String, String> expected) {
+    String node = recurrence.node;
+    List<Step> changes =
+        steps.executedOn(primitive, node, Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE);
+    boolean hasChanged =
+        redone
+            .getOrDefault(primitive.id(), List.of())
+            .contains(new RedoOperation(primitive.id(), recurrence.name, recurrence.intervalMs));
+    boolean isDue =
+        !changes.isEmpty()
+            || hasChanged
+            || !running.get(primitive, List.of()).contains(recurrence)
+            || restarts.contains(new RestartRecurring(primitive.id(), node))
+            || rescheduled.getOrDefault(primitive.id(), List.of()).stream()
+                .anyMatch(fact -> Recurrence.of(fact.result()).equals(recurrence));
+    if (isDue && outcomes.isReachable(node) && (!changes.isEmpty() || !outcomes.isUnclean(node))) {
+      Step step =
+          steps.addRecurring(
+              primitive,
+              TaskName.of(recurrence.name),
+              recurrence.intervalMs,
+              node,
+              false,
+              ActionParameters.merge(expected, outcomes.lockOn(primitive, node)),
+              hasChanged ? ActionReasons.CHANGED_DEFINITION : null);
+      // The idle steps stand for operations of earlier transitions that are still running.
+      for (TaskName task : Notification.TASKS) {
+        for (Step change : steps.of(primitive, task)) {
+          if (node.equals(change.node()) && (change.isExecuted() || task != Task.STOP)) {
+            steps.graph.order(change, step, true);
+          }
+        }
+      }
+      steps.graph.order(
+          steps.executedOn(primitive, node, Task.RELOAD_AGENT, Task.MONITOR), List.of(step), true);
+    }
+  }
+
+  private void addCancellations(ScheduledResource primitive) {
+    Set<Recurrence> cancelled = new HashSet<>();
+    List<CancelRecordedOperation> recorded =
+        new ArrayList<>(obsolete.getOrDefault(primitive.id(), List.of()));
+    recorded.sort(
+        Comparator.comparing((CancelRecordedOperation fact) -> fact.result().number())
+            .thenComparing(CancelRecordedOperation::reason));
+    for (CancelRecordedOperation fact : recorded) {
+      if (cancelled.add(Recurrence.of(fact.result()))) {
+        addCancellation(primitive, Recurrence.of(fact.result()));
+      }
+    }
+    boolean keepsRole =
+        steps.executed(primitive, Task.DEMOTE).isEmpty()
+            && (isBlocked(primitive, Task.START) || isBlocked(primitive, Task.PROMOTE));
+    for (CancelRecurring fact :
+        sorted(unwanted, primitive, CancelRecurring::operation, CancelRecurring::node)) {
+      Recurrence recurrence = Recurrence.of(fact.node(), fact.operation());
+      boolean restarts = steps.executedOn(primitive, fact.node(), Task.STOP, Task.START).size() > 1;
+      if (!keepsRole
+          && !restarts
+          && running.get(primitive, List.of()).contains(recurrence)
+          && cancelled.add(recurrence)) {
+        addCancellation(primitive, recurrence);
+      }
+    }
+  }
+
+  /** Cancels an operation before the change of role that would make it fail. */
+  private void addCancellation(ScheduledResource primitive, Recurrence recurrence) {
+    if (outcomes.isReachable(recurrence.node)) {
+      Step cancel =
+          steps.addRecurring(
+              primitive,
+              TaskName.of(recurrence.name),
+              recurrence.intervalMs,
+              recurrence.node,
+              true,
+              Map.of("operation", recurrence.name),
+              null);
+      steps.graph.order(
+          List.of(cancel),
+          steps.executedOn(
+              primitive,
+              recurrence.node,
+              Task.DEMOTE,
+              Task.STOP,
+              Task.START,
+              Task.PROMOTE,
+              Task.MIGRATE_FROM),
+          true);
+    }
+  }
+
+  /** Reloads a primitive that keeps running. One that is still starting is reloaded later. */
+  private void addReloads(ScheduledResource primitive) {
+    String node = input.placementOf(primitive).node();
+    if (node != null
+        && reloads
+            .getOrDefault(primitive.id(), List.of())
+            .contains(new Reload(primitive.id(), node))
+        && !outcomes.isLeftAsIs(primitive)
+        && steps.executed(primitive, Task.START, Task.STOP, Task.DEMOTE).isEmpty()) {
+      Step reload =
+          steps.addOperation(
+              ExecutorKind.RESOURCE,
+              primitive,
+              Task.RELOAD_AGENT,
+              node,
+              Status.EXECUTED,
+              Map.of(),
+              ActionReasons.CHANGED_DEFINITION);
+      steps.graph.order(List.of(reload), steps.executed(primitive, Task.PROMOTE), true);
+    }
+  }
+}

@@ -1,0 +1,175 @@
+package dev.drover.scheduler.ordering;
+
+import dev.drover.model.plan.ActionOrder;
+import dev.drover.model.plan.TransitionGraph.ActionDependency;
+import dev.drover.model.task.Task;
+import dev.drover.scheduler.ordering.Step.Status;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntFunction;
+
+/**
+ * Holds the steps of a transition and the edges between them. An edge only orders: it never decides
+ * whether a step is carried out.
+ */
+public final class StepGraph {
+  private final List<Step> steps = new ArrayList<>();
+  private final Edges edges = new Edges();
+
+  /** The steps whose incoming edges are all weak. */
+  private final BitSet urgent = new BitSet();
+
+  /** Adds the step that a function creates for the next number. */
+  public Step add(IntFunction<Step> withId) {
+    Step step = withId.apply(steps.size() + 1);
+    steps.add(step);
+    return step;
+  }
+
+  /** Returns the steps by their numbers. */
+  public List<Step> steps() {
+    return Collections.unmodifiableList(steps);
+  }
+
+  /**
+   * Makes each of the next steps wait for each of the first.
+   *
+   * @param isMandatory false if the order may be left out to break a cycle
+   */
+  public void order(List<Step> firsts, List<Step> nexts, boolean isMandatory) {
+    for (int i = 0; i < nexts.size(); i++) {
+      for (int j = 0; j < firsts.size(); j++) {
+        order(firsts.get(j), nexts.get(i), isMandatory);
+      }
+    }
+  }
+
+  /** Makes one step wait for another, as {@link #order(List, List, boolean)} does. */
+  public void order(Step first, Step next, boolean isMandatory) {
+    if (first.id() != next.id()) {
+      edges.add(first.id(), next.id(), !isMandatory);
+    }
+  }
+
+  /** Lets a step go ahead of those that it waits for, if they would also wait for it. */
+  public void markUrgent(Step step) {
+    urgent.set(step.id());
+  }
+
+  /** Finds out which executed steps wait for which. No step or edge may be added afterwards. */
+  public Resolved resolve() {
+    return new Resolved();
+  }
+
+  private Step step(int id) {
+    return steps.get(id - 1);
+  }
+
+  /** The edges between the executed steps. */
+  public final class Resolved {
+    private final Edges.Index incoming = edges.byNext(steps.size());
+    private final Edges awaited = new Edges();
+    private final CycleBreaker cycles;
+
+    /** For each step, the last one that was found to wait for it. */
+    private final int[] seenBy = new int[steps.size() + 1];
+
+    private final Deque<Step> passed = new ArrayDeque<>();
+
+    private Resolved() {
+      for (Step step : steps) {
+        if (step.isExecuted() && incoming.count(step.id()) > 0) {
+          addAwaited(step.id());
+        }
+      }
+      cycles = new CycleBreaker(awaited, steps.size());
+    }
+
+    /**
+     * Finds what a step waits for. A step that is not executed passes on the order of its phase:
+     * the third member of a group stops before the first, even if the second is stopped already.
+     */
+    private void addAwaited(int next) {
+      seenBy[next] = next;
+      incoming.forEach(
+          next,
+          edge -> {
+            if (!edges.isWeak(edge)) {
+              visit(edges.first(edge), next, urgent.get(next));
+            }
+          });
+      incoming.forEach(next, edge -> visit(edges.first(edge), next, true));
+      while (!passed.isEmpty()) {
+        Step through = passed.pop();
+        incoming.forEach(
+            through.id(),
+            edge -> {
+              Step first = step(edges.first(edge));
+              if (first.isProbe() || (first.phase() != null && first.phase() == through.phase())) {
+                visit(first.id(), next, true);
+              }
+            });
+      }
+    }
+
+    private void visit(int first, int next, boolean isWeak) {
+      if (seenBy[first] != next) {
+        seenBy[first] = next;
+        if (step(first).isExecuted()) {
+          awaited.add(first, next, isWeak);
+        } else if (step(first).phase() == step(next).phase()
+            || step(next).task() == Task.MIGRATE_TO) {
+          passed.push(step(first));
+        }
+      }
+    }
+
+    /** Returns enough of the given steps to break every cycle of mandatory edges through them. */
+    public List<Step> findInCycles(List<Step> candidates) {
+      return candidates.stream().filter(step -> cycles.removeIfInCycle(step.id())).toList();
+    }
+
+    /** Returns what the executed steps wait for, and the edges that show why others are blocked. */
+    public List<ActionDependency> toDependencies() {
+      BitSet dropped = cycles.findEdgesToDrop(id -> step(id).phase() != Task.STOP);
+      List<ActionDependency> dependencies = new ArrayList<>(awaited.size());
+      for (int edge = 0; edge < awaited.size(); edge++) {
+        if (!dropped.get(edge)) {
+          dependencies.add(new ActionDependency(awaited.first(edge), awaited.next(edge), true));
+        }
+      }
+      Set<ActionDependency> shown = new LinkedHashSet<>();
+      for (Step blocked : steps) {
+        if (blocked.status() == Status.BLOCKED) {
+          incoming.forEach(
+              blocked.id(),
+              edge -> {
+                if (step(edges.first(edge)).status() != Status.IDLE) {
+                  shown.add(new ActionDependency(edges.first(edge), blocked.id(), false));
+                }
+              });
+        }
+      }
+      dependencies.addAll(shown);
+      return Collections.unmodifiableList(dependencies);
+    }
+
+    /** Returns the order of all steps, after {@link #toDependencies} has broken the cycles. */
+    public ActionOrder toOrder(List<ActionDependency> dependencies) {
+      ActionOrder.Builder order = new ActionOrder.Builder();
+      dependencies.forEach(dependency -> order.add(dependency.before(), dependency.after()));
+      for (int edge = 0; edge < edges.size(); edge++) {
+        if (!step(edges.first(edge)).isExecuted() || !step(edges.next(edge)).isExecuted()) {
+          order.add(edges.first(edge), edges.next(edge));
+        }
+      }
+      return order.build();
+    }
+  }
+}

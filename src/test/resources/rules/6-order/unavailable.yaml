@@ -1,0 +1,96 @@
+"A resource that is placed on no node is unavailable":
+  fires:
+    given: [{Placed: [web, "", STOPPED]}]
+    concludes: [{Unavailable: [web, STARTED]}]
+  silent:
+    - changed: {Placed: {node: n1}}
+
+"A resource that is blocked after a failure is unavailable":
+  fires:
+    given:
+      - Blocked: web
+      - Failed: web
+    concludes: [{Unavailable: [web, STARTED]}]
+  silent:
+    - without: Failed
+
+"A resource is unavailable if it is left as it is on an unclean node":
+  fires:
+    given:
+      - LeftAsIs: web
+      - Placed: [web, n1]
+      - Unclean: n1
+    concludes: [{Unavailable: [web, STARTED]}]
+  silent:
+    - with: {FencingRevoked: n1}
+
+"An instance that is not to be promoted is unavailable in the promoted role":
+  fires:
+    given:
+      - Resource: {id: web, kind: PRIMITIVE, promotable: true}
+      - Placed: [web, n1, UNPROMOTED]
+    concludes: [{Unavailable: [web, PROMOTED]}]
+  silent:
+    - changed: {Placed: {role: PROMOTED}}
+
+"A resource is unavailable if it cannot take a role that it does not have on its node":
+  fires:
+    given:
+      - RoleBlocked: [web, STARTED, [PROVIDER_UNAVAILABLE, db, start]]
+      - Placed: [web, n1, STARTED]
+    concludes: [{Unavailable: [web, STARTED]}]
+  silent:
+    - with: {Active: [web, n1, STARTED]}
+
+"A resource is unavailable if it must give up a role that it cannot take again":
+  fires:
+    given:
+      - RoleBlocked: [web, STARTED, [PROVIDER_UNAVAILABLE, db, start]]
+      - Interrupted: [web, STARTED, [OWN_STATE, "", ""]]
+    concludes: [{Unavailable: [web, STARTED]}]
+  silent:
+    - changed: {Interrupted: {cause: [PROVIDER_STARTS, "", ""]}}
+
+"An instance that cannot start cannot be promoted":
+  fires:
+    given:
+      - Unavailable: [web, STARTED]
+      - RoleBlocked: [web, STARTED, [PROVIDER_UNAVAILABLE, db, start]]
+      - Placed: [web, n1, PROMOTED]
+    concludes: [{RoleBlocked: [web, PROMOTED, [PROVIDER_UNAVAILABLE, db, start]]}]
+  silent:
+    - changed: {Placed: {role: UNPROMOTED}}
+
+"A resource that may not start neither starts nor keeps running":
+  fires:
+    given: [{StartNotAllowed: [web, no quorum]}]
+    concludes: [{Lacks: [web, STARTED, true, [NOT_ALLOWED, no quorum, ""]]}]
+  silent:
+    - without: StartNotAllowed
+
+"A resource cannot start if one that may not be stopped would have to restart with it":
+  fires:
+    given:
+      - RestartsWith: [web, STARTED, db, STARTED, false]
+      - Part: [web, web, false, n1]
+      - Pinned: [web, STARTED, [NOT_MANAGED, "", ""]]
+      - Part: [db, db, false, n1]
+    concludes: [{RoleBlocked: [db, STARTED, [IMPOSSIBLE_TASK, web, stop]]}]
+  silent:
+    - changed: {RestartsWith: {providerRole: PROMOTED}}
+
+"A resource does not start while it may be active on a node that is still joining":
+  fires:
+    given:
+      - AwaitsProbe: [web, n2]
+      - Part: [web, web, false, n1]
+    concludes: [{RoleBlocked: [web, STARTED, [IMPOSSIBLE_TASK, web, monitor]]}]
+  silent:
+    - with: {Active: [web, n1, STARTED]}
+
+"A resource cannot start or be promoted after a stop or demotion that is impossible":
+  fires:
+    given: [{Obstructed: [web, promote, db, stop]}]
+    concludes: [{RoleBlocked: [web, PROMOTED, [IMPOSSIBLE_TASK, db, stop]]}]
+  silent:
+    - without: Obstructed
