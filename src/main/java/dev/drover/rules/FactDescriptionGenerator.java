@@ -14,10 +14,17 @@ import com.github.javaparser.javadoc.Javadoc;
 import com.github.javaparser.javadoc.JavadocBlockTag;
 import com.github.javaparser.javadoc.description.JavadocDescription;
 import com.github.javaparser.javadoc.description.JavadocInlineTag;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 import dev.drover.rules.source.FactCatalogue;
 import dev.drover.rules.source.FactCatalogue.FactDescription;
 import dev.drover.rules.source.FactCatalogue.ValueList;
+import dev.drover.rules.source.FactContract;
+import dev.drover.rules.source.StageNames;
 import java.io.IOException;
+import java.lang.annotation.Annotation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -27,7 +34,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A step of the build: packages the comments of the fact classes, for {@code drover rules facts}.
+ * A step of the build: packages the comments and contracts of the fact classes, for {@code drover
+ * rules facts} and {@code drover rules check}.
  */
 final class FactDescriptionGenerator {
   private static final String FACTS = "dev/drover/model/fact";
@@ -52,7 +60,7 @@ final class FactDescriptionGenerator {
           units.stream()
               .flatMap(unit -> unit.getTypes().stream())
               .filter(RecordDeclaration.class::isInstance)
-              .map(type -> describe((RecordDeclaration) type))
+              .map(type -> describe((RecordDeclaration) type, units))
               .toList();
       List<ValueList> valueLists =
           Stream.concat(
@@ -78,7 +86,7 @@ final class FactDescriptionGenerator {
     }
   }
 
-  private static FactDescription describe(RecordDeclaration fact) {
+  private static FactDescription describe(RecordDeclaration fact, List<CompilationUnit> units) {
     Javadoc comment = fact.getJavadoc().orElseGet(() -> new Javadoc(new JavadocDescription()));
     Map<String, String> meanings =
         comment.getBlockTags().stream()
@@ -107,15 +115,58 @@ final class FactDescriptionGenerator {
         fact.getNameAsString(),
         formerName(fact),
         text(comment.getDescription()),
+        readContract(fact),
         fields,
         factories,
-        describeMethods(fact));
+        describeMethods(fact, units));
   }
 
-  /** Leaves out the methods that every record has, such as {@code toString}. */
-  private static List<FactDescription.Method> describeMethods(RecordDeclaration fact) {
-    return fact.getMethods().stream()
-        .filter(method -> method.isPublic() && !method.isStatic())
+  /** Reads the annotations of a fact. The build fails if they do not declare a kind. */
+  static FactContract readContract(RecordDeclaration fact) {
+    String inserted = stage(fact, InputFact.class, "from");
+    String concluded = stage(fact, ConcludedFact.class, "from");
+    String internal = stage(fact, InternalFact.class, "from");
+    if (internal.isEmpty() == (inserted.isEmpty() && concluded.isEmpty())) {
+      throw new IllegalStateException(
+          "%s/%s.java: expected `@InputFact`, `@ConcludedFact` or both, or else `@InternalFact`"
+              .formatted(FACTS, fact.getNameAsString()));
+    }
+    String first =
+        Stream.of(inserted, concluded, internal)
+            .filter(stage -> !stage.isEmpty())
+            .min(Comparator.comparingInt(StageNames.WITH_CHECKS::indexOf))
+            .orElseThrow();
+    return new FactContract(first, inserted, stage(fact, ConcludedFact.class, "until"));
+  }
+
+  /** Returns the stage that an element of an annotation names; empty without the annotation. */
+  private static String stage(
+      RecordDeclaration fact, Class<? extends Annotation> annotation, String element) {
+    return fact.getAnnotationByClass(annotation).stream()
+        .flatMap(found -> found.asNormalAnnotationExpr().getPairs().stream())
+        .filter(pair -> pair.getNameAsString().equals(element))
+        .map(pair -> Stage.valueOf(pair.getValue().asFieldAccessExpr().getNameAsString()))
+        .map(stage -> StageNames.WITH_CHECKS.get(stage.ordinal()))
+        .findFirst()
+        .orElse("");
+  }
+
+  /**
+   * Includes the methods of its interfaces, but not those of every record, such as {@code
+   * toString}.
+   */
+  private static List<FactDescription.Method> describeMethods(
+      RecordDeclaration fact, List<CompilationUnit> units) {
+    Stream<MethodDeclaration> inherited =
+        fact.getImplementedTypes().stream()
+            .flatMap(
+                type ->
+                    units.stream()
+                        .flatMap(unit -> unit.getInterfaceByName(type.getNameAsString()).stream()))
+            .flatMap(type -> type.getMethods().stream())
+            .filter(MethodDeclaration::isDefault);
+    return Stream.concat(fact.getMethods().stream(), inherited)
+        .filter(method -> (method.isPublic() || method.isDefault()) && !method.isStatic())
         .filter(
             method -> !List.of("toString", "equals", "hashCode").contains(method.getNameAsString()))
         .filter(method -> fact.getParameterByName(method.getNameAsString()).isEmpty())
@@ -167,7 +218,9 @@ final class FactDescriptionGenerator {
 
   private static String text(JavadocInlineTag tag) {
     String content = tag.getContent().strip();
-    return tag.getType() == JavadocInlineTag.Type.LINK ? content.replaceFirst("^#", "") : content;
+    return tag.getType() == JavadocInlineTag.Type.LINK
+        ? content.replaceFirst("^#", "").replace('#', '.')
+        : content;
   }
 
   private static String text(JavadocDescription description) {

@@ -38,13 +38,22 @@ public final class TestRuleEngines {
 
   /** Returns the rules with a listener that receives the name of each rule that fires. */
   public static RuleEngine withListener(RuleEngine rules, Consumer<String> onFiring) {
+    return withListeners(rules, onFiring, fact -> {});
+  }
+
+  /** Returns the rules with listeners for each rule that fires, and each fact that is inserted. */
+  public static RuleEngine withListeners(
+      RuleEngine rules, Consumer<String> onFiring, Consumer<Object> onInsertion) {
     return rules.withSettings(
         new RuleSession.SessionSettings(
             name -> {
               onFiring.accept(name);
               return true;
             },
-            DEFAULT.insertionOrder()));
+            facts -> {
+              facts.forEach(onInsertion);
+              return facts;
+            }));
   }
 
   private static List<Object> shuffle(List<Object> facts, long seed) {

@@ -5,6 +5,8 @@ import dev.drover.cli.common.UnknownWordErrors;
 import dev.drover.rules.source.FactCatalogue;
 import dev.drover.rules.source.FactCatalogue.FactDescription;
 import dev.drover.rules.source.FactCatalogue.ValueList;
+import dev.drover.rules.source.FactContract;
+import dev.drover.rules.source.FactExample;
 import dev.drover.rules.source.FactUse;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
@@ -56,7 +58,7 @@ public final class RulesFactsCommand implements Callable<Integer> {
     if (markdown) {
       out.print(FactsPage.of(facts, catalogue));
     } else if (name == null) {
-      list(facts, catalogue, out);
+      list(facts, out);
     } else {
       FactDescription fact = find(facts, name);
       explain(fact, facts.valuesOf(fact), FactUse.of(fact, catalogue), out);
@@ -75,17 +77,15 @@ public final class RulesFactsCommand implements Callable<Integer> {
         .orElseThrow(() -> UnknownWordErrors.create(spec, wanted, "the name of a fact", names));
   }
 
-  private static void list(FactCatalogue facts, RuleCatalogue catalogue, PrintWriter out) {
+  private static void list(FactCatalogue facts, PrintWriter out) {
     Map<String, List<FactDescription>> byStage =
         facts.facts().stream()
             .collect(
                 Collectors.groupingBy(
-                    fact -> FactUse.of(fact, catalogue).stage(),
-                    TreeMap::new,
-                    Collectors.toList()));
+                    fact -> fact.contract().knownFrom(), TreeMap::new, Collectors.toList()));
     byStage.forEach(
         (stage, known) -> {
-          out.println(stage.isEmpty() ? "not used by these rules" : stage);
+          out.println(stage);
           known.forEach(fact -> out.printf("  %-28s %s%n", fact.name(), fact.meaning()));
         });
   }
@@ -94,9 +94,8 @@ public final class RulesFactsCommand implements Callable<Integer> {
       FactDescription fact, List<ValueList> valueLists, FactUse use, PrintWriter out) {
     String former = fact.former().isEmpty() ? "" : " (formerly " + fact.former() + ")";
     out.println(fact.name() + former + ": " + fact.meaning());
-    if (!use.stage().isEmpty()) {
-      out.println("known from stage " + use.stage());
-    }
+    out.println("known from stage " + fact.contract().knownFrom());
+    out.println("kind: " + FactsPage.kindOf(fact));
     out.println("fields:");
     fact.fields()
         .forEach(
@@ -122,101 +121,29 @@ public final class RulesFactsCommand implements Callable<Integer> {
       out.println("values of " + list.type() + ":");
       list.values().forEach(value -> out.printf("  %-33s %s%n", value.name(), value.meaning()));
     }
-    print("concluded by", use.concludedBy(), out);
-    print("read by", use.readBy(), out);
+    if (fact.contract().kind() == FactContract.Kind.INPUT && use.concludedBy().isEmpty()) {
+      out.println("concluded by Drover itself, not by a rule");
+    } else {
+      print("concluded by", use.concludedBy(), " no rule", out);
+    }
+    print(
+        "read by",
+        use.readBy(),
+        fact.contract().kind() == FactContract.Kind.CONCLUSION
+            ? " Drover itself, not by a rule"
+            : " no rule",
+        out);
+    for (FactExample example : FactExample.loadAll()) {
+      if (example.fact().equals(fact.name())) {
+        out.println("example for " + example.stage() + ":");
+        out.print(example.rule().indent(2));
+      }
+    }
   }
 
-  private static void print(String use, List<RuleDescription> rules, PrintWriter out) {
-    out.println(use + (rules.isEmpty() ? " Drover itself, not by a rule" : ":"));
+  private static void print(
+      String use, List<RuleDescription> rules, String ifNone, PrintWriter out) {
+    out.println(use + (rules.isEmpty() ? ifNone : ":"));
     rules.forEach(rule -> out.printf("  %s:%d  %s%n", rule.file(), rule.line(), rule.name()));
-  }
-
-  /** Writes the manual's page about facts. */
-  private static final class FactsPage {
-    private static final String HEAD =
-        """
-        # Facts
-
-        Rules are written with these facts: conditions match them, conclusions create new ones. `drover rules facts NAME`
-        describes one fact, with the names of its rules. This page is the output of `drover rules facts --markdown`.
-
-        **Known from** is the first stage whose rules can use the fact. Where no rule concludes it, Drover derives it from the
-        configuration, from what nodes report, or from what earlier stages decided. A name in brackets is that of an earlier
-        release; rules that use it still work.
-
-        | Fact | Meaning | Fields and factories | Known from | Concluded in | Read in |
-        |---|---|---|---|---|---|
-        """;
-
-    private static final String VALUES_HEAD =
-        """
-
-
-        ## Values
-
-        A field of one of these types has one of its values, such as `OnFail.FENCE`.
-
-        | Type | Value | Meaning |
-        |---|---|---|
-        """;
-
-    private FactsPage() {}
-
-    static String of(FactCatalogue facts, RuleCatalogue rules) {
-      return HEAD
-          + facts.facts().stream().map(fact -> row(fact, rules)).collect(Collectors.joining("\n"))
-          + VALUES_HEAD
-          + facts.valueLists().stream().map(FactsPage::rows).collect(Collectors.joining("\n"))
-          + "\n";
-    }
-
-    private static String rows(ValueList list) {
-      return list.values().stream()
-          .map(
-              value ->
-                  "| `%s` | %s | %s |"
-                      .formatted(
-                          list.type(), named(value.name(), value.former()), cell(value.meaning())))
-          .collect(Collectors.joining("\n"));
-    }
-
-    private static String row(FactDescription fact, RuleCatalogue rules) {
-      FactUse use = FactUse.of(fact, rules);
-      String fields =
-          Stream.concat(
-                  fact.fields().stream().map(FactsPage::field),
-                  fact.factories().stream()
-                      .map(each -> "`.%s(%s)`".formatted(each.name(), each.parameters())))
-              .collect(Collectors.joining("<br>"));
-      return "| "
-          + String.join(
-              " | ",
-              named(fact.name(), fact.former()),
-              cell(fact.meaning()),
-              fields,
-              use.stage(),
-              files(FactUse.files(use.concludedBy())),
-              files(FactUse.files(use.readBy())))
-          + " |";
-    }
-
-    private static String field(FactDescription.Field field) {
-      String meaning = field.meaning().isEmpty() ? "" : ": " + cell(field.meaning());
-      return named(field.name(), field.former()) + " " + cell(field.type()) + meaning;
-    }
-
-    private static String named(String name, String former) {
-      return "`" + name + "`" + (former.isEmpty() ? "" : " (`" + former + "`)");
-    }
-
-    private static String files(List<String> files) {
-      return files.stream()
-          .map(file -> "`" + file.replace(".drl", "") + "`")
-          .collect(Collectors.joining(", "));
-    }
-
-    private static String cell(String text) {
-      return text.replace("|", "\\|").replace("<", "&lt;");
-    }
   }
 }

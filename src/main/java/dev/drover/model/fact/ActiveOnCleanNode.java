@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * An active resource that requires no fencing runs on an online, clean node.
@@ -10,5 +12,6 @@ import dev.drover.model.FormerName;
  * @param foundOrder as in {@link Active}
  */
 @FormerName("CleanlyActive")
+@InternalFact(from = Stage.FENCE)
 public record ActiveOnCleanNode(
     String resource, String node, @FormerName("order") int foundOrder) {}

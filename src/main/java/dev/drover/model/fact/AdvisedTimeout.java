@@ -1,5 +1,8 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * The agent of a primitive advises a timeout for an operation. Only checks know this.
  *
@@ -7,4 +10,5 @@ package dev.drover.model.fact;
  * @param operation the operation's name
  * @param millis the timeout in milliseconds; the shortest if there are several
  */
+@InputFact(from = Stage.VERIFY)
 public record AdvisedTimeout(String resource, String operation, long millis) {}

@@ -1,5 +1,8 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * The history of a resource on a node names another agent than the configured one. That agent stops
  * what it started.
@@ -9,6 +12,7 @@ package dev.drover.model.fact;
  * @param startedBy the name of that agent, such as {@code ocf:heartbeat:IPaddr2}; empty if none was
  *     recorded
  */
+@InputFact(from = Stage.ASSESS)
 public record AgentReplaced(String resource, String node, String startedBy) {
   /** Creates the fact as rules of the first release do. */
   public AgentReplaced(String resource, String node) {

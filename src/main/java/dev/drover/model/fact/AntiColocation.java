@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
 import dev.drover.model.Role;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 import dev.drover.model.task.Task;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     node itself
  */
 @FormerName("Apart")
+@InternalFact(from = Stage.PLACE)
 public record AntiColocation(
     String first,
     @Nullable Role firstRole,

@@ -1,5 +1,8 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * A resource and its members run on a node only if no other node is available. Unlike a {@link
  * Ban}, this never stops a resource.
@@ -8,4 +11,5 @@ package dev.drover.model.fact;
  * @param node the node's id
  * @param reason the reason as reports and explanations show it
  */
+@ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
 public record AvoidsNode(String resource, String node, String reason) {}

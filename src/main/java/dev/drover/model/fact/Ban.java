@@ -1,5 +1,9 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * A resource and its members must not run on a node.
  *
@@ -7,4 +11,6 @@ package dev.drover.model.fact;
  * @param node the node's id
  * @param reason the reason as reports and explanations show it
  */
+@InputFact(from = Stage.ACT)
+@ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
 public record Ban(String resource, String node, String reason) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * The cluster does not touch a resource until an operator has cleaned it up.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param resource the resource's id
  * @param reason the reason as explanations show it
  */
+@ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
 public record Blocked(String resource, @FormerName("why") String reason) {}

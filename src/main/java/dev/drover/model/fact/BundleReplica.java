@@ -1,5 +1,8 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * Names the resources that make up one replica of a bundle.
  *
@@ -9,5 +12,6 @@ package dev.drover.model.fact;
  * @param connection the connection to the guest node in the container; empty if none
  * @param service the resource instance that runs in the container; empty if none
  */
+@InputFact(from = Stage.ASSESS)
 public record BundleReplica(
     String bundle, String container, String address, String connection, String service) {}

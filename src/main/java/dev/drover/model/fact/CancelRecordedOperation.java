@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A recurring operation found in a history is cancelled.
@@ -10,5 +12,6 @@ import dev.drover.model.FormerName;
  * @param reason the reason as reports and explanations show it
  */
 @FormerName("CancelRecorded")
+@ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record CancelRecordedOperation(
     String resource, @FormerName("happened") RecordedResult result, String reason) {}

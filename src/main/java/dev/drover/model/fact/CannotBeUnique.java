@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A clone's instances cannot be globally unique, whatever its options say.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param resource the resource's id
  */
 @FormerName("Alike")
+@InternalFact(from = Stage.ASSESS)
 public record CannotBeUnique(String resource) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.Role;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 import dev.drover.model.task.Task;
 
 /**
@@ -11,6 +13,7 @@ import dev.drover.model.task.Task;
  *     none
  * @param task the task of the other resource; empty if none
  */
+@InternalFact(from = Stage.ORDER)
 public record Cause(Kind kind, String subject, String task) {
   /** Creates a cause without a subject. */
   public static Cause of(Kind kind) {

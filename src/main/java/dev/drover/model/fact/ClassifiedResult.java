@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States whether a recorded result is pending, a success or a kind of failure.
@@ -9,6 +11,7 @@ import dev.drover.model.FormerName;
  * @param outcome the classification
  */
 @FormerName("Verdict")
+@ConcludedFact(from = Stage.ASSESS, until = Stage.ASSESS)
 public record ClassifiedResult(@FormerName("happened") RecordedResult result, Outcome outcome) {
   /** Classifies a recorded result. */
   public enum Outcome {

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A resource's fail count on a node is cleared.
@@ -10,4 +12,5 @@ import dev.drover.model.FormerName;
  * @param reason the reason as reports and explanations show it
  */
 @FormerName("ClearFailures")
+@ConcludedFact(from = Stage.ASSESS, until = Stage.EXECUTE)
 public record ClearFailCount(String resource, String node, String reason) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A connection's fail count is cleared only after its node has been fenced.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param node the node's id
  */
 @FormerName("ResetAfterFencing")
+@ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record ClearFailCountAfterFencing(String resource, String node) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States which agent standard a clone's instances use.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param standard the agent standard, such as {@code ocf} or {@code stonith}
  */
 @FormerName("ClonedAgent")
+@InputFact(from = Stage.ASSESS)
 public record CloneAgentStandard(String resource, String standard) {}

@@ -1,6 +1,9 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 import java.util.List;
 
 /**
@@ -25,6 +28,8 @@ import java.util.List;
  *     only a constraint can lead to its promotion
  */
 @FormerName("CloneShape")
+@InputFact(from = Stage.ASSESS)
+@ConcludedFact(from = Stage.ASSESS, until = Stage.ASSESS)
 public record CloneOptions(
     String resource,
     int max,

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * The whole cluster is in maintenance or keeps all resources stopped.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param mode {@code maintenance} or {@code stopped}
  */
 @FormerName("WholeCluster")
+@ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
 public record ClusterManagement(@FormerName("how") String mode) {}

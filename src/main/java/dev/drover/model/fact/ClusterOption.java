@@ -3,6 +3,8 @@ package dev.drover.model.fact;
 import dev.drover.model.DurationParser;
 import dev.drover.model.FormerName;
 import dev.drover.model.Score;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * The value of a cluster option that is in force: the configured one, or the default.
@@ -11,6 +13,7 @@ import dev.drover.model.Score;
  * @param value its value; a boolean is always {@code true} or {@code false}
  */
 @FormerName("Option")
+@InputFact(from = Stage.ASSESS)
 public record ClusterOption(String name, String value) {
   /** The value as a duration in milliseconds; 0 if it is not a duration. */
   public long millis() {

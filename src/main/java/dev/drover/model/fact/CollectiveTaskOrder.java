@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 import java.util.Set;
 
 /**
@@ -15,6 +17,7 @@ import java.util.Set;
  * @param startDependency the dependency between its start and its running; not empty
  */
 @FormerName("Cycle")
+@InternalFact(from = Stage.ORDER)
 public record CollectiveTaskOrder(
     String resource,
     @FormerName("stopping") Set<DependencyType> stopDependency,

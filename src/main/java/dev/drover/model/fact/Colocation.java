@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.Role;
 import dev.drover.model.Score;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param dependentNeedsPrimary whether the dependent cannot start or be promoted if the primary
  *     cannot; only for configured colocations with a positive score
  */
+@ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
 public record Colocation(
     String id,
     String dependent,

@@ -3,6 +3,8 @@ package dev.drover.model.fact;
 import dev.drover.model.FormerName;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param influence whether the dependent's scores affect the primary; null if the dependent's
  *     option {@code critical} decides
  */
+@InputFact(from = Stage.ASSESS)
 public record ColocationPair(
     String id,
     String dependent,

@@ -1,5 +1,7 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 import java.util.Map;
 
 /**
@@ -11,6 +13,7 @@ import java.util.Map;
  * @param type the last part of the name
  * @param parameters the parameters in force by name
  */
+@InputFact(from = Stage.VERIFY)
 public record ConfiguredAgent(
     String resource, String name, String type, Map<String, String> parameters) {
 

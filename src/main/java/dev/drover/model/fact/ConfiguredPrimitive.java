@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
 import dev.drover.model.Role;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 import java.util.Map;
 
 /**
@@ -15,6 +17,7 @@ import java.util.Map;
  * @param options the options in force by name
  */
 @FormerName("Configured")
+@InputFact(from = Stage.ASSESS)
 public record ConfiguredPrimitive(
     String name,
     String standard,

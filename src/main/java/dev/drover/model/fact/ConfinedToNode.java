@@ -1,5 +1,8 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * A primitive runs on this node or not at all. If rules conclude several nodes, it may run on each.
  *
@@ -7,4 +10,5 @@ package dev.drover.model.fact;
  * @param node the node's id
  * @param reason the reason as reports and explanations show it
  */
+@ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
 public record ConfinedToNode(String resource, String node, String reason) {}

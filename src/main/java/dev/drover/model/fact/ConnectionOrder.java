@@ -1,5 +1,9 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * The actions on a remote or guest node follow the start of a resource, or precede its stop.
  *
@@ -8,6 +12,8 @@ package dev.drover.model.fact;
  * @param resource the connection to the node, or the resource that hosts it
  * @param afterStart whether they follow its start; otherwise they precede its stop
  */
+@InputFact(from = Stage.ORDER)
+@ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record ConnectionOrder(
     String node, NodeActions actions, String resource, boolean afterStart) {
   public static ConnectionOrder afterStartOf(String node, NodeActions actions, String resource) {

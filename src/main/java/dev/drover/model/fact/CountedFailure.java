@@ -1,5 +1,8 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * States when an operation failed. The last 20 failures of each operation are known until the fail
  * count of the resource is reset.
@@ -10,5 +13,6 @@ package dev.drover.model.fact;
  * @param operation the operation's name
  * @param time the time of the failure in seconds since 1970
  */
+@InputFact(from = Stage.ASSESS)
 public record CountedFailure(
     String resource, String baseName, String node, String operation, long time) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States how many failures of a primitive on a node still count.
@@ -10,4 +12,5 @@ import dev.drover.model.FormerName;
  * @param count the number of failures
  */
 @FormerName("FailCount")
+@InternalFact(from = Stage.ASSESS)
 public record CurrentFailCount(String resource, String node, int count) {}

@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
 import dev.drover.model.TimeZones;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 
@@ -11,6 +13,7 @@ import java.time.ZonedDateTime;
  * @param seconds the time in seconds since 1970
  */
 @FormerName("Clock")
+@InputFact(from = Stage.ASSESS)
 public record CurrentTime(long seconds) {
   /**
    * The hour of the day, from 0 to 23.

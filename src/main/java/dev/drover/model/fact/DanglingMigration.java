@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A live migration can no longer be completed, so that its resource must be recovered.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param node the node's id
  */
 @FormerName("Stranded")
+@InternalFact(from = Stage.ASSESS)
 public record DanglingMigration(String resource, String node) {}

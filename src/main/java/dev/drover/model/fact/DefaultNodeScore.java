@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
 import dev.drover.model.Score;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A resource's score for every node that no location constraint names.
@@ -10,4 +12,5 @@ import dev.drover.model.Score;
  * @param score the score; ±1 000 000 is ±INFINITY
  */
 @FormerName("BaseScore")
+@ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
 public record DefaultNodeScore(String resource, Score score) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * The history of a resource on a node is deleted, even if the node is unreachable.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param node the node's id
  */
 @FormerName("ForgetHistory")
+@ConcludedFact(from = Stage.ASSESS, until = Stage.EXECUTE)
 public record DeleteHistoryDirectly(String resource, String node) {}

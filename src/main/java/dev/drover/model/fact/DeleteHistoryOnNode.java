@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * The history of a resource is deleted by the node on which it was recorded.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param node the node's id
  */
 @FormerName("CleanUp")
+@ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record DeleteHistoryOnNode(String resource, String node) {}

@@ -1,6 +1,9 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.Role;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A resource cannot take a role unless another one has its role. This sets no order: see {@link
@@ -13,6 +16,8 @@ import dev.drover.model.Role;
  * @param onSameNode whether each instance depends only on the instance on its own node
  * @param toKeepRole whether it also gives up its role without the provider
  */
+@InputFact(from = Stage.ORDER)
+@ConcludedFact(from = Stage.ORDER, until = Stage.ORDER)
 public record DependsOn(
     String dependent,
     Role dependentRole,

@@ -1,5 +1,8 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * A fencing device is tried when a node is fenced. Only checks know this.
  *
@@ -10,6 +13,7 @@ package dev.drover.model.fact;
  * @param shortestDelayMs the least time before the device acts, in milliseconds
  * @param longestDelayMs the most time; it is longer if the delay is random
  */
+@InputFact(from = Stage.VERIFY)
 public record DeviceForNode(
     String node,
     String device,

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * Limits how many actions or migrations run at once, or how often fencing is tried. If rules
@@ -10,5 +12,6 @@ import dev.drover.model.FormerName;
  * @param maximum the limit, 1 or more
  */
 @FormerName("AtMost")
+@ConcludedFact(from = Stage.EXECUTE, until = Stage.EXECUTE)
 public record ExecutionLimit(
     @FormerName("bound") ExecutionLimitKind kind, @FormerName("number") int maximum) {}

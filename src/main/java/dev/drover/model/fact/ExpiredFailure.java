@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A result is too old to count as a failure.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param result the recorded result
  */
 @FormerName("Expired")
+@InternalFact(from = Stage.ASSESS)
 public record ExpiredFailure(@FormerName("happened") RecordedResult result) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A resource's failures on a node no longer count, because their count is cleared.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param node the node's id
  */
 @FormerName("FailuresCleared")
+@InternalFact(from = Stage.SCORE)
 public record FailCountBeingCleared(String resource, String node) {}

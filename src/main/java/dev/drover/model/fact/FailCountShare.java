@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States how many failures of one source count against a resource on a node.
@@ -11,4 +13,5 @@ import dev.drover.model.FormerName;
  * @param count the number of failures
  */
 @FormerName("CountsAgainst")
+@InternalFact(from = Stage.SCORE)
 public record FailCountShare(String resource, String source, String node, int count) {}

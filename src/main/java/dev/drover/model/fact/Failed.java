@@ -1,5 +1,8 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * A primitive counts as failed on a node.
  *
@@ -7,6 +10,7 @@ package dev.drover.model.fact;
  * @param node the node's id
  * @param mustStop whether recovery needs a stop and not only a demotion
  */
+@ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
 public record Failed(String resource, String node, boolean mustStop) {
   /** Recovery needs a stop. */
   public static Failed needingStop(String resource, String node) {

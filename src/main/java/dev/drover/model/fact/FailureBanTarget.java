@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States which resource is banned from a node when another one fails there.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param target the resource that is banned: its clone, or itself
  */
 @FormerName("BanTarget")
+@InternalFact(from = Stage.SCORE)
 public record FailureBanTarget(String resource, String target) {}

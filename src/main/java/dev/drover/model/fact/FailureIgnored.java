@@ -1,9 +1,13 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * A primitive's failure on a node has no consequences.
  *
  * @param resource the resource's id
  * @param node the node's id
  */
+@ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
 public record FailureIgnored(String resource, String node) {}

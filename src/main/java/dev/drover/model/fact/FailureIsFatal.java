@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * One failure of a task sets the fail count to INFINITY.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param task the task, such as {@code stop}
  */
 @FormerName("FatalFailure")
+@ConcludedFact(from = Stage.EXECUTE, until = Stage.EXECUTE)
 public record FailureIsFatal(String task) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States how the cluster responds to a failed result.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param onFail the response
  */
 @FormerName("Response")
+@ConcludedFact(from = Stage.ASSESS, until = Stage.ASSESS)
 public record FailureResponse(@FormerName("happened") RecordedResult result, OnFail onFail) {}

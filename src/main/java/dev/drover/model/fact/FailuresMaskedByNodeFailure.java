@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * Later failures on a node have no consequences, because the node itself has failed.
@@ -9,6 +11,7 @@ import dev.drover.model.FormerName;
  * @param afterPosition the position of the last history whose failures count; −1 if none do
  */
 @FormerName("GivenUp")
+@InternalFact(from = Stage.ASSESS)
 public record FailuresMaskedByNodeFailure(String node, @FormerName("since") int afterPosition) {
   public static FailuresMaskedByNodeFailure allOn(String node) {
     return new FailuresMaskedByNodeFailure(node, -1);

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A node is fenced in this transition.
@@ -12,6 +14,7 @@ import dev.drover.model.FormerName;
  * @param historyPosition the position of the history that gives the reason; the lowest one comes
  *     first among reasons of the same rank
  */
+@ConcludedFact(from = Stage.FENCE, until = Stage.EXECUTE)
 public record Fence(
     String node,
     String action,

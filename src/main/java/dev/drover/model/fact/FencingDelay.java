@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States how many seconds a device waits before it fences a node. If rules conclude several for a
@@ -10,4 +12,5 @@ import dev.drover.model.FormerName;
  * @param seconds the delay in seconds, 0 or more
  */
 @FormerName("FenceDelay")
+@ConcludedFact(from = Stage.FENCE, until = Stage.EXECUTE)
 public record FencingDelay(String node, long seconds) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * Describes the parameters of a fencing device by their digests, and whether they changed since a
@@ -13,6 +15,7 @@ import dev.drover.model.FormerName;
  * @param changed whether the node was last unfenced with other parameters
  */
 @FormerName("DeviceDefinition")
+@InputFact(from = Stage.ASSESS)
 public record FencingDeviceDigests(
     String device,
     String node,

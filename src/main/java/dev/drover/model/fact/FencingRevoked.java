@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * An unclean remote node is not fenced, because its connection will be up.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param node the node's id
  */
 @FormerName("Cleared")
+@ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record FencingRevoked(String node) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States how long a fencing device may take. If rules conclude several, the longest timeout counts.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param millis the timeout in milliseconds, above 0
  */
 @FormerName("FencingTime")
+@ConcludedFact(from = Stage.EXECUTE, until = Stage.EXECUTE)
 public record FencingTimeout(long millis) {}

@@ -1,5 +1,8 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -17,6 +20,8 @@ import java.util.List;
  * @param part the kind of the part of the configuration that causes it
  * @param partName the name of that part
  */
+@InputFact(from = Stage.VERIFY)
+@ConcludedFact(from = Stage.VERIFY, until = Stage.VERIFY)
 public record Finding(
     String check,
     SubjectKind subjectKind,

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * The capacity that a resource uses on its node is free only after the resource has stopped there.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param node the node's id
  */
 @FormerName("GivesRoom")
+@ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record FreesCapacity(String resource, String node) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States which position a member has in its group.
@@ -11,6 +13,7 @@ import dev.drover.model.FormerName;
  * @param position the position in the group, from 0
  * @param promotable whether it is part of a promotable clone
  */
+@InputFact(from = Stage.ASSESS)
 public record GroupMember(
     String group,
     String member,

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States the position of a member in its group, and whether members start in order.
@@ -13,6 +15,7 @@ import dev.drover.model.FormerName;
  * @param promotable whether it is part of a promotable clone
  */
 @FormerName("MemberOf")
+@InternalFact(from = Stage.ASSESS)
 public record GroupMemberOrder(
     String member,
     String group,

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A guest node is not probed, because the resource that hosts it is down or stops.
@@ -10,6 +12,7 @@ import dev.drover.model.FormerName;
  * @param launcherStops whether that resource is active and stops; otherwise it is down
  */
 @FormerName("Closed")
+@ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record GuestNodeNotProbed(
     String node,
     @FormerName("resource") String launcher,

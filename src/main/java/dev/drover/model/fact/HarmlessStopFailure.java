@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A stop failed because its agent is not installed, but no agent can have started the resource
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param result the recorded result of the stop
  */
 @FormerName("NothingToStop")
+@InternalFact(from = Stage.ASSESS)
 public record HarmlessStopFailure(@FormerName("happened") RecordedResult result) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A resource has an incident or a failure that counts on some node. Most resources have none.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param resource the resource's id
  */
 @FormerName("Troubled")
+@InternalFact(from = Stage.SCORE)
 public record HasIncident(String resource) {}

@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
 import dev.drover.model.Score;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * The score of one health attribute of a node.
@@ -11,4 +13,5 @@ import dev.drover.model.Score;
  * @param score the score; ±1 000 000 is ±INFINITY
  */
 @FormerName("HealthReport")
+@InternalFact(from = Stage.ASSESS)
 public record HealthAttributeScore(String node, String name, Score score) {}

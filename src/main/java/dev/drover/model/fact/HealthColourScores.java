@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
 import dev.drover.model.Score;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 import java.util.Locale;
 
 /**
@@ -12,6 +14,7 @@ import java.util.Locale;
  * @param green the score of green
  */
 @FormerName("HealthScale")
+@InternalFact(from = Stage.ASSESS)
 public record HealthColourScores(Score red, Score yellow, Score green) {
   /** Whether the value of a health attribute is a colour or a number. */
   @FormerName("reads")

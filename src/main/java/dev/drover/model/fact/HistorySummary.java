@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
 import dev.drover.model.Role;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * Summarizes what the history of a resource on a node says about its role and its failures.
@@ -24,6 +26,7 @@ import dev.drover.model.Role;
  *     on any node
  */
 @FormerName("Activity")
+@InputFact(from = Stage.ASSESS)
 public record HistorySummary(
     String resource,
     String node,

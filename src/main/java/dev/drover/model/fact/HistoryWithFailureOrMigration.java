@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * The history of a resource on a node contains a failure or a live migration. Rules about these
@@ -13,6 +15,7 @@ import dev.drover.model.FormerName;
  * @param historyPosition as in {@link HistorySummary}
  */
 @FormerName("Incident")
+@InternalFact(from = Stage.ASSESS)
 public record HistoryWithFailureOrMigration(
     @FormerName("track") String historyId,
     String resource,

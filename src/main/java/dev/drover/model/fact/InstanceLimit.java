@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * Limits the number of instances of a clone. The lowest limit counts.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param maximum the limit, 0 or more
  */
 @FormerName("Instances")
+@InternalFact(from = Stage.ASSESS)
 public record InstanceLimit(String resource, @FormerName("number") int maximum) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States how many instances of a clone may share a node.
@@ -10,6 +12,7 @@ import dev.drover.model.FormerName;
  * @param unique whether the instances differ from each other
  */
 @FormerName("Spread")
+@InternalFact(from = Stage.ASSESS)
 public record InstancesPerNode(String resource, int nodeMax, @FormerName("differ") boolean unique) {
   public static InstancesPerNode ofUniqueClone(String resource, int nodeMax) {
     return new InstancesPerNode(resource, nodeMax, true);

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.Role;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A primitive must give up a role if it has it, whether or not it takes the role again.
@@ -9,4 +11,5 @@ import dev.drover.model.Role;
  * @param role {@code STARTED} or {@code PROMOTED}
  * @param cause the immediate cause
  */
+@ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record Interrupted(String resource, Role role, Cause cause) {}

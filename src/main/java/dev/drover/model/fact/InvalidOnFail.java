@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * An operation has an on-fail value that it must not have.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param operation the operation
  */
 @FormerName("MisplacedOnFail")
+@InternalFact(from = Stage.ASSESS)
 public record InvalidOnFail(Operation operation) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.Role;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A primitive lacks something that it needs for a role.
@@ -10,6 +12,7 @@ import dev.drover.model.Role;
  * @param toKeepRole whether it also gives up the role for that reason
  * @param cause the immediate cause
  */
+@InternalFact(from = Stage.ORDER)
 public record Lacks(String resource, Role role, boolean toKeepRole, Cause cause) {
   /** The primitive neither takes nor keeps the role. */
   public static Lacks toKeep(String resource, Role role, Cause cause) {

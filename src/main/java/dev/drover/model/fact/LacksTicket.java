@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
 import dev.drover.model.Role;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param revoked whether the ticket is revoked; otherwise it is in standby
  */
 @FormerName("WithoutTicket")
+@InternalFact(from = Stage.ASSESS)
 public record LacksTicket(
     String resource,
     String ticket,

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.Role;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States where a primitive runs, or ran last. For a promotable clone, it states where the primitive
@@ -11,4 +13,5 @@ import dev.drover.model.Role;
  * @param node the node's id
  * @param since when it arrived there, in seconds since 1970
  */
+@InputFact(from = Stage.ASSESS)
 public record LastLocation(String resource, Role role, String node, long since) {}

@@ -1,5 +1,8 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * The last value of a transient node attribute. The fact remains after the attribute was erased, as
  * by fencing.
@@ -13,6 +16,7 @@ package dev.drover.model.fact;
  * @param erasedAt when it was erased or its node was lost, in seconds since 1970; 0 if it is still
  *     valid
  */
+@InputFact(from = Stage.ASSESS)
 public record LastNodeAttribute(
     String node, String name, String value, long changedAt, long age, long erasedAt) {
   /** The value as a whole number; 0 if it is not a number. */

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A resource keeps running when its node is shut down in this transition.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param node the node's id
  */
 @FormerName("LeftRunning")
+@ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record LeftRunningAtShutdown(String resource, String node) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.Score;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,5 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param changing whether nodes report the attribute, or nothing configures it
  * @param score the score; null if the attribute is the score
  */
+@InputFact(from = Stage.VERIFY)
 public record LocationCondition(
     String id, String resource, String attribute, boolean changing, @Nullable Score score) {}

@@ -3,6 +3,8 @@ package dev.drover.model.fact;
 import dev.drover.model.FormerName;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     for {@code always}
  */
 @FormerName("Preference")
+@InputFact(from = Stage.ASSESS)
 public record LocationPreference(
     String id,
     String resource,

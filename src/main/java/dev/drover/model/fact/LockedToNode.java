@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A primitive may run only on a node that was or is being shut down.
@@ -10,4 +12,5 @@ import dev.drover.model.FormerName;
  * @param since when the node asked to leave, in seconds since 1970
  */
 @FormerName("HeldFor")
+@ConcludedFact(from = Stage.SCORE, until = Stage.EXECUTE)
 public record LockedToNode(String resource, String node, long since) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A resource was lost together with the guest node it ran on.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param node the node's id
  */
 @FormerName("Lost")
+@ConcludedFact(from = Stage.FENCE, until = Stage.FENCE)
 public record LostWithGuestNode(String resource, String node) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * The cluster does not start, stop or move a resource in this transition.
@@ -9,6 +11,7 @@ import dev.drover.model.FormerName;
  * @param byMaintenance whether maintenance is the reason
  */
 @FormerName("LeftAlone")
+@ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
 public record ManagementSuspended(
     String resource, @FormerName("maintenance") boolean byMaintenance) {
   /** Maintenance is not the reason. */

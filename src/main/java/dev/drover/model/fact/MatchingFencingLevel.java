@@ -1,5 +1,7 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 import java.util.List;
 
 /**
@@ -12,5 +14,6 @@ import java.util.List;
  *     gets the next number
  * @param devices the fencing devices that must all succeed, in the order in which they are used
  */
+@InputFact(from = Stage.ORDER)
 public record MatchingFencingLevel(
     String node, FencingLevelTarget target, int index, List<String> devices) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * People may have started or stopped a resource on a node since its last probe.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param node the node's id
  */
 @FormerName("WasUnattended")
+@InputFact(from = Stage.ASSESS)
 public record MayHaveChangedManually(String resource, String node) {}

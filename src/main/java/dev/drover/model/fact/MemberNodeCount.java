@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States how many members are configured and how many are online.
@@ -9,6 +11,7 @@ import dev.drover.model.FormerName;
  * @param online the number of members that are online
  */
 @FormerName("Headcount")
+@InternalFact(from = Stage.FENCE)
 public record MemberNodeCount(int members, int online) {
   /** Whether more than half of the members are online. */
   public boolean isMajority() {

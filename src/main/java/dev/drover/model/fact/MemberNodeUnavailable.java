@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A member is offline or shutting down.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param node the node's id
  */
 @FormerName("Gone")
+@ConcludedFact(from = Stage.FENCE, until = Stage.PLACE)
 public record MemberNodeUnavailable(String node) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 import java.util.Set;
 
 /**
@@ -19,6 +21,7 @@ import java.util.Set;
  * @param endDependency the dependency between the member's action and the completion; not empty
  */
 @FormerName("Between")
+@InternalFact(from = Stage.ORDER)
 public record MemberTaskWithinCollective(
     @FormerName("outer") String collective,
     @FormerName("begin") String beginTask,

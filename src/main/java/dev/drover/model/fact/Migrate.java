@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A resource is migrated live to another node.
@@ -10,6 +12,7 @@ import dev.drover.model.FormerName;
  * @param target the id of the node that it moves to
  * @param alreadyBegun whether {@code migrate_to} has succeeded before this transition
  */
+@InternalFact(from = Stage.ACT)
 public record Migrate(
     String resource, String source, String target, @FormerName("underWay") boolean alreadyBegun) {
   public static Migrate of(String resource, String source, String target) {

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A live migration moved a resource off its source, and no newer result replaces that.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param migration the recorded {@code migrate_to}
  */
 @FormerName("Departed")
+@InternalFact(from = Stage.ASSESS)
 public record MigratedAway(RecordedMigration migration) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * The recurring operations of a resource on a remote or guest node do not start again with the
@@ -10,4 +12,5 @@ import dev.drover.model.FormerName;
  * @param node the node's id
  */
 @FormerName("NotWatchedAgain")
+@InternalFact(from = Stage.ORDER)
 public record MonitorNotRestarted(String resource, String node) {}

@@ -1,5 +1,8 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * The transition migrates a primitive live.
  *
@@ -8,4 +11,5 @@ package dev.drover.model.fact;
  * @param target the id of the node that it moves to
  * @param alreadyBegun whether {@code migrate_to} has succeeded before this transition
  */
+@ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record MovesLive(String resource, String source, String target, boolean alreadyBegun) {}

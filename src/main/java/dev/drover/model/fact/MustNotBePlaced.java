@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A resource is placed on no node, whatever its scores.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param reason the reason as reports and explanations show it
  */
 @FormerName("NotPlaced")
+@ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
 public record MustNotBePlaced(String resource, String reason) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * An active resource must stop in this transition, wherever it runs next.
@@ -8,6 +10,7 @@ import dev.drover.model.FormerName;
  * @param resource the resource's id
  * @param reason the reason as explanations show it
  */
+@ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record MustStop(String resource, @FormerName("why") String reason) {
   /** Whether the stop only serves a move, so that a live migration makes it unnecessary. */
   public boolean isForMove() {

@@ -1,5 +1,8 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * The value of a node attribute. A transient value replaces a permanent one of the same name.
  *
@@ -7,6 +10,7 @@ package dev.drover.model.fact;
  * @param name the attribute's name
  * @param value its value
  */
+@InputFact(from = Stage.ASSESS)
 public record NodeAttribute(String node, String name, String value) {
   /** The value as a whole number; 0 if it is not a number. */
   public long number() {

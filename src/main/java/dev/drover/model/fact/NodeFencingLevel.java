@@ -1,5 +1,7 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 import java.util.List;
 import java.util.Objects;
 
@@ -13,6 +15,7 @@ import java.util.Objects;
  * @param devices the fencing devices that must all succeed, in the order in which they are used; a
  *     level without devices always fails
  */
+@ConcludedFact(from = Stage.EXECUTE, until = Stage.EXECUTE)
 public record NodeFencingLevel(String node, int index, List<String> devices) {
   /** Keeps a list without missing names. */
   public NodeFencingLevel {

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * Describes what was last reported about a node's membership.
@@ -15,6 +17,7 @@ import dev.drover.model.FormerName;
  * @param expected the expected state: {@code down}, {@code member} or empty
  */
 @FormerName("Membership")
+@InputFact(from = Stage.ASSESS)
 public record NodeMembership(
     String node, long memberSince, long onlineSince, String join, String expected) {
   /** Whether the node has ever reported. */

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A node is joining the cluster and is not ready.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param node the node's id
  */
 @FormerName("Pending")
+@ConcludedFact(from = Stage.ASSESS, until = Stage.EXECUTE)
 public record NodePending(String node) {}

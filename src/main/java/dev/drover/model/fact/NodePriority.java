@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * The total priority of the resources that are active on a node.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param value the sum of the priorities
  */
 @FormerName("NodeStake")
+@InternalFact(from = Stage.FENCE)
 public record NodePriority(String node, int value) {}

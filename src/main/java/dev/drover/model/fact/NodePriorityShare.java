@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * The priority that one active resource adds to its node.
@@ -10,4 +12,5 @@ import dev.drover.model.FormerName;
  * @param value the resource's priority
  */
 @FormerName("Stake")
+@InternalFact(from = Stage.FENCE)
 public record NodePriorityShare(String node, String resource, int value) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * The cluster waits for the return of a node that left with running resources.
@@ -9,6 +11,7 @@ import dev.drover.model.FormerName;
  * @param fenceable whether the node can be fenced instead
  */
 @FormerName("AwaitedReturn")
+@ConcludedFact(from = Stage.FENCE, until = Stage.FENCE)
 public record NodeReturnAwaited(String node, boolean fenceable) {
   public static NodeReturnAwaited orFencing(String node) {
     return new NodeReturnAwaited(node, true);

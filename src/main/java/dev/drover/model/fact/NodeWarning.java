@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * Operators are warned of a problem with a node.
@@ -11,6 +13,7 @@ import dev.drover.model.FormerName;
  *     if there is none
  */
 @FormerName("Warning")
+@ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
 public record NodeWarning(String node, String text, String command) {
   /** Creates a warning without a command. */
   public NodeWarning(String node, String text) {

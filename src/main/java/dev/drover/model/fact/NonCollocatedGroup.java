@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A group's members need not share a node. This counts like a {@link GroupColocation} with score 0.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param group the group's id
  */
 @FormerName("LooseGroup")
+@ConcludedFact(from = Stage.ASSESS, until = Stage.PLACE)
 public record NonCollocatedGroup(String group) {}

@@ -1,9 +1,13 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * A resource is not probed on a node.
  *
  * @param resource the resource's id
  * @param node the node's id
  */
+@ConcludedFact(from = Stage.SCORE, until = Stage.EXECUTE)
 public record NotProbedOn(String resource, String node) {}

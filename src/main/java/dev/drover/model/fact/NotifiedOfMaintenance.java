@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A remote or guest node was notified that it is in maintenance.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param node the node's id
  */
 @FormerName("MaintenanceKnown")
+@InputFact(from = Stage.ASSESS)
 public record NotifiedOfMaintenance(String node) {}

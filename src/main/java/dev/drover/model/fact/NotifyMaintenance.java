@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A remote or guest node is notified that its maintenance begins or ends.
@@ -9,6 +11,7 @@ import dev.drover.model.FormerName;
  * @param begins true if maintenance begins, false if it ends
  */
 @FormerName("TellMaintenance")
+@ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record NotifyMaintenance(String node, boolean begins) {
   public static NotifyMaintenance ofBegin(String node) {
     return new NotifyMaintenance(node, true);

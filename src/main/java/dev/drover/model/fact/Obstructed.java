@@ -1,5 +1,8 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * A task of a primitive has a mandatory order after a stop or demotion that is impossible.
  *
@@ -8,4 +11,5 @@ package dev.drover.model.fact;
  * @param first the primitive that cannot be stopped or demoted
  * @param firstTask {@code stop} or {@code demote}
  */
+@InputFact(from = Stage.ORDER)
 public record Obstructed(String resource, String task, String first, String firstTask) {}

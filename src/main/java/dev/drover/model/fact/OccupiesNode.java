@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
 import dev.drover.model.Role;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A resource, or a member of it, stays on its node in this transition.
@@ -11,4 +13,5 @@ import dev.drover.model.Role;
  * @param role the role in which it stays
  */
 @FormerName("Occupies")
+@InternalFact(from = Stage.PLACE)
 public record OccupiesNode(String resource, String node, Role role) {}

@@ -1,8 +1,12 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * A node is in the cluster and answers.
  *
  * @param node the node's id
  */
+@ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
 public record Online(String node) {}

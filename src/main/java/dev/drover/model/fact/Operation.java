@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
 import dev.drover.model.Role;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 import dev.drover.model.task.Task;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param options the options in force by name, such as {@code timeout}, {@code on-fail} and {@code
  *     role}
  */
+@InputFact(from = Stage.ASSESS)
 public record Operation(
     String id,
     String resource,

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * Describes how an operation ended, without its resource, node and time.
@@ -14,6 +16,7 @@ import dev.drover.model.FormerName;
  * @param expected as in {@link RecordedResult}
  */
 @FormerName("Answer")
+@InputFact(from = Stage.ASSESS)
 public record OperationResultCodes(String operation, int status, int rc, int expected) {
   /** Whether an operation that ended like this has this outcome. */
   @FormerName("isOf")

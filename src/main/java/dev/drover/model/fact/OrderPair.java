@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
 import dev.drover.model.Role;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 import dev.drover.model.task.Task;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param symmetry whether the pair is the order as written or its inverse
  * @param requireAll whether all instances of a first clone are needed, or any one
  */
+@InputFact(from = Stage.ASSESS)
 public record OrderPair(
     String id,
     @Nullable String first,

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
@@ -16,6 +18,7 @@ import java.util.Set;
  * @param dependencyTypes the types of the dependency; not empty
  */
 @FormerName("ConfiguredOrder")
+@ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record OrderPairDependency(
     OrderPair pair, @FormerName("bonds") Set<DependencyType> dependencyTypes) {
   public OrderPairDependency {

@@ -1,9 +1,13 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * Every primitive, group, clone and bundle ends one of its tasks before it begins another.
  *
  * @param firstTask the task that comes first, such as {@code stop}
  * @param nextTask the task that follows, such as {@code start}
  */
+@ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record OwnTaskOrder(String firstTask, String nextTask) {}

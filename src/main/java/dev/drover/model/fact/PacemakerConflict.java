@@ -1,5 +1,8 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * Pacemaker may act on a node, so a migration cannot finish and the cluster manages nothing.
  *
@@ -7,4 +10,5 @@ package dev.drover.model.fact;
  * @param text the problem; the same text for every node with the same problem
  * @param command the command that fixes it, in which {@code NODE} stands for the node's name
  */
+@ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
 public record PacemakerConflict(String node, String text, String command) {}

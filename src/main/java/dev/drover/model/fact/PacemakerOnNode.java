@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.PacemakerState;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A node has reported whether Pacemaker or Corosync runs on its machine, or is confirmed to be off.
@@ -8,4 +10,5 @@ import dev.drover.model.PacemakerState;
  * @param node the node's id
  * @param state the last known state
  */
+@InputFact(from = Stage.ASSESS)
 public record PacemakerOnNode(String node, PacemakerState state) {}

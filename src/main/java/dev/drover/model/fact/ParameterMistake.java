@@ -1,5 +1,8 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * A primitive sets a parameter that its agent does not have, or lacks a required one. Only checks
  * know this.
@@ -9,5 +12,6 @@ package dev.drover.model.fact;
  * @param missing whether it is required and not set
  * @param suggestion a question that suggests a similar name; empty if there is none
  */
+@InputFact(from = Stage.VERIFY)
 public record ParameterMistake(
     String resource, String parameter, boolean missing, String suggestion) {}

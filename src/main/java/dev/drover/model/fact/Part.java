@@ -1,5 +1,8 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * A primitive belongs to a group, clone or bundle, or is that resource itself. The addresses of a
  * bundle are not among its parts.
@@ -10,4 +13,5 @@ package dev.drover.model.fact;
  * @param host the node on which the primitive is placed, or its container in a bundle; empty if
  *     none
  */
+@InputFact(from = Stage.ORDER)
 public record Part(String resource, String whole, boolean replicated, String host) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A result is older than its resource's failure timeout.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param result the recorded result
  */
 @FormerName("Old")
+@InternalFact(from = Stage.ASSESS)
 public record PastFailureTimeout(@FormerName("happened") RecordedResult result) {}

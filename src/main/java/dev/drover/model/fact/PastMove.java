@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.Role;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States that a primitive started, or was promoted, on another node than before. The last 10 moves
@@ -14,6 +16,7 @@ import dev.drover.model.Role;
  * @param cause why it left the source
  * @param number 1 for the latest move of the primitive, 2 for the one before, and so on
  */
+@InputFact(from = Stage.ASSESS)
 public record PastMove(
     String resource,
     Role role,

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.Role;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A primitive may not give up a role that it has.
@@ -9,4 +11,5 @@ import dev.drover.model.Role;
  * @param role {@code STARTED} or {@code PROMOTED}
  * @param cause the immediate cause
  */
+@ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record Pinned(String resource, Role role, Cause cause) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.Role;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States on which node and in which role a primitive is to run.
@@ -10,6 +12,7 @@ import dev.drover.model.Role;
  * @param role the role; {@link Role#STOPPED} only if it runs nowhere
  * @param baseName the resource's name without instance number
  */
+@InputFact(from = Stage.ACT)
 public record Placed(String resource, String node, Role role, String baseName) {
   /** Whether the primitive is placed on a node. */
   public boolean hasNode() {

@@ -1,5 +1,8 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * A primitive runs only on the node of another one. Unlike a {@link Colocation}, this affects
  * placement only. Within a group, a finite {@link GroupColocation} weakens it to a preference.
@@ -7,4 +10,5 @@ package dev.drover.model.fact;
  * @param dependent the primitive that follows
  * @param primary the primitive that is followed
  */
+@ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
 public record PlacedWith(String dependent, String primary) {}

@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
 import dev.drover.model.Score;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param resourceCriteria what decides between resources with equal priorities, the most important
  *     first; null if the rules leave it open: then scores decide if any capacity counts
  */
+@ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
 public record PlacementStrategy(
     Score minimumScore,
     boolean capacityCounts,

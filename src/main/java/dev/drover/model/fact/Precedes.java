@@ -1,6 +1,9 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.Role;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 import dev.drover.model.task.Task;
 
 /**
@@ -16,6 +19,8 @@ import dev.drover.model.task.Task;
  * @param nodeAttribute the attribute whose value the nodes of both tasks must share; {@code #uname}
  *     for the node itself, empty for any nodes
  */
+@InputFact(from = Stage.ORDER)
+@ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record Precedes(
     String first,
     String firstTask,

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * An operator disabled probes on a node.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param node the node's id
  */
 @FormerName("WithoutProbes")
+@ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record ProbesDisabledOnNode(String node) {}

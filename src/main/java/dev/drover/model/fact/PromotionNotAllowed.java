@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * No instance of a clone may be promoted.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param reason the reason as reports and explanations show it
  */
 @FormerName("NeverPromoted")
+@ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
 public record PromotionNotAllowed(String resource, String reason) {}

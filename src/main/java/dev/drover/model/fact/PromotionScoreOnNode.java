@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
 import dev.drover.model.Score;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * An instance's score for being promoted on a node.
@@ -12,4 +14,5 @@ import dev.drover.model.Score;
  * @param reason the reason as reports and explanations show it
  */
 @FormerName("PromotionWeight")
+@ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
 public record PromotionScoreOnNode(String resource, String node, Score score, String reason) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States how long a node without a majority keeps its resources before it applies {@code
@@ -10,4 +12,5 @@ import dev.drover.model.FormerName;
  * @param millis the time in milliseconds, above 0
  */
 @FormerName("QuorumGrace")
+@ConcludedFact(from = Stage.EXECUTE, until = Stage.EXECUTE)
 public record QuorumLossGracePeriod(String node, long millis) {}

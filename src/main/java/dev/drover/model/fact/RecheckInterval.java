@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States after how long the cluster decides again without an event. If rules conclude several, the
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param millis the interval in milliseconds, above 0
  */
 @FormerName("LookAgain")
+@ConcludedFact(from = Stage.EXECUTE, until = Stage.EXECUTE)
 public record RecheckInterval(long millis) {}

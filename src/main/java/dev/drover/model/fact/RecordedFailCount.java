@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States how often a primitive failed on a node, by the fail-count attributes of the node.
@@ -12,6 +14,7 @@ import dev.drover.model.FormerName;
  * @param lastFailure the time of the last failure in seconds since 1970; 0 if unknown
  */
 @FormerName("Failures")
+@InputFact(from = Stage.ASSESS)
 public record RecordedFailCount(
     String resource,
     String baseName,

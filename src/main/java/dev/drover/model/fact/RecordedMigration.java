@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 import dev.drover.model.task.Task;
 
 /**
@@ -18,6 +20,7 @@ import dev.drover.model.task.Task;
  * @param targetKnown whether the target has any result of the resource
  */
 @FormerName("Migration")
+@InputFact(from = Stage.ASSESS)
 public record RecordedMigration(
     @FormerName("happened") RecordedResult result,
     String source,

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 import dev.drover.model.task.Task;
 
 /**
@@ -33,6 +35,7 @@ import dev.drover.model.task.Task;
  * @param interrupted whether no agent has reported this failure, which only calls for a stop
  */
 @FormerName("Happened")
+@InputFact(from = Stage.ASSESS)
 public record RecordedResult(
     int number,
     @FormerName("track") String historyId,

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A resource is restarted to recover the guest node that it hosts.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param guest the id of the guest node
  */
 @FormerName("Recover")
+@ConcludedFact(from = Stage.FENCE, until = Stage.FENCE)
 public record RecoverForGuestNode(String resource, String guest) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States how a failed resource is recovered on the node where it failed.
@@ -10,4 +12,5 @@ import dev.drover.model.FormerName;
  * @param task {@code stop} or {@code demote}
  */
 @FormerName("RecoverBy")
+@ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record RecoveryTask(String resource, String node, String task) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * An operation is to run at its interval.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param operation the operation
  */
 @FormerName("Recurring")
+@InternalFact(from = Stage.ACT)
 public record RecurringOperation(Operation operation) {}

@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
 import dev.drover.model.Role;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A primitive's recurring operations run on the node where it is placed.
@@ -12,4 +14,5 @@ import dev.drover.model.Role;
  * @param role its role there
  */
 @FormerName("RunsOperations")
+@InternalFact(from = Stage.ACT)
 public record RecurringOperationsOn(String resource, String baseName, String node, Role role) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * An operation is done again, because its definition changed or its failure expired.
@@ -10,4 +12,5 @@ import dev.drover.model.FormerName;
  * @param intervalMs the interval in milliseconds; 0 if it does not recur
  */
 @FormerName("Redefined")
+@ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record RedoOperation(String resource, String operation, long intervalMs) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
@@ -17,6 +19,7 @@ import java.util.Set;
  * @param dependencyTypes the types of the dependency; not empty
  */
 @FormerName("Across")
+@ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record RemoteActionOrder(
     String node,
     @FormerName("deed") RemoteActionKind kind,

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States which resource connects the cluster to a remote or guest node.
@@ -11,4 +13,5 @@ import dev.drover.model.FormerName;
  *     reconnect at once
  */
 @FormerName("Connection")
+@InputFact(from = Stage.ASSESS)
 public record RemoteConnection(String resource, String node, long reconnectMs) {}

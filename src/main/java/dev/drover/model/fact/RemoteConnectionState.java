@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States how the connection to a remote node will be during this transition.
@@ -10,6 +12,7 @@ import dev.drover.model.FormerName;
  * @param state the state of the connection
  */
 @FormerName("Link")
+@InternalFact(from = Stage.ACT)
 public record RemoteConnectionState(String node, String resource, State state) {
   /** Whether the connection must start before any action can run on the node. */
   public boolean isDown() {

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A remote or guest node has reported its state.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param fenced whether it was fenced after its connection was last up
  */
 @FormerName("RemoteReport")
+@InputFact(from = Stage.ASSESS)
 public record RemoteNodeReported(String node, boolean fenced) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A recorded recurring operation is disabled or no longer configured.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param result the recorded result
  */
 @FormerName("Obsolete")
+@InternalFact(from = Stage.ACT)
 public record RemovedOperation(String resource, @FormerName("happened") RecordedResult result) {}

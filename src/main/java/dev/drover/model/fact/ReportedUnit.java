@@ -1,5 +1,8 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * Describes the systemd unit of a primitive on a node. Only checks know this.
  *
@@ -12,6 +15,7 @@ package dev.drover.model.fact;
  * @param stopTimeoutMs its {@code TimeoutStopSec} in milliseconds; 0 if there is no limit
  * @param ignoresStopFailures whether it has stop commands, and each has the prefix {@code -}
  */
+@InputFact(from = Stage.VERIFY)
 public record ReportedUnit(
     String resource,
     String nodeName,

@@ -1,5 +1,8 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * States how much a primitive uses of what a {@link NodeCapacity} limits. If rules conclude several
  * amounts, the highest counts.
@@ -8,4 +11,5 @@ package dev.drover.model.fact;
  * @param name what is used, such as {@code licences}
  * @param amount the amount that the primitive uses
  */
+@ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
 public record RequiredCapacity(String resource, String name, int amount) {}

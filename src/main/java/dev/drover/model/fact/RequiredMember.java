@@ -1,5 +1,8 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * A resource that must run with a group needs this member on its node. Without this fact, any
  * {@link LeadingMember} is enough.
@@ -7,4 +10,5 @@ package dev.drover.model.fact;
  * @param collective the group's id
  * @param member the member's id
  */
+@ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
 public record RequiredMember(String collective, String member) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States what a resource requires before it may start.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param requirement {@code nothing}, {@code quorum}, {@code fencing} or {@code unfencing}
  */
 @FormerName("Needs")
+@InternalFact(from = Stage.ASSESS)
 public record Requires(String resource, @FormerName("what") String requirement) {}

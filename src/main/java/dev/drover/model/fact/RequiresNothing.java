@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A resource may start without quorum and without the fencing of lost nodes.
@@ -10,4 +12,5 @@ import dev.drover.model.FormerName;
  * @param resource the resource's id
  */
 @FormerName("Undemanding")
+@InternalFact(from = Stage.ASSESS)
 public record RequiresNothing(String resource) {}

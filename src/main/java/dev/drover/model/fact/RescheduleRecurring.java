@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A running recurring operation is scheduled again with new parameters.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param result the recorded result
  */
 @FormerName("ScheduleAnew")
+@ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record RescheduleRecurring(String resource, @FormerName("happened") RecordedResult result) {}

@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
 import dev.drover.model.ResourceKind;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 import java.util.Map;
 
 /**
@@ -22,6 +24,7 @@ import java.util.Map;
  * @param remoteConnection whether it is a connection to a remote node
  * @param options the options in force by name
  */
+@InputFact(from = Stage.ASSESS)
 public record Resource(
     String id,
     String baseName,

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.Role;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A provider of a primitive takes its role, so the primitive restarts if it runs.
@@ -9,4 +11,5 @@ import dev.drover.model.Role;
  * @param role {@code STARTED} or {@code PROMOTED}
  * @param cause the immediate cause
  */
+@InternalFact(from = Stage.ORDER)
 public record RestartDue(String resource, Role role, Cause cause) {}

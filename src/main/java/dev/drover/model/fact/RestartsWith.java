@@ -1,6 +1,9 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.Role;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A resource gives up its role and takes it again when another one takes its role.
@@ -11,6 +14,8 @@ import dev.drover.model.Role;
  * @param providerRole {@code STARTED} or {@code PROMOTED}
  * @param onSameNode whether each instance depends only on the instance on its own node
  */
+@InputFact(from = Stage.ORDER)
+@ConcludedFact(from = Stage.ORDER, until = Stage.ORDER)
 public record RestartsWith(
     String dependent, Role dependentRole, String provider, Role providerRole, boolean onSameNode) {
   /** The dependent restarts when the provider starts. */

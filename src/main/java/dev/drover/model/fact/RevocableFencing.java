@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * An unclean remote node is not fenced if its connection can be placed on a node.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param node the node's id
  */
 @FormerName("Revocable")
+@InternalFact(from = Stage.FENCE)
 public record RevocableFencing(String node) {}

@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
 import dev.drover.model.Role;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States which role all results with the same outcome show, unless a {@link RoleAfterResult} exists
@@ -12,5 +14,6 @@ import dev.drover.model.Role;
  * @param clears which earlier failures these results end
  */
 @FormerName("AnswerEffect")
+@ConcludedFact(from = Stage.ASSESS, until = Stage.ASSESS)
 public record RoleAfterOutcome(
     @FormerName("answer") OperationResultCodes outcome, Role role, RoleAfterResult.Clears clears) {}

@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
 import dev.drover.model.Role;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States which role a recorded result shows, and which earlier failures it ends.
@@ -12,6 +14,7 @@ import dev.drover.model.Role;
  * @param clears which earlier failures it ends
  */
 @FormerName("Effect")
+@ConcludedFact(from = Stage.ASSESS, until = Stage.ASSESS)
 public record RoleAfterResult(
     @FormerName("happened") RecordedResult result,
     Role role,

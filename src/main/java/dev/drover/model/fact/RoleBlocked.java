@@ -1,6 +1,9 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.Role;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A primitive cannot be started, or cannot be promoted, in this transition.
@@ -9,4 +12,6 @@ import dev.drover.model.Role;
  * @param role {@code STARTED} or {@code PROMOTED}
  * @param cause the immediate cause
  */
+@InputFact(from = Stage.ORDER)
+@ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record RoleBlocked(String resource, Role role, Cause cause) {}

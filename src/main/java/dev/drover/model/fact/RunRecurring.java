@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A recurring operation runs on a node.
@@ -10,4 +12,5 @@ import dev.drover.model.FormerName;
  * @param node the node's id
  */
 @FormerName("Repeat")
+@ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record RunRecurring(String resource, Operation operation, String node) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A resource runs inside another one, and starts and stops with it.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param launcher the resource around it
  */
 @FormerName("Launched")
+@InputFact(from = Stage.ASSESS)
 public record RunsInside(String resource, String launcher) {}

@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
 import dev.drover.model.Score;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A resource's score for every node.
@@ -11,4 +13,5 @@ import dev.drover.model.Score;
  * @param reason the reason as reports and explanations show it
  */
 @FormerName("Everywhere")
+@ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
 public record ScoreOnAllNodes(String resource, Score score, String reason) {}

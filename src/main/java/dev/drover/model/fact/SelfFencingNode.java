@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A node resets itself by its watchdog when its lease expires.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param withinMs the time in milliseconds from the expiry of the lease until the reset is certain
  */
 @FormerName("ResetsItself")
+@InputFact(from = Stage.ASSESS)
 public record SelfFencingNode(String node, long withinMs) {}

@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
 import dev.drover.model.Role;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,5 +16,6 @@ import org.jspecify.annotations.Nullable;
  *     node itself
  */
 @FormerName("KeptOut")
+@ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
 public record SeparatedFromNode(
     String resource, @Nullable Role role, String node, String nodeAttribute) {}

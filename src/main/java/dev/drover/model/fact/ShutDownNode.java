@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A node is shut down in this transition.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param node the node's id
  */
 @FormerName("Shutdown")
+@ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record ShutDownNode(String node) {}

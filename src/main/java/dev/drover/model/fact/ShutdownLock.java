@@ -1,5 +1,8 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * A primitive may start only on the node that was shut down while it ran there.
  *
@@ -7,4 +10,5 @@ package dev.drover.model.fact;
  * @param node the node's id
  * @param since the time of the shutdown in seconds since 1970
  */
+@ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
 public record ShutdownLock(String resource, String node, long since) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A node is fenced or shut down before another one.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param next the node that goes later
  */
 @FormerName("NodeOrder")
+@ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record ShutdownOrderBetweenNodes(String first, String next) {}

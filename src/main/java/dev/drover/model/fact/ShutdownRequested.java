@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A node asked to leave the cluster.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param node the node's id
  */
 @FormerName("ShuttingDown")
+@ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
 public record ShutdownRequested(String node) {}

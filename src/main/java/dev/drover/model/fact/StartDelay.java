@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States how long an operation waits before its first run.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param millis the delay in milliseconds, 0 or more
  */
 @FormerName("Waits")
+@ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record StartDelay(Operation operation, long millis) {}

@@ -1,6 +1,9 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A resource cannot be started or promoted now.
@@ -9,4 +12,6 @@ import dev.drover.model.FormerName;
  * @param reason the reason as reports and explanations show it
  */
 @FormerName("Withheld")
+@InputFact(from = Stage.ORDER)
+@ConcludedFact(from = Stage.ACT, until = Stage.ORDER)
 public record StartNotAllowed(String resource, String reason) {}

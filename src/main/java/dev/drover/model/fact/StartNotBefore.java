@@ -1,5 +1,8 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * A resource and its members are not started or promoted before a time, at which the cluster
  * decides again. What is running is not stopped for that. A time in the past has no effect.
@@ -8,4 +11,5 @@ package dev.drover.model.fact;
  * @param time the end of the wait, in seconds since 1970
  * @param reason the reason as reports and explanations show it
  */
+@ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record StartNotBefore(String resource, long time, String reason) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 import java.util.Set;
 
 /**
@@ -15,6 +17,7 @@ import java.util.Set;
  * @param stopDependency the dependency between the stops; not empty
  */
 @FormerName("Nested")
+@ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record StartStopOrder(
     @FormerName("outer") String first,
     @FormerName("inner") String second,

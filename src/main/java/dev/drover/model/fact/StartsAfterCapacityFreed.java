@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A resource starts on a node, or migrates to it, only after capacity there is free.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param node the node's id
  */
 @FormerName("AwaitsRoom")
+@ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record StartsAfterCapacityFreed(String resource, String node) {}

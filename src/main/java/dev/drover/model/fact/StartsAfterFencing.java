@@ -1,5 +1,8 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * A resource starts, or is promoted, only after a node has been fenced.
  *
@@ -7,6 +10,7 @@ package dev.drover.model.fact;
  * @param node the node's id
  * @param mustSucceed whether the start is impossible if the fencing is; only starts wait then
  */
+@ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record StartsAfterFencing(String resource, String node, boolean mustSucceed) {
   /** The fencing must succeed. */
   public static StartsAfterFencing mandatory(String resource, String node) {

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A resource starts and is probed on a node only after the node has been unfenced.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param resource the resource's id
  */
 @FormerName("AfterUnfencing")
+@ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record StartsAfterUnfencing(String resource) {}

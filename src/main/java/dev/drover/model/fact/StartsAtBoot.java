@@ -1,5 +1,8 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * A machine starts the unit or Compose project of a primitive at boot. Only checks know this.
  *
@@ -7,4 +10,5 @@ package dev.drover.model.fact;
  * @param nodeName the node's name
  * @param command the shell command that prevents this
  */
+@InputFact(from = Stage.VERIFY)
 public record StartsAtBoot(String resource, String nodeName, String command) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 import java.util.Set;
 
 /**
@@ -15,6 +17,7 @@ import java.util.Set;
  * @param names the names of the resource and of all resources around it, with and without instance
  *     numbers
  */
+@InputFact(from = Stage.ACT)
 public record StateUnknown(
     String resource,
     String node,

@@ -1,9 +1,13 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * A resource keeps its node and role, whatever its scores.
  *
  * @param resource the resource's id
  * @param reason the reason as reports and explanations show it
  */
+@ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
 public record Stays(String resource, String reason) {}

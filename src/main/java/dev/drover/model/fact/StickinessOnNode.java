@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
 import dev.drover.model.Score;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States how strongly a resource prefers the node where it is active, if it may run there at all.
@@ -11,4 +13,5 @@ import dev.drover.model.Score;
  * @param score the score; ±1 000 000 is ±INFINITY
  */
 @FormerName("Attachment")
+@ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
 public record StickinessOnNode(String resource, String node, Score score) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A resource must stop on a node because its agent was replaced.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param node the node's id
  */
 @FormerName("StopReplaced")
+@InternalFact(from = Stage.ACT)
 public record StopForAgentChange(String resource, String node) {}

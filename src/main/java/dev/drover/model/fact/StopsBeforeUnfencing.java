@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A resource stops on a node before the node is unfenced.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param resource the resource's id
  */
 @FormerName("BeforeUnfencing")
+@ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record StopsBeforeUnfencing(String resource) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States which digests of a fencing device a node stores when it is unfenced.
@@ -11,6 +13,7 @@ import dev.drover.model.FormerName;
  * @param publicDigest the digest without private parameters
  */
 @FormerName("Remembered")
+@ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record StoredDeviceDigest(
     String node,
     String device,

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * The state of a node is uncertain, according to its last report.
@@ -10,6 +12,7 @@ import dev.drover.model.FormerName;
  * @param hasLeft whether it left the cluster, so that {@code priority-fencing-delay} applies
  */
 @FormerName("Suspect")
+@InternalFact(from = Stage.ASSESS)
 public record Suspected(String node, String reason, @FormerName("lost") boolean hasLeft) {
   /** The node has not left the cluster. */
   public static Suspected because(String node, String reason) {

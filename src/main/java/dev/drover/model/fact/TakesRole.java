@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.Role;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * The transition starts or promotes a resource. A live migration does not count.
@@ -8,4 +10,5 @@ import dev.drover.model.Role;
  * @param resource the primitive, group, clone or bundle
  * @param role {@code STARTED} or {@code PROMOTED}
  */
+@ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record TakesRole(String resource, Role role) {}

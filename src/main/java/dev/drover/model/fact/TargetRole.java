@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.Role;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * The highest role that an operator wants a resource to have.
@@ -8,4 +10,5 @@ import dev.drover.model.Role;
  * @param resource the resource's id
  * @param role the role
  */
+@ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
 public record TargetRole(String resource, Role role) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 import java.util.Set;
 
 /**
@@ -15,6 +17,7 @@ import java.util.Set;
  * @param dependencyTypes the types of the dependency; not empty
  */
 @FormerName("Sequence")
+@ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record TaskOrder(
     String first,
     String firstTask,

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 import java.util.Set;
 
 /**
@@ -19,6 +21,7 @@ import java.util.Set;
  * @param dependencyTypes the types of the dependency; not empty
  */
 @FormerName("SequenceInPlace")
+@ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record TaskOrderInSamePlace(
     String first,
     String firstTask,

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States what the loss of a ticket does to a resource that needs it.
@@ -9,4 +11,5 @@ import dev.drover.model.FormerName;
  * @param policy {@code stop}, {@code demote}, {@code fence} or {@code freeze}
  */
 @FormerName("LossPolicy")
+@InternalFact(from = Stage.ASSESS)
 public record TicketLossPolicy(TicketNeed need, String policy) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.Role;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,5 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param lossPolicy {@code stop}, {@code demote}, {@code fence} or {@code freeze}; null for the
  *     default
  */
+@InputFact(from = Stage.ASSESS)
 public record TicketNeed(
     String id, String resource, @Nullable Role role, String ticket, @Nullable String lossPolicy) {}

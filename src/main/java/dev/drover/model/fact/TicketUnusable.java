@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A needed ticket is revoked or in standby.
@@ -9,6 +11,7 @@ import dev.drover.model.FormerName;
  * @param revoked whether it is revoked; otherwise it is in standby
  */
 @FormerName("TicketMissing")
+@InternalFact(from = Stage.ASSESS)
 public record TicketUnusable(String ticket, @FormerName("lost") boolean revoked) {
   public static TicketUnusable byRevocation(String ticket) {
     return new TicketUnusable(ticket, true);

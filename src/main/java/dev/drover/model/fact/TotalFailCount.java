@@ -2,6 +2,8 @@ package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
 import dev.drover.model.Score;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States how many failures count against a resource on a node, including those of resources inside
@@ -12,6 +14,7 @@ import dev.drover.model.Score;
  * @param count the number of failures
  */
 @FormerName("FailureTotal")
+@InternalFact(from = Stage.SCORE)
 public record TotalFailCount(String resource, String node, int count) {
   /** Whether the count has reached {@code INFINITY}. */
   public boolean isInfinite() {

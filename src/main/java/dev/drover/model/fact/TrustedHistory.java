@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * The history recorded on a node is used.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param node the node's id
  */
 @FormerName("HistoryCounts")
+@ConcludedFact(from = Stage.ASSESS, until = Stage.ASSESS)
 public record TrustedHistory(String node) {}

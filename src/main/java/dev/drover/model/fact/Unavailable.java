@@ -1,6 +1,9 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.Role;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A resource does not have a role at the end of the transition.
@@ -9,4 +12,6 @@ import dev.drover.model.Role;
  *     enough
  * @param role {@code STARTED} or {@code PROMOTED}
  */
+@InputFact(from = Stage.ORDER)
+@ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
 public record Unavailable(String resource, Role role) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * The state of a node is uncertain, or a resource there must not keep running. The node may have to
@@ -15,6 +17,7 @@ import dev.drover.model.FormerName;
  * @param historyPosition the position of the history that gives the reason; the lowest one comes
  *     first among reasons of the same rank
  */
+@ConcludedFact(from = Stage.FENCE, until = Stage.EXECUTE)
 public record Unclean(
     String node,
     String reason,

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A resource is stopped on a node even if it is not known to be active there.
@@ -11,6 +13,7 @@ import dev.drover.model.FormerName;
  *     the resource on other nodes
  */
 @FormerName("ForcedStop")
+@ConcludedFact(from = Stage.ASSESS, until = Stage.EXECUTE)
 public record UnconditionalStop(
     String resource, String node, @FormerName("leftover") boolean afterMigration) {
   /** The stop affects the resource on other nodes, too. */

@@ -1,5 +1,8 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
+
 /**
  * A live migration has left its source and is not complete.
  *
@@ -7,4 +10,5 @@ package dev.drover.model.fact;
  * @param source the id of the node that it leaves
  * @param target the id of the node that it moves to
  */
+@ConcludedFact(from = Stage.ASSESS, until = Stage.FENCE)
 public record UnfinishedMigration(String resource, String source, String target) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A clone's options ask for globally unique instances.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param resource the resource's id
  */
 @FormerName("SaidToDiffer")
+@InternalFact(from = Stage.ASSESS)
 public record UniqueByOption(String resource) {}

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * The options of a resource or of the cluster take the resource out of the cluster's management.
@@ -9,6 +11,7 @@ import dev.drover.model.FormerName;
  * @param baseName the resource's name without instance number
  * @param byMaintenance whether maintenance is the reason
  */
+@InternalFact(from = Stage.ASSESS)
 public record Unmanaged(
     String resource, String baseName, @FormerName("maintenance") boolean byMaintenance) {
   /** Maintenance is not the reason. */

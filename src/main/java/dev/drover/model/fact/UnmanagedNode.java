@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * People may start and stop resources on a node while the cluster does not manage it.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param node the node's id
  */
 @FormerName("UnattendedNode")
+@ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record UnmanagedNode(String node) {}

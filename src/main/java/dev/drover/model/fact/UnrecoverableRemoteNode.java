@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.InternalFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A remote node on which resources may be active can no longer be reached.
@@ -10,5 +12,6 @@ import dev.drover.model.FormerName;
  * @param reasonRank as in {@link Unclean}
  */
 @FormerName("Abandoned")
+@InternalFact(from = Stage.ACT)
 public record UnrecoverableRemoteNode(
     String node, String reason, @FormerName("rank") int reasonRank) {}

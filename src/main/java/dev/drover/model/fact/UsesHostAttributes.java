@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A resource on a guest node uses the node attributes of the node that hosts the guest.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param resource the resource's id
  */
 @FormerName("AttributesOfHost")
+@ConcludedFact(from = Stage.SCORE, until = Stage.EXECUTE)
 public record UsesHostAttributes(String resource) {}

@@ -1,5 +1,7 @@
 package dev.drover.model.fact;
 
+import dev.drover.model.contract.InputFact;
+import dev.drover.model.contract.Stage;
 import java.util.List;
 
 /**
@@ -9,6 +11,7 @@ import java.util.List;
  * @param witnesses the witnesses
  * @param assumed true for a file, which does not tell: all its nodes then count as members
  */
+@InputFact(from = Stage.VERIFY)
 public record Voters(List<String> members, List<String> witnesses, boolean assumed) {
 
   /** Whether there are two votes, so that no majority is left after a split. */

@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * A task starts on a node only after all other actions there have completed.
@@ -8,4 +10,5 @@ import dev.drover.model.FormerName;
  * @param task the task, such as {@code do_shutdown}
  */
 @FormerName("ComesLast")
+@ConcludedFact(from = Stage.EXECUTE, until = Stage.EXECUTE)
 public record WaitsForOtherActionsOnNode(String task) {}

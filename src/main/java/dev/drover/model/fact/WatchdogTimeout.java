@@ -1,6 +1,8 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.Stage;
 
 /**
  * States how long fencing waits for the watchdog of a node without a fencing device. If rules
@@ -9,6 +11,7 @@ import dev.drover.model.FormerName;
  * @param millis the time in milliseconds; below 0 for as long as the watchdog needs
  */
 @FormerName("WatchdogTime")
+@ConcludedFact(from = Stage.EXECUTE, until = Stage.EXECUTE)
 public record WatchdogTimeout(long millis) {
   /** Fencing waits as long as the watchdog needs. */
   public static WatchdogTimeout automatic() {

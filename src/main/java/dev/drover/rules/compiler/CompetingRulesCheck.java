@@ -2,6 +2,8 @@ package dev.drover.rules.compiler;
 
 import com.github.javaparser.ast.expr.Expression;
 import com.github.javaparser.ast.expr.LiteralExpr;
+import com.github.javaparser.ast.expr.StringLiteralExpr;
+import dev.drover.model.fact.NodeCapacity;
 import dev.drover.rules.compiler.RuleOutline.FactConclusion;
 import dev.drover.rules.compiler.RuleOutline.FactCondition;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
@@ -144,7 +146,16 @@ final class CompetingRulesCheck {
 
   private static boolean areDifferentConstants(
       @Nullable Expression one, @Nullable Expression other) {
-    return one instanceof LiteralExpr && other instanceof LiteralExpr && !one.equals(other);
+    return toLiteral(one) instanceof LiteralExpr first
+        && toLiteral(other) instanceof LiteralExpr second
+        && !first.equals(second);
+  }
+
+  /** Replaces the constant for the built-in capacity by its value. */
+  private static @Nullable Expression toLiteral(@Nullable Expression value) {
+    return value != null && value.toString().equals("NodeCapacity.SERVICES")
+        ? new StringLiteralExpr(NodeCapacity.SERVICES)
+        : value;
   }
 
   /** Returns whether both rules read the same kind of fact with opposite conditions. */

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -115,17 +116,16 @@ final class FactFlowCheck {
     if (declaredFacts.contains(fact)) {
       return concluded;
     }
-    if (SchedulerFacts.ONLY_FOR_CHECKS.contains(fact)) {
+    Optional<String> insertedFor = SchedulerFacts.insertedFor(fact);
+    if (SchedulerFacts.isOnlyForChecks(fact)) {
       return moment(StageNames.VERIFY);
     }
-    if (SchedulerFacts.INSERTED_AFTER_PLACEMENT.contains(fact)) {
-      return Math.min(moment(StageNames.ACT), concluded);
+    if (insertedFor.isPresent()) {
+      return Math.min(moment(insertedFor.get()), concluded);
     }
-    if (SchedulerFacts.INSERTED_AFTER_FENCING.contains(fact)) {
-      return Math.min(moment(StageNames.ORDER), concluded);
-    }
-    boolean isInserted = !concludedByShippedRules.contains(fact) && !declaredFacts.contains(fact);
-    return isInserted || concluded == Integer.MAX_VALUE ? start : concluded;
+    return !concludedByShippedRules.contains(fact) || concluded == Integer.MAX_VALUE
+        ? start
+        : concluded;
   }
 
   /** Returns the last moment at which rules can conclude a fact so that it is still read. */

@@ -175,6 +175,7 @@ final class FactVocabulary {
     boolean isTaskType = file.startsWith("task/");
     if (file.endsWith(CLASS_SUFFIX)
         && !isTaskType
+        && !file.startsWith("contract/")
         && !file.endsWith("package-info" + CLASS_SUFFIX)) {
       String name = file.substring(0, file.length() - CLASS_SUFFIX.length()).replace('/', '.');
       // a nested class gives way to a top-level class of the same simple name

@@ -67,7 +67,10 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
           fields = new ArrayList<>();
           factories = new ArrayList<>();
           methods = new ArrayList<>();
-          facts.add(new FactDescription(cells[1], cells[2], cells[3], fields, factories, methods));
+          FactContract contract = new FactContract(cells[4], cells[5], cells[6]);
+          facts.add(
+              new FactDescription(
+                  cells[1], cells[2], cells[3], contract, fields, factories, methods));
         }
         case FIELD -> fields.add(new FactDescription.Field(cells[1], cells[2], cells[3], cells[4]));
         case FACTORY -> factories.add(new FactDescription.Factory(cells[1], cells[2], cells[3]));
@@ -88,7 +91,16 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
   public String text() {
     StringBuilder text = new StringBuilder();
     for (FactDescription fact : facts) {
-      append(text, FACT, fact.name(), fact.former(), fact.meaning());
+      FactContract contract = fact.contract();
+      append(
+          text,
+          FACT,
+          fact.name(),
+          fact.former(),
+          fact.meaning(),
+          contract.knownFrom(),
+          contract.insertedFor(),
+          contract.concludedUntil());
       for (FactDescription.Field field : fact.fields()) {
         append(text, FIELD, field.name(), field.type(), field.former(), field.meaning());
       }
@@ -122,6 +134,7 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
       String name,
       String former,
       String meaning,
+      FactContract contract,
       List<Field> fields,
       List<Factory> factories,
       List<Method> methods) {

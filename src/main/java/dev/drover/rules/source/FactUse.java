@@ -45,12 +45,6 @@ public record FactUse(List<RuleDescription> concludedBy, List<RuleDescription> r
     return new FactUse(List.copyOf(concluding), List.copyOf(reading));
   }
 
-  /** The first stage in which the fact can be known; empty if no rule uses it. */
-  public String stage() {
-    List<RuleDescription> first = concludedBy.isEmpty() ? readBy : concludedBy;
-    return first.stream().map(RuleDescription::stage).findFirst().orElse("");
-  }
-
   /** The files of some rules, each once. */
   public static List<String> files(List<RuleDescription> rules) {
     return rules.stream().map(RuleDescription::file).distinct().toList();

@@ -20,7 +20,14 @@ class FactUseTest {
 
   private static FactUse use(String text) {
     return FactUse.of(
-        new FactDescription("ScoreOnNode", "Weight", "", List.of(), List.of(), List.of()),
+        new FactDescription(
+            "ScoreOnNode",
+            "Weight",
+            "",
+            new FactContract("3-score", "", "4-place"),
+            List.of(),
+            List.of(),
+            List.of()),
         catalogue(text));
   }
 
@@ -58,7 +65,6 @@ class FactUseTest {
             """);
     assertEquals(List.of("a", "b"), names(use.concludedBy()));
     assertEquals(List.of("c"), names(use.readBy()));
-    assertEquals("3-score", use.stage());
   }
 
   @Test
@@ -73,10 +79,5 @@ class FactUseTest {
             """);
     assertEquals(List.of("a"), names(use.concludedBy()));
     assertEquals(List.of(), names(use.readBy()));
-  }
-
-  @Test
-  void unusedFactHasNoStage() {
-    assertEquals("", use("rule \"a\" when Node() then end\n").stage());
   }
 }
