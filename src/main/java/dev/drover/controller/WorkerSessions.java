@@ -13,12 +13,14 @@ import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -141,7 +143,11 @@ final class WorkerSessions {
     ResourceRecords earlier = new ResourceRecords(previous, machine);
     List<NodeState> hosts = earlier.hosts();
     List<NodeState> unproven = hosts.stream().filter(host -> !hasEndedOn(host, machine)).toList();
-    if (remaining.isEmpty() && !hosts.isEmpty() && unproven.isEmpty()) {
+    boolean hasEnded = remaining.isEmpty() && !hosts.isEmpty() && unproven.isEmpty();
+    if (hasEnded && isInUse(guest)) {
+      unproven = findUncheckedHost(machine, hosts).stream().toList();
+    }
+    if (hasEnded && unproven.isEmpty()) {
       guestFenced(guest, now);
     } else if (isInUse(guest)) {
       // Without this record, the rules would take the guest's resources for stopped.
@@ -153,6 +159,31 @@ final class WorkerSessions {
             });
       }
     }
+  }
+
+  /** Finds a node to which people may have migrated a machine that a probe has found missing. */
+  private Optional<NodeState> findUncheckedHost(String machine, List<NodeState> formerHosts) {
+    List<NodeState> nodes = current.state().status().nodes();
+    Set<String> former = formerHosts.stream().map(NodeState::name).collect(Collectors.toSet());
+    boolean wasFoundMissing =
+        nodes.stream()
+            .filter(node -> former.contains(node.name()))
+            .flatMap(node -> node.findHistory(machine).stream())
+            .flatMap(history -> history.latestOperation().stream())
+            .anyMatch(latest -> latest.operation() == Task.MONITOR);
+    return nodes.stream()
+        .filter(node -> wasFoundMissing && !former.contains(node.name()))
+        .filter(
+            node ->
+                Claim.find(node.flags(), machine) != null
+                    || (node.belongsToCluster() && awaitsProbe(node, machine)))
+        .findFirst();
+  }
+
+  private static boolean awaitsProbe(NodeState node, String resource) {
+    return node.findHistory(resource)
+        .map(history -> history.attributes().containsKey(ResourceHistory.PROBE_AGAIN))
+        .orElseGet(() -> node.flags().containsKey(NodeState.PROBES_REQUESTED));
   }
 
   /** Whether a resource has stopped on its former host, whose history may only be deleted. */

@@ -35,6 +35,7 @@ final class ClusterFile {
   private boolean hasWeb = true;
   private boolean hasGroup;
   private boolean isUngrouped;
+  private boolean isVmMonitored = true;
 
   /** Empty until it is written. */
   private String text = "";
@@ -109,6 +110,7 @@ final class ClusterFile {
       case "ban-undiscovered" -> undiscoveredNodes.add(value);
       case "rename" -> web += RENAMED;
       case "remove" -> hasWeb = false;
+      case "unmonitored-vm" -> isVmMonitored = false;
       case "ungroup" -> isUngrouped = true;
       case "rename-group" -> group = "pile";
       case "remove-group" -> hasGroup = false;
@@ -350,6 +352,7 @@ final class ClusterFile {
             Setup.VM,
             ", options: {remote-node: %s, remote-connect-timeout: 20s, allow-migrate: %s}"
                 .formatted(node, setup.has(Feature.LIVE_MIGRATION)))
+            .replace("{monitor: 10s}", isVmMonitored ? "{monitor: 10s}" : "{}")
         : "{primitive: %s, agent: \"ocf:pacemaker:remote\", operations: {monitor: 30s}%s}"
             .formatted(
                 node,

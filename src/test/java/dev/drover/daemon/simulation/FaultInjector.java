@@ -355,8 +355,12 @@ final class FaultInjector {
   private void moveByHand(String service, SimulatedMachine target) {
     // The cluster cannot tell a stop by hand from a failure.
     cluster.failedServices.add(service);
-    cluster
-        .machines()
+    // A guest is migrated live, and so keeps its power.
+    if (service.equals(Setup.VM)) {
+      target.services.adopt(service, SimulatedServices.State.STARTED);
+    }
+    cluster.machines().stream()
+        .filter(each -> each != target)
         .forEach(each -> each.services.adopt(service, SimulatedServices.State.STOPPED));
     target.services.adopt(service, SimulatedServices.State.STARTED);
   }
