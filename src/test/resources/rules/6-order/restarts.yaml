@@ -55,3 +55,21 @@
   silent:
     - with: {Pinned: [web, STARTED, [NOT_MANAGED, "", ""]]}
     - with: {LeftAsIs: web}
+
+"With multiple-active stop_unexpected, a resource still restarts with a provider that really restarts":
+  fires:
+    given:
+      - StopUnexpected: web
+      - Interrupted: [web, STARTED, [PROVIDER_STARTS, db, start]]
+      - Part: [db, db, false, n1]
+      - TakesRole: [db, STARTED]
+    concludes: [{RestartsOnOwnNode: web}]
+  silent:
+    - with: {StopUnexpected: db}
+
+"With multiple-active stop_unexpected, a resource still restarts after a failure or change on its own node":
+  fires:
+    given: [{StopUnexpected: web}, {Placed: [web, n1, STARTED]}, {RecoveryTask: [web, n1, stop]}]
+    concludes: [{RestartsOnOwnNode: web}]
+  silent:
+    - changed: {RecoveryTask: {node: n2}}

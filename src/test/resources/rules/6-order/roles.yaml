@@ -47,3 +47,14 @@
     concludes: [{TakesRole: [webs, STARTED]}]
   silent:
     - with: {Active: [web, n1, STARTED]}
+
+"An instance that cannot be promoted is monitored in the unpromoted role":
+  fires:
+    given:
+      - Operation: &monitor {resource: db, name: monitor, intervalMs: 10000}
+      - RecurringOperation: [*monitor]
+      - RecurringOperationsOn: ["db:0", db, n1, PROMOTED]
+      - Unavailable: ["db:0", PROMOTED]
+    concludes: [{RunRecurring: ["db:0", *monitor, n1]}]
+  silent:
+    - changed: {Unavailable: {resource: "db:1"}}

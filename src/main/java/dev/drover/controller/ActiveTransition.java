@@ -18,6 +18,7 @@ import dev.drover.controller.transition.RunningProbes;
 import dev.drover.controller.transition.Transition;
 import dev.drover.controller.transition.UnfinishedOperation;
 import dev.drover.model.AgentId;
+import dev.drover.model.fact.Colocation;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision;
@@ -25,6 +26,7 @@ import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.PlannedAgentCall;
+import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.TransitionGraph;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NotificationRound;
@@ -38,10 +40,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -159,7 +163,7 @@ final class ActiveTransition {
     }
   }
 
-  /** Keeps the targets of live migrations in the cluster while the rules see nothing there. */
+  /** Keeps the targets of live migrations usable while the rules see nothing there. */
   private void holdDeparturesOf(List<Instance> arrivals) {
     for (Instance arrival : arrivals) {
       awaitedResources.add(arrival.resource());
@@ -169,11 +173,39 @@ final class ActiveTransition {
                   action ->
                       action.task() == Task.SHUT_DOWN
                           ? arrival.node().equals(action.node())
-                          : action.task() == Task.STOP && arrival.node().equals(action.resource()))
+                          : action.task() == Task.STOP
+                              ? arrival.node().equals(action.resource())
+                              : wouldJoin(action, arrival))
               .map(Action::id)
               .filter(id -> !precedesFencing(id))
               .collect(Collectors.toSet()));
     }
+  }
+
+  /** Whether an action brings a resource to one that it must be apart from. */
+  private boolean wouldJoin(Action action, Instance arrival) {
+    if (!action.task().isStartOrPromote() || action.kind() != ExecutorKind.RESOURCE) {
+      return false;
+    }
+    String joining = recorder.names().agentName(Objects.requireNonNull(action.resource()));
+    return decision.configuredColocations().stream()
+        .filter(pair -> pair.score().isMinusInfinity())
+        .filter(
+            pair ->
+                arrival.node().equals(action.node())
+                    || !pair.nodeAttribute().equals(Colocation.NODE))
+        .anyMatch(
+            pair ->
+                (contains(pair.dependent(), joining)
+                        && contains(pair.primary(), arrival.resource()))
+                    || (contains(pair.primary(), joining)
+                        && contains(pair.dependent(), arrival.resource())));
+  }
+
+  private boolean contains(String whole, String agentName) {
+    return Stream.ofNullable(recorder.names().assessment(whole))
+        .flatMap(ResourceAssessment::primitives)
+        .anyMatch(primitive -> recorder.names().agentName(primitive.id()).equals(agentName));
   }
 
   /** A lost guest is fenced by a stop of its machine, which may have to follow other stops. */

@@ -654,6 +654,8 @@ public final class ClusterController {
       } else if (transitionState == Transition.State.DEADLOCKED) {
         activeTransition = null;
         needsPlan = hasDeferredChange;
+        // What has been done, such as a fencing, may have dissolved the cycle.
+        needsSequel |= transition.hasChangedAnything();
         giveUp(
             TransitionListener.Failure.DEADLOCK,
             "transition: deadlocked, because its actions depend on each other (nothing starts until the next change)");

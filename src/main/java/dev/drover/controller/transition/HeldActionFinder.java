@@ -114,6 +114,8 @@ public final class HeldActionFinder {
           running.contains(Task.START)
               || running.contains(Task.MIGRATE_TO)
               || running.contains(Task.MIGRATE_FROM);
+      // What must outlast the resource must do so on the target too, where no action shows it.
+      case STOP -> running.contains(Task.STOP) || running.contains(Task.MIGRATE_TO);
       default -> running.contains(action.task());
     };
   }

@@ -146,6 +146,10 @@ final class FencingSteps {
         } else if (step.task().isStopOrDemote()
             && stops.contains(StoppedByFencing.onceConfirmed(resource.id(), node))) {
           steps.graph.order(fencing, step, node.equals(step.node()));
+          if (node.equals(step.node())) {
+            // The fencing performs this step, whatever should have preceded it.
+            steps.graph.markUrgent(step);
+          }
           if (step.task() == Task.STOP && resource.parent() != null) {
             steps.graph.order(List.of(fencing), steps.of(resource.parent(), Task.STOP), false);
           }
@@ -162,9 +166,7 @@ final class FencingSteps {
     if (host != null && connection != null) {
       for (ScheduledResource resource : List.of(connection, host)) {
         List<Step> stops = steps.executed(resource, Task.STOP);
-        stops.stream()
-            .filter(stop -> stop.kind() == ExecutorKind.RESOURCE)
-            .forEach(steps.graph::markUrgent);
+        stops.forEach(steps.graph::markUrgent);
         steps.graph.order(stops, List.of(fencing), true);
       }
     }

@@ -166,6 +166,10 @@ final class NodeSteps {
         onNode.stream().filter(step -> leaves(step, order.node()) == isLeaving).toList();
     if (order.afterStart()) {
       steps.graph.order(steps.endOf(resource, Task.START), ordered, true);
+      if (isLeaving) {
+        // Nothing can stop on the node until its connection is made again.
+        steps.executed(resource, Task.STOP).forEach(steps.graph::markUrgent);
+      }
     } else {
       steps.graph.order(ordered, steps.of(resource, Task.STOP), true);
       steps.graph.order(ordered, steps.of(resource, Task.MIGRATE_TO), false);

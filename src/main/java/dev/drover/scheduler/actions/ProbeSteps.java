@@ -40,6 +40,8 @@ final class ProbeSteps {
   private static final String EXPECTED_RC = "op_target_rc";
   static final Map<String, String> EXPECT_STOPPED =
       Map.of(EXPECTED_RC, Integer.toString(OcfExitCode.NOT_RUNNING));
+  static final Map<String, String> EXPECT_UNPROMOTED =
+      Map.of(EXPECTED_RC, Integer.toString(OcfExitCode.OK));
   static final Map<String, String> EXPECT_PROMOTED =
       Map.of(EXPECTED_RC, Integer.toString(OcfExitCode.PROMOTED));
 

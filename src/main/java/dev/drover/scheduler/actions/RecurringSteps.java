@@ -106,12 +106,17 @@ final class RecurringSteps {
     addCancellations(primitive);
     addReloads(primitive);
     Role role = input.placementOf(primitive).role();
-    if (!isBlocked(primitive, Task.START) && !isBlocked(primitive, Task.PROMOTE)) {
+    if (!isBlocked(primitive, Task.START)) {
+      boolean isPromoted = role == Role.PROMOTED && !isBlocked(primitive, Task.PROMOTE);
+      Map<String, String> expected =
+          role != Role.PROMOTED
+              ? Map.of()
+              : isPromoted ? ProbeSteps.EXPECT_PROMOTED : ProbeSteps.EXPECT_UNPROMOTED;
       for (RunRecurring fact :
           sorted(wanted, primitive, RunRecurring::operation, RunRecurring::node)) {
-        Map<String, String> expected =
-            role == Role.PROMOTED ? ProbeSteps.EXPECT_PROMOTED : Map.of();
-        addIfDue(primitive, Recurrence.of(fact.node(), fact.operation()), expected);
+        if (isPromoted == (fact.operation().role("role") == Role.PROMOTED)) {
+          addIfDue(primitive, Recurrence.of(fact.node(), fact.operation()), expected);
+        }
       }
     }
     for (RunRecurringForStopped fact :

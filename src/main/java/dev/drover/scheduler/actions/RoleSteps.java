@@ -4,6 +4,7 @@ import dev.drover.model.Role;
 import dev.drover.model.fact.Cause;
 import dev.drover.model.fact.MovesLive;
 import dev.drover.model.fact.RecoveryTask;
+import dev.drover.model.fact.RestartsOnOwnNode;
 import dev.drover.model.fact.StopUnexpected;
 import dev.drover.model.fact.StoppedByFencing;
 import dev.drover.model.fact.UnconditionalStop;
@@ -41,6 +42,8 @@ final class RoleSteps {
         .forEach(fact -> stoppedByFencing.add(fact.resource(), fact.node()));
     recoveries = Set.copyOf(session.facts(RecoveryTask.class));
     stoppedOnlyWhereUnexpected = session.values(StopUnexpected.class, StopUnexpected::resource);
+    stoppedOnlyWhereUnexpected.removeAll(
+        session.values(RestartsOnOwnNode.class, RestartsOnOwnNode::resource));
     unconditionalStops = Steps.group(session, UnconditionalStop.class, UnconditionalStop::resource);
   }
 
@@ -69,6 +72,7 @@ final class RoleSteps {
       boolean isDue =
           !isTarget
               || state.blocked()
+              || hasUnconditionalStop(primitive, node)
               || (move == null && mustLeave(primitive, Role.STARTED, node));
       addLeaving(primitive, Task.STOP, node, isDue, isKept && isTarget);
     }
@@ -110,8 +114,12 @@ final class RoleSteps {
     return outcomes.interruption(primitive, role) != null
         || stoppedByFencing.contains(primitive.id(), node)
         || recoveries.contains(new RecoveryTask(primitive.id(), node, Task.STOP.text()))
-        || unconditionalStops.getOrDefault(primitive.id(), List.of()).stream()
-            .anyMatch(stop -> stop.node().equals(node));
+        || hasUnconditionalStop(primitive, node);
+  }
+
+  private boolean hasUnconditionalStop(ScheduledResource primitive, String node) {
+    return unconditionalStops.getOrDefault(primitive.id(), List.of()).stream()
+        .anyMatch(stop -> stop.node().equals(node));
   }
 
   private void addLeaving(

@@ -49,6 +49,13 @@ public record Step(
     return status == Status.BLOCKED || status == Status.WITHHELD;
   }
 
+  /** Whether both steps bring a resource up, both bring one down, or neither does. */
+  boolean hasDirectionOf(Step other) {
+    return phase == null || other.phase == null
+        ? phase == other.phase
+        : phase.isStopOrDemote() == other.phase.isStopOrDemote();
+  }
+
   boolean isProbe() {
     return task == Task.MONITOR && intervalMs == 0;
   }

@@ -22,7 +22,7 @@ public final class StepGraph {
   private final List<Step> steps = new ArrayList<>();
   private final Edges edges = new Edges();
 
-  /** The steps whose incoming edges are all weak. */
+  /** The steps whose incoming edges are weak, except those from a fencing. */
   private final BitSet urgent = new BitSet();
 
   /** Adds the step that a function creates for the next number. */
@@ -57,7 +57,7 @@ public final class StepGraph {
     }
   }
 
-  /** Lets a step go ahead of those that it waits for, if they would also wait for it. */
+  /** Lets a step go ahead of those that would also wait for it, but never of a fencing. */
   public void markUrgent(Step step) {
     urgent.set(step.id());
   }
@@ -92,8 +92,8 @@ public final class StepGraph {
     }
 
     /**
-     * Finds what a step waits for. A step that is not executed passes on the order of its phase:
-     * the third member of a group stops before the first, even if the second is stopped already.
+     * Finds what a step waits for. A step that is not executed passes on the order of its kind: the
+     * third member of a group stops before the first, even if the second is stopped already.
      */
     private void addAwaited(int next) {
       seenBy[next] = next;
@@ -101,7 +101,8 @@ public final class StepGraph {
           next,
           edge -> {
             if (!edges.isWeak(edge)) {
-              visit(edges.first(edge), next, urgent.get(next));
+              int first = edges.first(edge);
+              visit(first, next, urgent.get(next) && step(first).task() != Task.FENCE);
             }
           });
       incoming.forEach(next, edge -> visit(edges.first(edge), next, true));
@@ -111,7 +112,7 @@ public final class StepGraph {
             through.id(),
             edge -> {
               Step first = step(edges.first(edge));
-              if (first.isProbe() || (first.phase() != null && first.phase() == through.phase())) {
+              if (first.isProbe() || (first.phase() != null && first.hasDirectionOf(through))) {
                 visit(first.id(), next, true);
               }
             });
@@ -123,8 +124,7 @@ public final class StepGraph {
         seenBy[first] = next;
         if (step(first).isExecuted()) {
           awaited.add(first, next, isWeak);
-        } else if (step(first).phase() == step(next).phase()
-            || step(next).task() == Task.MIGRATE_TO) {
+        } else if (step(first).hasDirectionOf(step(next)) || step(next).task() == Task.MIGRATE_TO) {
           passed.push(step(first));
         }
       }

@@ -349,9 +349,9 @@ final class ClusterFile {
   private String resourceBehind(String node) {
     return setup.isGuest(node)
         ? primitive(
-            Setup.VM,
-            ", options: {remote-node: %s, remote-connect-timeout: 20s, allow-migrate: %s}"
-                .formatted(node, setup.has(Feature.LIVE_MIGRATION)))
+                Setup.VM,
+                ", options: {remote-node: %s, remote-connect-timeout: 20s, allow-migrate: %s}"
+                    .formatted(node, setup.has(Feature.LIVE_MIGRATION)))
             .replace("{monitor: 10s}", isVmMonitored ? "{monitor: 10s}" : "{}")
         : "{primitive: %s, agent: \"ocf:pacemaker:remote\", operations: {monitor: 30s}%s}"
             .formatted(

@@ -247,6 +247,7 @@ final class FencingCheck {
         && machine.isOn()
         // These causes can begin after the last observation.
         && !machine.cannotWork()
+        && !hasFailureThatFences(machine)
         && !machine.services.hasFailedToStop) {
       cluster.violate(
           Violation.Guarantee.FENCING_JUSTIFIED,
