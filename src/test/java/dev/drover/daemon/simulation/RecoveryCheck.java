@@ -101,9 +101,19 @@ final class RecoveryCheck {
         .anyMatch(
             guest ->
                 !controller.pendingOperations().isEmpty()
+                    && !mayFenceOthers(controller, guest)
                     && controller.pendingOperations().stream()
                         .map(pending -> pending.operation().entry().resource())
                         .allMatch(List.of(guest.name, Setup.VM)::contains));
+  }
+
+  private boolean mayFenceOthers(ClusterController controller, SimulatedMachine guest) {
+    return controller.state().status().nodes().stream()
+        .filter(node -> !node.name().equals(guest.name))
+        .anyMatch(
+            node ->
+                node.wasLost()
+                    || (node.belongsToCluster() && !controller.mayRenewLease(node.name())));
   }
 
   private Optional<String> findMembershipProblem(List<SimulatedMachine> group, ClusterState state) {
