@@ -203,6 +203,14 @@ public final class OperationHistoryWriter {
         || result.status() == OperationResult.DONE && result.exitCode() != expectedRc;
   }
 
+  /** Whether the record that a result replaces shows the service promoted. */
+  private static boolean isPromoted(NodeDraft node, HistoryEntry entry) {
+    return node.operations(entry.historyName).stream()
+        .filter(last -> last.id().equals(recordId(entry)))
+        .anyMatch(
+            last -> last.operation() == Task.PROMOTE || last.exitCode() == OcfExitCode.PROMOTED);
+  }
+
   private static void putRecord(
       NodeDraft node,
       HistoryEntry entry,
@@ -211,9 +219,14 @@ public final class OperationHistoryWriter {
       OperationResult result,
       Map<String, String> digests,
       Instant now) {
-    // After a reload, the service runs as if it had been started with the new parameters.
+    // After a reload, the service runs as if it had taken its role with the new parameters.
     boolean isReload = entry.task == Task.RELOAD || entry.task == Task.RELOAD_AGENT;
-    TaskName task = isReload ? Task.START : entry.task;
+    TaskName task =
+        !isReload
+            ? entry.task
+            : !isFailure(result, entry.expectedRc) && isPromoted(node, entry)
+                ? Task.PROMOTE
+                : Task.START;
     Map<String, String> attributes = new LinkedHashMap<>(digests);
     attributes.put("on_node", node.name());
     String transition = "%d:-1:%d:%s".formatted(callId, entry.expectedRc, UNKNOWN_TRANSITION);

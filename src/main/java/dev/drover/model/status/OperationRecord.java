@@ -59,6 +59,9 @@ public record OperationRecord(
    */
   public static final String TARGET_MARKED = "target-marked";
 
+  /** The attribute of a last failure whose recurring operation was cancelled since. */
+  public static final String CANCELLED = "cancelled";
+
   // A name that begins with "is" would add a field to messages and data files.
 
   /**

@@ -88,7 +88,7 @@ final class RecurringSteps {
   private void addRunning(ScheduledResource primitive, SortedHistory history) {
     List<Recurrence> found = new ArrayList<>(1);
     for (OperationRecord record : history.records()) {
-      if (record.awaitsResult()) {
+      if (record.awaitsResult() || record.attributes().containsKey(OperationRecord.CANCELLED)) {
         continue;
       }
       if (ENDS_RECURRING.contains(record.operation())) {
@@ -253,7 +253,7 @@ final class RecurringSteps {
             .getOrDefault(primitive.id(), List.of())
             .contains(new Reload(primitive.id(), node))
         && !outcomes.isLeftAsIs(primitive)
-        && steps.executed(primitive, Task.START, Task.STOP, Task.DEMOTE).isEmpty()) {
+        && steps.executed(primitive, Task.START, Task.STOP).isEmpty()) {
       Step reload =
           steps.addOperation(
               ExecutorKind.RESOURCE,
@@ -263,7 +263,9 @@ final class RecurringSteps {
               Status.EXECUTED,
               Map.of(),
               ActionReasons.CHANGED_DEFINITION);
-      steps.graph.order(List.of(reload), steps.executed(primitive, Task.PROMOTE), true);
+      // A change of role would record the new parameters as if they were in use.
+      steps.graph.order(
+          List.of(reload), steps.executed(primitive, Task.PROMOTE, Task.DEMOTE), true);
     }
   }
 }

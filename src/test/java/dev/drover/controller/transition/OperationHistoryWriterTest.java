@@ -55,6 +55,16 @@ class OperationHistoryWriterTest {
   }
 
   @Test
+  void reloadKeepsTheRole() {
+    recordResult("start", 0, 0, 0);
+    recordResult("reload-agent", 0, 0, 0);
+    assertEquals(List.of("shop_last_0 shop_start_0 2 rc=0 of 0"), recordedOperations());
+    recordResult("promote", 0, 0, 0);
+    recordResult("reload-agent", 0, 0, 0);
+    assertEquals(List.of("shop_last_0 shop_promote_0 4 rc=0 of 0"), recordedOperations());
+  }
+
+  @Test
   void recurringOperationHasOwnRecord() {
     recordResult("start", 0, 0, 0);
     recordResult("monitor", 10_000, 0, 0);
