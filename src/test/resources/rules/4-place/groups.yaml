@@ -15,6 +15,7 @@
     - changed: {GroupMember: {position: 0}}
     - with: {GroupColocation: [site, 0]}
     - with: {NonCollocatedGroup: site}
+    - with: {DetachedMember: web}
 
 "A resource that must run with a group needs the group up to its last member":
   fires:

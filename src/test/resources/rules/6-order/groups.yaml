@@ -3,6 +3,7 @@
     given: [{GroupMemberOrder: [web, site, db, 1, true, false]}]
     concludes: [{DependsOn: [web, STARTED, db, STARTED, false, true]}]
   silent:
+    - with: {DetachedMember: web}
     - changed: {GroupMemberOrder: {ordered: false}}
 
 "A member of a group restarts when the member before it starts":
@@ -10,6 +11,7 @@
     given: [{GroupMemberOrder: [web, site, db, 1, true, false]}]
     concludes: [{RestartsWith: [web, STARTED, db, STARTED, false]}]
   silent:
+    - with: {DetachedMember: web}
     - changed: {GroupMemberOrder: {ordered: false}}
 
 "The members of a group start from first to last, and stop from last to first":
@@ -28,6 +30,7 @@
       - DependsOn: [web, PROMOTED, db, PROMOTED, false, true]
       - RestartsWith: [web, PROMOTED, db, PROMOTED, false]
   silent:
+    - with: {DetachedMember: web}
     - changed: {GroupMemberOrder: {promotable: false}}
 
 "The members of a promotable group are promoted from first to last, and demoted from last to first":

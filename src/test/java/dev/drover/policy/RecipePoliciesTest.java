@@ -12,6 +12,7 @@ import dev.drover.model.plan.TimedWaits.Wait;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.RememberedAttributes.Value;
+import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.reader.FeatureReader;
@@ -65,6 +66,17 @@ class RecipePoliciesTest {
       }
     }
     return tests;
+  }
+
+  @Test
+  void firstScenarioOfEveryFeatureFailsWithoutItsPolicy() throws Exception {
+    Scheduler builtIn = ShippedRules.scheduler(ShippedRules.rules());
+    for (Path feature : RecipePolicies.find(RecipePolicies.FOLDER, ".feature")) {
+      Scenario first = FeatureReader.read(feature, warning -> {}).get(0);
+      assertThat(ScenarioSimulator.run(builtIn::decideWithAgentCalls, first))
+          .withFailMessage("%s passes with the built-in rules", feature)
+          .anyMatch(report -> !report.holds());
+    }
   }
 
   @Test

@@ -1,0 +1,2 @@
+# Lets the last members of a group fail independently of each other.
+# This policy adds its rules to the built-in ones, and disables or replaces none of them.

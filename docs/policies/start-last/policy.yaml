@@ -1,0 +1,2 @@
+# Starts a signer last on its node, and stops it first.
+# This policy adds its rules to the built-in ones, and disables or replaces none of them.
