@@ -46,10 +46,10 @@ public final class DurationParser {
       // A shortcut, because every operation that does not recur has this interval.
       return ZERO;
     }
-    return parse(text).stream()
-        .mapToLong(
-            duration -> duration.compareTo(MAXIMUM) > 0 ? MAXIMUM_MILLIS : duration.toMillis())
-        .findFirst();
+    Duration duration = text.isEmpty() ? null : parse(text).orElse(null);
+    return duration == null
+        ? OptionalLong.empty()
+        : OptionalLong.of(duration.compareTo(MAXIMUM) > 0 ? MAXIMUM_MILLIS : duration.toMillis());
   }
 
   /**

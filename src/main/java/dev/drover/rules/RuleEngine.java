@@ -34,7 +34,7 @@ public final class RuleEngine {
 
   private final RuleModels models;
   private final @Nullable RuleCoverage coverage;
-  private final KieBase knowledgeBase;
+  private final Network network;
   private final RuleFolder folder;
   private final List<String> stages;
   private final RuleSession.SessionSettings settings;
@@ -46,17 +46,24 @@ public final class RuleEngine {
   private @Nullable RuleEngine checks;
   private @Nullable Set<String> checkIds;
 
+  /** The network of some rules, on which sessions are opened. */
+  private record Network(KieBase base, DeferredPropagation propagation) {
+    Network(KieBase base) {
+      this(base, new DeferredPropagation(base));
+    }
+  }
+
   private RuleEngine(
       RuleModels models,
       @Nullable RuleCoverage coverage,
-      KieBase knowledgeBase,
+      Network network,
       RuleFolder folder,
       RuleSession.SessionSettings settings,
       List<String> renamingNotices,
       boolean isPackaged) {
     this.models = models;
     this.coverage = coverage;
-    this.knowledgeBase = knowledgeBase;
+    this.network = network;
     this.folder = folder;
     this.stages = folder.stages();
     this.settings = settings;
@@ -164,7 +171,7 @@ public final class RuleEngine {
   }
 
   RuleSession openSession(int baseFiringLimit) {
-    return new RuleSession(newSession(), stages, baseFiringLimit, settings, this::createProblem);
+    return new RuleSession(newSession(), network.propagation(), stages, baseFiringLimit, settings, this::createProblem);
   }
 
   /** Creates a problem at the text in a rule that was found wrong, or at the rule's name. */
@@ -188,18 +195,18 @@ public final class RuleEngine {
   }
 
   /**
-   * Creates a session, or reuses the memory layout of a closed one. Creating that layout takes a
-   * third of the time of a small decision. The pool only pays off after a few sessions, which a
+   * Creates a session, or reuses the memory layout of a closed one. Creating that layout takes an
+   * eighth of the time of a small decision. The pool only pays off after a few sessions, which a
    * short command does not open.
    */
   private KieSession newSession() {
     if (openedSessions.incrementAndGet() <= SESSIONS_BEFORE_POOL) {
-      return knowledgeBase.newKieSession();
+      return network.base().newKieSession();
     }
     KieSessionsPool pool = sessionPool;
     if (pool == null) {
       synchronized (this) {
-        pool = sessionPool == null ? knowledgeBase.newKieSessionsPool(1) : sessionPool;
+        pool = sessionPool == null ? network.base().newKieSessionsPool(1) : sessionPool;
         sessionPool = pool;
       }
     }
@@ -211,7 +218,7 @@ public final class RuleEngine {
    */
   RuleEngine withSettings(RuleSession.SessionSettings settings) {
     return new RuleEngine(
-        models, coverage, knowledgeBase, folder, settings, renamingNotices, isPackaged);
+        models, coverage, network, folder, settings, renamingNotices, isPackaged);
   }
 
   private static RuleEngine fromCompiledRules(
@@ -228,7 +235,7 @@ public final class RuleEngine {
     return new RuleEngine(
         models,
         coverage,
-        models.select(false).build(coverage),
+        new Network(models.select(false).build(coverage)),
         folder,
         settings(coverage),
         renamingNotices,
@@ -251,7 +258,7 @@ public final class RuleEngine {
           new RuleEngine(
               models,
               coverage,
-              models.select(true).build(coverage),
+              new Network(models.select(true).build(coverage)),
               folder,
               settings,
               renamingNotices,

@@ -32,7 +32,6 @@ import org.drools.tms.TruthMaintenanceSystemEqualityKey;
 import org.drools.tms.agenda.TruthMaintenanceSystemInternalMatch;
 import org.drools.tms.beliefsystem.BeliefSet;
 import org.jspecify.annotations.Nullable;
-import org.kie.api.runtime.ClassObjectFilter;
 import org.kie.api.runtime.KieSession;
 import org.kie.api.runtime.rule.Match;
 
@@ -70,6 +69,8 @@ public final class RuleSession implements AutoCloseable {
   private static final Map<Thread, RuleSession> RUNNING_SESSIONS = new ConcurrentHashMap<>();
 
   private final KieSession session;
+  private final FactIndex factIndex = new FactIndex();
+  private final DeferredPropagation.SessionMemory withheldFacts;
   private final List<String> stages;
   private final int baseFiringLimit;
   private final SessionSettings settings;
@@ -91,11 +92,14 @@ public final class RuleSession implements AutoCloseable {
    */
   RuleSession(
       KieSession session,
+      DeferredPropagation propagation,
       List<String> stages,
       int baseFiringLimit,
       SessionSettings settings,
       ProblemFactory problemFactory) {
     this.session = session;
+    this.withheldFacts = propagation.new SessionMemory(factIndex);
+    session.addEventListener(factIndex);
     this.stages = stages;
     this.baseFiringLimit = baseFiringLimit;
     this.settings = settings;
@@ -134,7 +138,7 @@ public final class RuleSession implements AutoCloseable {
   private int fireAllRules(int limit) {
     RUNNING_SESSIONS.put(Thread.currentThread(), this);
     try {
-      return session.fireAllRules(this::acceptMatch, limit);
+      return withheldFacts.run(() -> session.fireAllRules(this::acceptMatch, limit));
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError error) {
       RuleFailure failure = RuleFailure.of(error, session, lastMatch);
       InvalidRulesException explained =
@@ -211,12 +215,7 @@ public final class RuleSession implements AutoCloseable {
 
   /** Returns all inserted and derived facts of a class, in no particular order. */
   public <T> List<T> facts(Class<T> type) {
-    List<T> facts = new ArrayList<>();
-    // for this class of filter, the session does not search all its facts
-    for (Object fact : session.getObjects(new ClassObjectFilter(type))) {
-      facts.add(type.cast(fact));
-    }
-    return facts;
+    return factIndex.find(type);
   }
 
   /**
@@ -270,6 +269,9 @@ public final class RuleSession implements AutoCloseable {
     if (!isClosed) {
       isClosed = true;
       session.dispose();
+      factIndex.clear();
+      withheldFacts.clear();
+      lastMatch = null;
     }
   }
 
