@@ -171,7 +171,13 @@ public final class RuleEngine {
   }
 
   RuleSession openSession(int baseFiringLimit) {
-    return new RuleSession(newSession(), network.propagation(), stages, baseFiringLimit, settings, this::createProblem);
+    return new RuleSession(
+        newSession(),
+        network.propagation(),
+        stages,
+        baseFiringLimit,
+        settings,
+        this::createProblem);
   }
 
   /** Creates a problem at the text in a rule that was found wrong, or at the rule's name. */
@@ -217,8 +223,7 @@ public final class RuleEngine {
    * Returns the same rules with other settings, for tests of single rules and of insertion order.
    */
   RuleEngine withSettings(RuleSession.SessionSettings settings) {
-    return new RuleEngine(
-        models, coverage, network, folder, settings, renamingNotices, isPackaged);
+    return new RuleEngine(models, coverage, network, folder, settings, renamingNotices, isPackaged);
   }
 
   private static RuleEngine fromCompiledRules(

@@ -27,7 +27,7 @@ class DeferredPropagationTest {
   private static final List<String> CONDITIONS =
       List.of(
           "Seen($n : node) Usable(node == $n)",
-          "Usable($n : node) Seen(node == $n, !online)",
+          "Usable($n : node) Seen(node != $n, !online)",
           "Seen($n : node) not Usable(node == $n)",
           "Seen($n : node) not Usable() Seen(node == \"c\")",
           "Seen($n : node) exists Usable(node == \"b\")",

@@ -19,7 +19,9 @@ public record Address(String host, int port) {
 
   private static final String NAME = "[A-Za-z0-9]([A-Za-z0-9._-]{0,252})";
   private static final String BYTE = "(25[0-5]|2[0-4]\\d|1?\\d?\\d)";
-  private static final String IPV4 = BYTE + "(\\." + BYTE + "){3}";
+  private static final Pattern IPV4 = Pattern.compile(BYTE + "(\\." + BYTE + "){3}");
+  private static final Pattern IPV6_CHARACTERS =
+      Pattern.compile("[0-9A-Fa-f.]*:[0-9A-Fa-f.:]*:[0-9A-Fa-f.:]*");
 
   /**
    * Checks both values.
@@ -68,11 +70,11 @@ public record Address(String host, int port) {
    * Checks for an IP address without brackets, which {@link InetAddress} does not need to resolve.
    */
   public static boolean isIp(String host) {
-    return host.matches(IPV4) || isIpv6(host);
+    return IPV4.matcher(host).matches() || isIpv6(host);
   }
 
   private static boolean isIpv6(String host) {
-    if (!host.matches("[0-9A-Fa-f.]*:[0-9A-Fa-f.:]*:[0-9A-Fa-f.:]*")) {
+    if (!IPV6_CHARACTERS.matcher(host).matches()) {
       return false;
     }
     try {

@@ -30,6 +30,7 @@ public record PeerIdentity(String cluster, PeerRole role, String name) {
   public static final String NAME_RULE = "1 to 63 letters, digits, dots, underscores or dashes";
 
   private static final String NAME = "[A-Za-z0-9][A-Za-z0-9._-]{0,62}";
+  private static final Pattern VALID_NAME = Pattern.compile(NAME);
   private static final Pattern URI =
       Pattern.compile(URI_PREFIX + "(" + NAME + ")/([a-z]+)/(" + NAME + ")");
 
@@ -71,7 +72,7 @@ public record PeerIdentity(String cluster, PeerRole role, String name) {
 
   /** Checks whether a cluster or node can have this name. */
   public static boolean isValidName(String name) {
-    return name.matches(NAME);
+    return VALID_NAME.matcher(name).matches();
   }
 
   /**
