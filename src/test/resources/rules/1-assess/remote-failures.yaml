@@ -43,6 +43,19 @@
     - changed: {Operation: {options: {on-fail: stop}}}
     - with: {Unmanaged: [far, far]}
 
+"A connection that failed to start or migrate on one member may still work on another":
+  fires:
+    given:
+      - RemoteConnection: [far, far]
+      - Node: {id: far, kind: REMOTE}
+      - FailureResponse: [{resource: far, node: n1, operation: migrate_from, rc: 1}, RESTART]
+      - HistorySummary: {resource: far, node: n1, failureResponse: RESTART}
+    concludes: [{FailedConnectionAttempt: [far, n1]}]
+  silent:
+    - changed: {Node: {kind: GUEST}}
+    - changed: {FailureResponse: [{resource: far, node: n1, operation: monitor, rc: 1}, RESTART]}
+    - changed: {HistorySummary: {failureResponse: RESET_REMOTE}}
+
 "An unmanaged connection to a remote node stays stopped after it was lost":
   fires:
     given:
@@ -82,3 +95,15 @@
   silent:
     - changed: {HistorySummary: [far, n1, far, STOPPED, RESTART]}
     - with: {FailuresMaskedByNodeFailure: [n1, -1]}
+
+"With fencing, the reconnect interval does not send a connection back to a member to which it failed to migrate":
+  fires:
+    given:
+      - ClusterOption: [fencing-enabled, true]
+      - RemoteConnection: {resource: far, node: far, reconnectMs: 60000}
+      - RecordedResult: {resource: far, node: n1, operation: migrate_from, rc: 1}
+    concludes: [{BlockingFailure: [far, n1]}]
+  silent:
+    - changed: {RemoteConnection: {reconnectMs: 0}}
+    - changed: {RecordedResult: {operation: monitor}}
+    - with: {RemoteNodeReported: {node: far, fenced: true}}

@@ -53,6 +53,7 @@
       - Unclean: [far, web is thought to be active there, 100000]
   silent:
     - changed: {Failed: [other, n1]}
+    - with: {FailedConnectionAttempt: [far, n1]}
     - with: {Online: far}
     - with: {Unmanaged: [web, web]}
 

@@ -127,3 +127,24 @@
   silent:
     - changed: {Resource: {options: {}}}
     - changed: {Resource: {options: {container-attribute-target: guest}}}
+
+"A connection avoids a member on which it failed to start or to arrive":
+  fires:
+    given:
+      - RemoteConnection: [far, far]
+      - Node: {id: far, kind: REMOTE}
+      - FailureResponse: [{resource: far, node: n1, operation: migrate_from, rc: 1}, RESTART]
+    concludes: [{AvoidsNode: [far, n1, a failed attempt to connect]}]
+  silent:
+    - changed: {Node: {kind: GUEST}}
+    - changed: {FailureResponse: {onFail: IGNORE}}
+
+"Each member has one attempt to start the connection to an unclean remote node":
+  fires:
+    given:
+      - RevocableFencing: far
+      - RemoteConnection: [far, far]
+      - FailureResponse: [{resource: far, node: n1, operation: start, rc: 1}, RESTART]
+    concludes: [{Ban: [far, n1, a failed attempt to connect]}]
+  silent:
+    - changed: {FailureResponse: {onFail: IGNORE}}

@@ -11,11 +11,10 @@
     - with: {ShutdownRequested: n1}
     - with: {Node: {id: n1, kind: GUEST}}
 
-"A remote node whose daemon answers can be unfenced while its connection starts":
+"A remote node can be unfenced while its connection starts, unless its daemon is known to be away":
   fires:
     given:
       - UnfencingUsed: ""
-      - WorkerSession: [far, READY]
       - Node: {id: far, kind: REMOTE}
       - ConnectionPlaced: far
       - CanBeFenced: far
@@ -23,7 +22,7 @@
   silent:
     - with: {LeftToPacemaker: ""}
     - without: {UnfencingUsed: ""}
-    - changed: {WorkerSession: [far, ABSENT]}
+    - with: {WorkerSession: [far, ABSENT]}
     - changed: {Node: {kind: GUEST}}
     - changed: {ConnectionPlaced: other}
     - changed: {CanBeFenced: other}

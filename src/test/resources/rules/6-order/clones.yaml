@@ -41,6 +41,18 @@
     - with: {Resource: {id: "db:0", parent: dbs, instance: 0}}
     - changed: {CloneOptions: {cloneMin: 0}}
 
+"A cloned group with fewer instances than its clone-min lets no dependent start, but stops none":
+  fires:
+    given:
+      - CloneOptions: {resource: dbs, cloneMin: 2}
+      - Resource: {id: "db:0", parent: dbs, kind: GROUP}
+      - DependsOn: [web, STARTED, dbs, STARTED, false, true]
+      - Part: [web, web]
+    concludes: [{Lacks: [web, STARTED, false, [PROVIDER_UNAVAILABLE, dbs, start]]}]
+  silent:
+    - changed: {CloneOptions: {cloneMin: 1}}
+    - changed: {Resource: {kind: PRIMITIVE}}
+
 "An order without require-all is satisfied by any instance of a clone":
   fires:
     given:

@@ -63,7 +63,7 @@
 
 "A resource that may not start neither starts nor keeps running":
   fires:
-    given: [{StartNotAllowed: [web, no quorum]}]
+    given: [{StartNotAllowed: [site, no quorum]}, {Part: [web, site]}]
     concludes: [{Lacks: [web, STARTED, true, [NOT_ALLOWED, no quorum, ""]]}]
   silent:
     - without: StartNotAllowed

@@ -231,6 +231,7 @@ public final class Scheduler {
     private List<OrderPair> orders = List.of();
     private List<Colocation> colocations = List.of();
     private final Set<String> orderedClones = new HashSet<>();
+    private Set<String> looseGroups = Set.of();
     private Supplier<ActionOrder> actionOrder = () -> ActionOrder.NONE;
 
     /**
@@ -305,7 +306,8 @@ public final class Scheduler {
           calls.buildNotifyCalls(state.status().notificationRounds(), decision.assessment()),
           orders,
           colocations,
-          orderedClones);
+          orderedClones,
+          looseGroups);
     }
 
     /** Evaluates the operation histories, one record of each after the other. */
@@ -411,6 +413,7 @@ public final class Scheduler {
       PlacementInputBuilder inputBuilder =
           new PlacementInputBuilder(decisionInput, session, primitiveStates, scoreHistory, now);
       session.insertAll(inputBuilder.capacityUsers());
+      looseGroups = inputBuilder.looseGroups();
       PlacementResult placementResult =
           inputBuilder
               .build(

@@ -23,9 +23,9 @@ import java.util.stream.Collectors;
 
 /**
  * Checks that the cluster makes no resource active twice, promotes no more instances than allowed,
- * keeps mandatory orders, respects quorum, sends post-notifications, and starts nothing on a node
- * that it considers unclean. A remote node is clean as soon as the connection resource with its
- * name has started. Violations by operators or broken agents are not reported.
+ * splits no group, keeps mandatory orders, respects quorum, sends post-notifications, and starts
+ * nothing on a node that it considers unclean. A remote node is clean as soon as the connection
+ * resource with its name has started. Violations by operators or broken agents are not reported.
  */
 final class SafetyChecks {
   private static final Set<TaskName> STARTING_TASKS =
@@ -52,6 +52,7 @@ final class SafetyChecks {
     for (DecisionRound round : step.rounds()) {
       findStartsOnUncleanNodes(step, round, violations);
     }
+    violations.addAll(SplitGroupCheck.findViolations(step));
     violations.addAll(OrderCheck.findViolations(step));
     violations.addAll(QuorumCheck.findViolations(step));
     if (step.errors().isEmpty()) {

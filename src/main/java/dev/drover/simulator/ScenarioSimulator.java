@@ -204,6 +204,7 @@ public final class ScenarioSimulator {
         logged.time(),
         logged.decision().decision(),
         logged.decision().configuredOrders(),
+        logged.decision().looseGroups(),
         didAnything ? List.copyOf(logged.performedActions()) : List.of());
   }
 

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,6 +86,7 @@ public record StepReport(
    * @param members the nodes of the partition
    * @param time when the partition decided
    * @param configuredOrders the order constraints at that time
+   * @param looseGroups the groups whose members need not share a node
    * @param performedActions the actions that were started, including pseudo actions, in the order
    *     in which they ended
    */
@@ -93,6 +95,7 @@ public record StepReport(
       Instant time,
       Decision decision,
       List<OrderPair> configuredOrders,
+      Set<String> looseGroups,
       List<PerformedAction> performedActions) {}
 
   /**

@@ -23,6 +23,7 @@ public record Violation(Kind kind, String subject, List<String> resources, Strin
     PROMOTED_TOO_OFTEN("several promoted instances accept writes, so their data diverges"),
     START_ON_UNCLEAN_NODE("a service starts on a node in an unknown state, which may be fenced"),
     BROKEN_ORDER("an operation runs before the one that it depends on has succeeded"),
+    SPLIT_GROUP("a service runs without the address or storage that its group provides"),
     STOPPED_UNDERNEATH(
         "a running service loses what it depends on, such as its storage, and may lose data"),
     MISSING_NOTIFICATION(

@@ -26,8 +26,7 @@ import java.util.stream.Collectors;
  * Checks that a node is unfenced before a resource that requires this starts there. At the start of
  * the scenario no node is unfenced.
  *
- * <p>Guest nodes are never unfenced. A remote node is unfenced only after it is known to be online,
- * so resources that start with its connection do not wait, as in Pacemaker.
+ * <p>Guest nodes are never unfenced.
  */
 final class UnfencingCheck {
   private final Map<String, Instant> unfencedSince = new HashMap<>();
@@ -38,15 +37,15 @@ final class UnfencingCheck {
     Set<String> requiringUnfencing = resourcesRequiringUnfencing(step.configuration());
     for (DecisionRound round : step.rounds()) {
       round.performedActions().forEach(this::recordFencing);
-      Set<String> members =
+      Set<String> needingUnfencing =
           round.decision().assessment().nodes().stream()
-              .filter(node -> node.kind() == NodeKind.MEMBER)
+              .filter(node -> node.kind() != NodeKind.GUEST)
               .map(NodeAssessment::name)
               .collect(Collectors.toSet());
       for (PerformedAction done : round.performedActions()) {
         Action action = done.executed().action();
         if (action.task() == Task.START
-            && members.contains(action.node())
+            && needingUnfencing.contains(action.node())
             && requiringUnfencing.contains(
                 String.valueOf(action.resource()).replaceFirst(":\\d+$", ""))
             && unfencedSince.getOrDefault(action.node(), Instant.MAX).isAfter(done.startTime())) {

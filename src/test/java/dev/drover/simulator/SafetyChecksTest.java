@@ -1,8 +1,10 @@
 package dev.drover.simulator;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.InputException;
@@ -12,11 +14,17 @@ import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.Notification;
 import dev.drover.model.plan.TransitionGraph;
 import dev.drover.model.task.Task;
+import dev.drover.rules.RuleEngine;
+import dev.drover.rules.TestRuleEngines;
+import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.reader.ScenarioReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that scenarios report unsafe clusters, broken plans, and events that never happen. */
 class SafetyChecksTest {
@@ -118,6 +126,66 @@ class SafetyChecksTest {
         action.migrationAbort(),
         action.parameters(),
         action.reason());
+  }
+
+  private static List<String> violationsOfGroup(
+      TransitionPlanner planner, String options, String events) throws InputException {
+    return lastStep(
+            planner,
+            """
+            scenario: test
+            cluster:
+              options: {fencing-enabled: false}
+              nodes: [a, b]
+              resources:
+                - group: site
+                  options: {%s}
+                  members:
+                    - {primitive: ip, agent: "ocf:pacemaker:Dummy"}
+                    - {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}
+              constraints: [{locate: ip, on: a, score: 10}, {locate: web, on: a, score: 10}]
+            steps:
+              - then: [{runs: site, on: a}]
+              - when: [%s]
+            """
+                .formatted(options, events))
+        .violations();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void splitGroupIsViolation(boolean migrates) throws InputException {
+    Scheduler splitting =
+        new Scheduler(
+            TestRuleEngines.withoutRule(
+                RuleEngine.load(Path.of("rules")),
+                "A member of a group follows the member before it"),
+            DefaultScheduler.optionDefaults());
+    assertEquals(
+        List.of(
+            "after %s web on b the group site is split: ip runs on a"
+                .formatted(migrates ? "migrate_from" : "start")),
+        violationsOfGroup(
+            splitting::decideWithAgentCalls,
+            "resource-stickiness: 100, allow-migrate: " + migrates,
+            "{add-constraint: {locate: web, on: b, score: INFINITY}}"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '~',
+      value = {
+        "collocated: false ~ {add-constraint: {locate: web, on: b, score: INFINITY}}",
+        "allow-migrate: true ~ {standby: a}",
+        "ordered: false ~ {standby: a}",
+        "priority: 0 ~ {cluster-options: {no-quorum-policy: ignore}}, {stops-answering: a}",
+        "priority: 0 ~ {resource-options: {resource: ip, values: {is-managed: false}}},"
+            + " {dies: {resource: ip, on: a}}, {started-manually: {resource: ip, on: b}},"
+            + " {dies: {resource: web, on: a}}, {time-passes: 1min}",
+      })
+  void membersOnTwoNodesAreNotAlwaysASplit(String options, String events) throws InputException {
+    assertThat(violationsOfGroup(PLANNER, options, events))
+        .noneMatch(text -> text.contains("split"));
   }
 
   @Test

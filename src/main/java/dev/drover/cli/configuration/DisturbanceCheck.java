@@ -7,6 +7,7 @@ import dev.drover.controller.protocol.NameCheck;
 import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.model.Role;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.ResourceSet;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision;
@@ -144,10 +145,16 @@ record DisturbanceCheck(Set<String> subjects) {
           .forEach(linked::addAll);
     }
 
+    List<String> bundles =
+        Stream.concat(before.resources().stream(), after.resources().stream())
+            .filter(resource -> resource.container() != null && linked.contains(resource.id()))
+            .map(ResourceConfig::id)
+            .toList();
     return id ->
         subjects.isEmpty()
             || linked.contains(ResourceHistory.withoutInstanceNumber(id))
-            || linked.stream().anyMatch(bundle -> id.startsWith(bundle + "-"));
+            || (after.findResource(ResourceHistory.withoutInstanceNumber(id)).isEmpty()
+                && bundles.stream().anyMatch(bundle -> id.startsWith(bundle + "-")));
   }
 
   /** Returns the names that each resource, tag, colocation and order links. */

@@ -4,8 +4,8 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A resource and its members run on a node only if no other node is available. Unlike a {@link
- * Ban}, this never stops a resource.
+ * A resource and its members run, or are promoted, on a node only if no other node is available.
+ * Unlike a {@link Ban}, this never stops a resource.
  *
  * @param resource the resource's id
  * @param node the node's id

@@ -4,7 +4,7 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A resource must not reach a higher role than it has.
+ * A resource and its members are not promoted, unless they already are.
  *
  * @param resource the resource's id
  */

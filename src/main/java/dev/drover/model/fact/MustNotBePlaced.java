@@ -5,7 +5,7 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A resource is placed on no node, whatever its scores.
+ * A resource and its members are placed on no node, whatever their scores.
  *
  * @param resource the resource's id
  * @param reason the reason as reports and explanations show it

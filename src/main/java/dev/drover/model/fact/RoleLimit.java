@@ -5,7 +5,7 @@ import dev.drover.model.contract.ConcludedFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * Limits the role of a resource.
+ * Limits the role of a resource and its members.
  *
  * @param resource the resource's id
  * @param role the highest role that it may have

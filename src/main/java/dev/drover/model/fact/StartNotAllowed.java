@@ -6,7 +6,7 @@ import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A resource cannot be started or promoted now.
+ * A resource and its members cannot be started or promoted now.
  *
  * @param resource the resource's id
  * @param reason the reason as reports and explanations show it

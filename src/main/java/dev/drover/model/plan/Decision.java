@@ -130,6 +130,7 @@ public record Decision(
    * @param configuredOrders the order constraints, with sets and tags resolved
    * @param configuredColocations the colocation constraints, likewise
    * @param orderedClones the clones whose instances start, stop and change roles one at a time
+   * @param looseGroups the groups whose members need not share a node
    */
   public record ExecutableDecision(
       Decision decision,
@@ -138,10 +139,19 @@ public record Decision(
       Map<Instance, PlannedAgentCall> notifyCalls,
       List<OrderPair> configuredOrders,
       List<Colocation> configuredColocations,
-      Set<String> orderedClones) {
+      Set<String> orderedClones,
+      Set<String> looseGroups) {
     /** Creates a decision that has no order but that of its transition, and owes nothing. */
     public ExecutableDecision(Decision decision, Map<Integer, PlannedAgentCall> agentCalls) {
-      this(decision, agentCalls, ActionOrder.NONE, Map.of(), List.of(), List.of(), Set.of());
+      this(
+          decision,
+          agentCalls,
+          ActionOrder.NONE,
+          Map.of(),
+          List.of(),
+          List.of(),
+          Set.of(),
+          Set.of());
     }
 
     /** Returns a copy with another form of the same decision, such as one with derivations. */
@@ -153,7 +163,8 @@ public record Decision(
           notifyCalls,
           configuredOrders,
           configuredColocations,
-          orderedClones);
+          orderedClones,
+          looseGroups);
     }
   }
 }

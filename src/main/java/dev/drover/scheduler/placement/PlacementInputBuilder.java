@@ -9,6 +9,7 @@ import dev.drover.model.fact.GroupColocation;
 import dev.drover.model.fact.LeadingMember;
 import dev.drover.model.fact.MemberNodeUnavailable;
 import dev.drover.model.fact.MustNotBePlaced;
+import dev.drover.model.fact.NonCollocatedGroup;
 import dev.drover.model.fact.NonCritical;
 import dev.drover.model.fact.PlacedWith;
 import dev.drover.model.fact.PlacementStrategy;
@@ -114,6 +115,16 @@ public final class PlacementInputBuilder {
         .toList();
   }
 
+  /** Returns the groups whose members need not share a node. */
+  public Set<String> looseGroups() {
+    Set<String> groups =
+        new HashSet<>(session.values(NonCollocatedGroup.class, NonCollocatedGroup::group));
+    session.facts(GroupColocation.class).stream()
+        .filter(fact -> !fact.score().isInfinity())
+        .forEach(fact -> groups.add(fact.group()));
+    return groups;
+  }
+
   /**
    * Creates the placer.
    *
@@ -147,6 +158,13 @@ public final class PlacementInputBuilder {
         action.accept(fact, named);
       }
     }
+  }
+
+  /** Passes each fact on with every primitive in the resource that it names. */
+  private <F> void forPrimitives(
+      List<F> facts, Function<F, String> id, BiConsumer<F, ScoredResource> action) {
+    forResources(
+        facts, id, (fact, named) -> named.primitives().forEach(each -> action.accept(fact, each)));
   }
 
   private void readNodes() {
@@ -212,15 +230,15 @@ public final class PlacementInputBuilder {
   }
 
   private void readRestrictions() {
-    forResources(
+    forPrimitives(
         session.facts(Frozen.class),
         Frozen::resource,
         (fact, resource) -> resource.isPromotionAllowed &= resource.state.role() == Role.PROMOTED);
-    forResources(
+    forPrimitives(
         session.facts(PromotionNotAllowed.class),
         PromotionNotAllowed::resource,
-        (fact, resource) -> resource.primitives().forEach(each -> each.isPromotionAllowed = false));
-    forResources(
+        (fact, resource) -> resource.isPromotionAllowed = false);
+    forPrimitives(
         byReason(session.facts(RoleLimit.class), RoleLimit::reason),
         RoleLimit::resource,
         (fact, resource) -> {
@@ -229,7 +247,7 @@ public final class PlacementInputBuilder {
             resource.stopCause = fact;
           }
         });
-    forResources(
+    forPrimitives(
         byReason(session.facts(MustNotBePlaced.class), MustNotBePlaced::reason),
         MustNotBePlaced::resource,
         (fact, resource) -> resource.stopCause = fact);

@@ -204,13 +204,22 @@ final class PreferenceReader {
     List<TargetNode> reserved = input.nodes().stream().filter(node -> node.isReserved).toList();
     BitSet none = new BitSet();
     for (ScoredResource resource : resources.values()) {
-      for (TargetNode node : optIn.contains(resource.id()) ? input.nodes() : reserved) {
+      for (TargetNode node : isOptIn(resource, optIn) ? input.nodes() : reserved) {
         if (node != resource.reservedNode
             && !namedNodes.getOrDefault(resource, none).get(node.index)) {
           resource.preferences.omit(node);
         }
       }
     }
+  }
+
+  /** The connections of a bundle go wherever their containers do. */
+  private static boolean isOptIn(ScoredResource resource, Set<String> optIn) {
+    ScoredResource parent = resource.parent;
+    return optIn.contains(resource.id())
+        || (parent != null
+            && (parent.resource.isGroup() || parent.resource.isClone())
+            && isOptIn(parent, optIn));
   }
 
   /** An instance prefers the nodes on which it can be promoted. */

@@ -2,6 +2,7 @@ package dev.drover.scheduler.placement;
 
 import dev.drover.model.Role;
 import dev.drover.model.Score;
+import dev.drover.model.fact.AvoidsNode;
 import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.fact.PromotionCriterion;
 import dev.drover.scheduler.placement.ScoreHistory.AgentScore;
@@ -9,7 +10,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -62,8 +65,11 @@ final class PromotionChooser {
         ranked.add(new RankedInstance(instance, node, scores.on(node), scores));
       }
     }
-    addSharedScores(ranked.stream().filter(this::mayBePromoted).toList());
+    List<RankedInstance> candidates =
+        ranked.stream().filter(PromotionChooser::mayBePromoted).toList();
+    Unit unit = addSharedScores(candidates);
     ranked.sort(order());
+    moveAvoidedBack(ranked, unit);
     List<TargetNode> promotedNodes = new ArrayList<>();
     ranked.stream()
         .filter(PromotionChooser::staysPromoted)
@@ -93,9 +99,8 @@ final class PromotionChooser {
         .anyMatch(primitive -> primitive.isHeld() && primitive.role == Role.PROMOTED);
   }
 
-  private boolean mayBePromoted(RankedInstance ranked) {
+  private static boolean mayBePromoted(RankedInstance ranked) {
     return ranked.own() >= 0
-        && clone.isPromotionAllowed
         && ranked.node().canRunResources()
         && (ranked.node().container == null || ranked.node().container.node != null)
         && ranked.instance().primitives().stream()
@@ -112,7 +117,8 @@ final class PromotionChooser {
         node,
         agentScore.map(Score::value).orElse(options.defaultPromotionScore()),
         new AgentScore(agentScore.isPresent()));
-    for (ScoredResource owner : Stream.concat(Stream.of(instance), owners.stream()).toList()) {
+    for (ScoredResource owner :
+        Stream.of(instance.members, List.of(instance), owners).flatMap(List::stream).toList()) {
       if (owner.promotionPreferences != null) {
         scores.addFrom(owner.promotionPreferences, node, node);
       }
@@ -136,7 +142,7 @@ final class PromotionChooser {
   }
 
   /** Adds what the clone and the dependents of its promoted role think of each node. */
-  private void addSharedScores(List<RankedInstance> candidates) {
+  private Unit addSharedScores(List<RankedInstance> candidates) {
     Set<TargetNode> locations = new HashSet<>();
     candidates.forEach(each -> locations.add(locationOf(each)));
     NodeScores scores = clone.parent == null ? clone.preferences.copy() : clone.preferences.blank();
@@ -147,11 +153,36 @@ final class PromotionChooser {
             .filter(link -> link.primaryRole() == Role.PROMOTED)
             .toList();
     // They count twice, as in earlier releases. Otherwise an upgrade could move the role.
-    scores = Unit.withDependents(input, clone, scores, links);
-    scores = Unit.withDependents(input, clone, scores, links);
+    scores = Unit.withDependents(input, clone, scores, links).total;
+    Unit unit = Unit.withDependents(input, clone, scores, links);
     for (RankedInstance each : candidates) {
-      each.total().addFrom(scores, locationOf(each), each.node());
+      each.total().addFrom(unit.total, locationOf(each), each.node());
     }
+    return unit;
+  }
+
+  /**
+   * Ranks the instances on avoided nodes behind the others, except for those on whose nodes a
+   * dependent could not follow.
+   */
+  private static void moveAvoidedBack(List<RankedInstance> ranked, Unit unit) {
+    Map<RankedInstance, AvoidsNode> avoided = new LinkedHashMap<>();
+    int lastOther = -1;
+    for (int i = 0; i < ranked.size(); i++) {
+      RankedInstance each = ranked.get(i);
+      if (mayBePromoted(each) && each.score() > NodeScores.BAN) {
+        AvoidsNode cause = unit.findAvoidance(locationOf(each));
+        if (cause == null) {
+          lastOther = i;
+        } else {
+          avoided.put(each, cause);
+        }
+      }
+    }
+    List<RankedInstance> front = ranked.subList(0, lastOther + 1);
+    front.sort(Comparator.comparing(avoided::containsKey));
+    avoided.keySet().retainAll(front);
+    avoided.forEach((each, cause) -> each.total().add(each.node(), NodeScores.BAN, cause));
   }
 
   private static TargetNode locationOf(RankedInstance ranked) {

@@ -1,6 +1,8 @@
 package dev.drover.scheduler.placement;
 
+import dev.drover.model.Role;
 import dev.drover.model.Score;
+import dev.drover.model.fact.AvoidsNode;
 import dev.drover.model.fact.CapacityScope;
 import dev.drover.model.fact.Colocation;
 import dev.drover.scheduler.placement.ScoreHistory.CapacityShortage;
@@ -87,13 +89,24 @@ final class Unit {
     return unit;
   }
 
-  /** Returns the scores of a clone plus those that some of its dependents have. */
-  static NodeScores withDependents(
+  /** Adds to the scores of a clone those that some of its dependents have. */
+  static Unit withDependents(
       PlacementInput input, ScoredResource clone, NodeScores scores, List<ColocationLink> links) {
     Unit unit = new Unit(input, clone, scores);
     unit.addFollowers(links);
     unit.addPulls(links, LOOK_AHEAD);
-    return unit.total;
+    return unit;
+  }
+
+  /** Returns why a primitive of the root or of a follower avoids a node; null if none does. */
+  @Nullable AvoidsNode findAvoidance(TargetNode node) {
+    return followers.stream()
+        .filter(follower -> follower.widest() == null)
+        .flatMap(follower -> follower.resource().primitives().stream())
+        .map(primitive -> primitive.avoidedNodes.get(node))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
   }
 
   /** Returns whether the root's scores allow a node, whatever state the node is in. */
@@ -165,11 +178,14 @@ final class Unit {
     }
   }
 
+  private static boolean isAvailable(TargetNode node) {
+    return node.canRunResources() || node.isUsableWhenConnected;
+  }
+
   /** Adds scores to the total unless no node would be left, and returns whether it did. */
   private boolean grant(NodeScores wish) {
     for (TargetNode node : input.nodes()) {
-      if (input.accepts(NodeScores.sum(total.on(node), wish.on(node)))
-          && (node.canRunResources() || node.isUsableWhenConnected)) {
+      if (input.accepts(NodeScores.sum(total.on(node), wish.on(node))) && isAvailable(node)) {
         total.addAll(wish);
         return true;
       }
@@ -197,10 +213,22 @@ final class Unit {
     }
   }
 
-  private static boolean hasInfluence(ColocationLink link, ScoredResource primary) {
-    return link.colocation().influence()
-        || !Objects.requireNonNullElse(primary.collective, primary).isActive()
-        || (primary.currentNode != null && !primary.currentNode.canRunResources());
+  /** A dependent without influence counts only if that moves neither its primary nor the root. */
+  private boolean hasInfluence(ColocationLink link, ScoredResource primary) {
+    return link.colocation().influence() || (isFreeToMove(primary) && isFreeToMove(root));
+  }
+
+  private static boolean isFreeToMove(ScoredResource resource) {
+    return !Objects.requireNonNullElse(resource.collective, resource).isActive()
+        || (resource.currentNode != null && !resource.currentNode.canRunResources());
+  }
+
+  /** Returns whether the root already has the role in which a colocation needs it. */
+  private boolean rootHasRole(ColocationLink link) {
+    return root.isActive()
+        && (link.primaryRole() != Role.PROMOTED
+            || !root.hasInstances()
+            || root.primitives().stream().anyMatch(each -> each.state.role() == Role.PROMOTED));
   }
 
   /** Returns the scores of a dependent. One that cannot move any more has only its own node. */
@@ -208,7 +236,7 @@ final class Unit {
     ScoredResource dependent = link.dependent();
     // A running primary does not move to join a third resource for a dependent that is stopped.
     NodeScores scores =
-        isInRootGroup(dependent) || dependent.isActive() || !root.isActive()
+        isInRootGroup(dependent) || dependent.isActive() || !rootHasRole(link)
             ? ownScores(input, dependent)
             : dependent.preferences.copy();
     boolean isFixed =
@@ -377,7 +405,7 @@ final class Unit {
     boolean makesWay =
         link.colocation().primaryMakesWay()
             && dependent.stopCause == null
-            && nodesNotBanned(other.total).size() == 1;
+            && nodesNotBanned(other.total).stream().filter(Unit::isAvailable).count() == 1;
     return inherit(
         follower,
         other.total,

@@ -2,8 +2,11 @@ package dev.drover.simulator.cluster;
 
 import dev.drover.fencing.FencingTopology;
 import dev.drover.model.DurationParser;
+import dev.drover.model.config.Configuration;
 import dev.drover.model.config.FencingTargetOptions;
 import dev.drover.model.config.HostParameterParser;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.SettingSet;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.FencingDeviceAccess;
 import dev.drover.model.status.ClusterState;
@@ -20,6 +23,7 @@ import java.util.Set;
 final class FencingDeviceLookup {
   private final List<FencingTargetOptions> devices;
   private final FencingTopology topology;
+  private final Configuration configuration;
 
   /**
    * Creates a lookup of the devices that the member in turn may use, as in a live cluster.
@@ -32,6 +36,7 @@ final class FencingDeviceLookup {
       ExecutionPolicy policy,
       List<String> members,
       String target) {
+    configuration = state.configuration();
     topology = FencingTopologyBuilder.build(state, now);
     List<String> others = members.stream().filter(member -> !member.equals(target)).toList();
     int failures =
@@ -67,6 +72,22 @@ final class FencingDeviceLookup {
             .map(device -> List.of(device.id()))
             .toList()
         : nodeLevels;
+  }
+
+  /** Returns the devices that isolate a node until each of them has unfenced it. */
+  List<String> unfencingDevices(String node) {
+    return configuration
+        .allResources()
+        .filter(each -> each.meta().stream().anyMatch(FencingDeviceLookup::providesUnfencing))
+        .flatMap(ResourceConfig::selfAndDescendants)
+        .filter(each -> each.agent() != null && each.agent().isFenceDevice())
+        .filter(device -> FencingTargetOptions.of(device).mayFence(node))
+        .map(ResourceConfig::id)
+        .toList();
+  }
+
+  private static boolean providesUnfencing(SettingSet options) {
+    return "unfencing".equalsIgnoreCase(options.values().get("provides"));
   }
 
   /** Whether the configuration has a device of that name that can fence the node. */

@@ -2,6 +2,7 @@ package dev.drover.simulator.cluster;
 
 import dev.drover.controller.ClusterController;
 import dev.drover.controller.protocol.FencingAssignment;
+import dev.drover.controller.transition.FencingActionDetails;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.WatchdogFencingTimeout;
 import dev.drover.model.fact.ExecutionLimitKind;
@@ -62,9 +63,6 @@ final class FencingSimulator {
   }
 
   private Outcome findOutcome(StartedAction started, FencingAssignment assignment) {
-    if (FencingEffects.isUnfencing(started.action())) {
-      return new Outcome(SWITCH_DURATION, true);
-    }
     String target = assignment.target();
     ExecutionPolicy policy = decisionOf(started).executionPolicy();
     FencingDeviceLookup devices =
@@ -72,6 +70,10 @@ final class FencingSimulator {
             partition.state(), machines.clock(), policy, partition.members(), target);
     List<List<String>> deviceGroups =
         policy.fencingLevels().getOrDefault(target, devices.deviceGroups(target));
+    if (FencingEffects.isUnfencing(started.action())) {
+      List<String> isolating = devices.unfencingDevices(target);
+      return findUnfencingOutcome(isolating.isEmpty() ? deviceGroups : List.of(isolating), policy);
+    }
     if (deviceGroups.isEmpty()) {
       WatchdogFencingTimeout watchdogTimeout =
           WatchdogFencingTimeout.of(target, watchdogResetMs(target), policy.watchdogTimeout());
@@ -98,6 +100,20 @@ final class FencingSimulator {
       }
     }
     return new Outcome(wait.plus(SWITCH_DURATION), false);
+  }
+
+  /** Unfencing succeeds with the first group whose devices all work, and has no delay. */
+  private Outcome findUnfencingOutcome(List<List<String>> deviceGroups, ExecutionPolicy policy) {
+    Duration duration = SWITCH_DURATION;
+    for (List<String> deviceGroup : deviceGroups) {
+      if (deviceGroup.stream().noneMatch(world.faults()::cannotFence)) {
+        return new Outcome(duration, true);
+      }
+      if (deviceGroup.stream().anyMatch(world.faults()::isDeviceHanging)) {
+        duration = duration.plus(policy.fencingTimeout());
+      }
+    }
+    return new Outcome(duration, deviceGroups.isEmpty());
   }
 
   /** Whether a machine has no power, and all devices of the first usable group report that. */
@@ -190,8 +206,12 @@ final class FencingSimulator {
       world
           .log()
           .addNote(
-              "gave up fencing %s after %d attempts%s"
-                  .formatted(failed.target(), maxAttempts, later));
+              "gave up %s %s after %d attempts%s"
+                  .formatted(
+                      FencingActionDetails.nameOf(failed.action()),
+                      failed.target(),
+                      maxAttempts,
+                      later));
     }
   }
 

@@ -7,11 +7,14 @@ import java.util.stream.Stream;
 
 /** Maps configured resources to the names of their services. */
 public final class ServiceNames {
+  /** Ends a name that stands for the numbered parts of a bundle. No resource has such a name. */
+  private static final String ANY_REPLICA = "*";
+
   private ServiceNames() {}
 
   /**
-   * Returns the names of all primitives in a resource, without instance numbers. A bundle gives the
-   * name of its containers. The name of an instance or of an unknown resource is returned
+   * Returns the names of all primitives in a resource, without instance numbers. A bundle gives one
+   * name for all its containers. The name of an instance or of an unknown resource is returned
    * unchanged.
    */
   public static Stream<String> primitivesOf(Configuration configuration, String resource) {
@@ -23,7 +26,7 @@ public final class ServiceNames {
 
   private static Stream<String> primitives(ResourceConfig resource) {
     if (resource.container() != null) {
-      return Stream.of(resource.id() + "-" + resource.container().engine());
+      return Stream.of(resource.id() + "-" + resource.container().engine() + "-" + ANY_REPLICA);
     }
     return resource
         .selfAndDescendants()
@@ -53,7 +56,13 @@ public final class ServiceNames {
 
   /** Returns whether a running service has the given name or is an instance of it. */
   public static boolean isInstanceOf(String service, String name) {
-    return service.equals(name)
-        || service.startsWith(name) && service.substring(name.length()).matches("[:-]\\d+");
+    if (name.endsWith(ANY_REPLICA)) {
+      return isNumbered(service, name.substring(0, name.length() - ANY_REPLICA.length()));
+    }
+    return service.equals(name) || isNumbered(service, name + ":");
+  }
+
+  private static boolean isNumbered(String service, String prefix) {
+    return service.startsWith(prefix) && service.substring(prefix.length()).matches("\\d+");
   }
 }

@@ -156,9 +156,10 @@ final class EffectFinder {
         || violation.resources().stream()
             .anyMatch(
                 name ->
-                    service
-                        .selfAndDescendants()
-                        .anyMatch(part -> ServiceNames.isInstanceOf(name, part.id())));
+                    Stream.concat(
+                            primitives.stream(),
+                            service.selfAndDescendants().map(ResourceConfig::id))
+                        .anyMatch(part -> ServiceNames.isInstanceOf(name, part)));
   }
 
   /** Returns the nodes of the last primitive; empty unless all primitives are available. */

@@ -89,7 +89,7 @@ class RemoteNodesTest {
   }
 
   @Test
-  void returningRemoteNodeIsUnfencedBeforeItIsUsed() {
+  void newOrReturningRemoteNodeIsUnfencedBeforeItIsUsed() {
     try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(1, 1, Feature.REMOTE_NODE))) {
       cluster.start(
           cluster
@@ -98,6 +98,8 @@ class RemoteNodesTest {
               .configuration()
               .replace("primitive: power,", "primitive: power, options: {provides: unfencing},"));
       cluster.awaitRunning("web", "w1");
+      assertThat(cluster.log().indexOf("w1: unfencing succeeded"))
+          .isBetween(0, cluster.log().indexOf("web on w1: probe requested"));
       Runnable restorePower = cluster.cutPower("w1");
       cluster.awaitRunning("web", "n1");
       restorePower.run();
@@ -131,6 +133,22 @@ class RemoteNodesTest {
       cluster.succeed("cleanup", Map.of("resource", "w1"));
       cluster.cutPower("n3");
       cluster.assertFenced("n3");
+      assertThat(cluster.status()).contains("RemoteOnline: [ w1 ]");
+      assertThat(cluster.countCalls("stop web")).as(cluster::log).isEqualTo(stops);
+    }
+  }
+
+  @Test
+  void connectionMovesToAMemberThatCannotReachTheNodeWithoutDisturbingIt() {
+    try (ScriptedCluster cluster = started(3, Feature.REMOTE_NODE, Feature.RECONNECT_INTERVAL)) {
+      long stops = cluster.countCalls("stop web");
+      String member = cluster.awaitFollower();
+      Step separation = new Step(0, Step.Trigger.NOW, Step.Kind.SEPARATE, member, "w1", 0);
+      cluster.simulation.faults.begin(separation, cluster.machine(member));
+      cluster.succeed(
+          "amend", Map.of("kind", "PLACE", "subject", "w1", "name", member, "value", "INFINITY"));
+      cluster.runFor(Duration.ofMinutes(2));
+      cluster.assertFenced();
       assertThat(cluster.status()).contains("RemoteOnline: [ w1 ]");
       assertThat(cluster.countCalls("stop web")).as(cluster::log).isEqualTo(stops);
     }
