@@ -153,12 +153,21 @@ final class PromotionChooser {
             .filter(link -> link.primaryRole() == Role.PROMOTED)
             .toList();
     // They count twice, as in earlier releases. Otherwise an upgrade could move the role.
-    scores = Unit.withDependents(input, clone, scores, links).total;
-    Unit unit = Unit.withDependents(input, clone, scores, links);
+    Unit once = Unit.withDependents(input, clone, scores, links);
+    Unit twice = Unit.withDependents(input, clone, once.total, links);
+    // Doubling must not make a finite score equal to an infinite one.
+    long infinite = countInfinite(candidates, once);
+    Unit unit = infinite > 0 && countInfinite(candidates, twice) > infinite ? once : twice;
     for (RankedInstance each : candidates) {
       each.total().addFrom(unit.total, locationOf(each), each.node());
     }
     return unit;
+  }
+
+  private static long countInfinite(List<RankedInstance> candidates, Unit unit) {
+    return candidates.stream()
+        .filter(each -> NodeScores.sum(each.own(), unit.total.on(locationOf(each))) == Score.LIMIT)
+        .count();
   }
 
   /**

@@ -1,0 +1,1 @@
+# Adds the rules of this directory to the built-in ones.
