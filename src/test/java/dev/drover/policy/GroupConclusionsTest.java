@@ -17,7 +17,8 @@ class GroupConclusionsTest {
   void scenarioPasses(String file) {
     StringWriter output = new StringWriter();
     PrintWriter writer = new PrintWriter(output);
-    int exitCode = Drover.run(writer, writer, "test", "--rules", FOLDER + "/policy", FOLDER + "/" + file);
+    int exitCode =
+        Drover.run(writer, writer, "test", "--rules", FOLDER + "/policy", FOLDER + "/" + file);
     assertThat(exitCode).as(output::toString).isZero();
     assertThat(output.toString()).contains("1 scenario passed");
   }

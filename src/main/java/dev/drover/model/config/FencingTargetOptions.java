@@ -42,6 +42,21 @@ public record FencingTargetOptions(
         .toList();
   }
 
+  /** Reads the options of the devices that provide unfencing, or whose group or clone does. */
+  public static List<FencingTargetOptions> providingUnfencing(Configuration configuration) {
+    return configuration
+        .allResources()
+        .filter(each -> each.meta().stream().anyMatch(FencingTargetOptions::providesUnfencing))
+        .flatMap(ResourceConfig::selfAndDescendants)
+        .filter(each -> each.agent() != null && each.agent().isFenceDevice())
+        .map(FencingTargetOptions::of)
+        .toList();
+  }
+
+  private static boolean providesUnfencing(SettingSet options) {
+    return "unfencing".equalsIgnoreCase(options.values().get("provides"));
+  }
+
   /**
    * Checks whether the configuration allows the device to fence a node. A device that lists its
    * nodes only at run time may fence any node.

@@ -14,6 +14,11 @@ import dev.drover.model.contract.Stage;
  */
 @InternalFact(from = Stage.ORDER)
 public record Lacks(String resource, Role role, boolean toKeepRole, Cause cause) {
+  /** The primitive does not take the role, but keeps it if it has it. */
+  public static Lacks toTake(String resource, Role role, Cause cause) {
+    return new Lacks(resource, role, false, cause);
+  }
+
   /** The primitive neither takes nor keeps the role. */
   public static Lacks toKeep(String resource, Role role, Cause cause) {
     return new Lacks(resource, role, true, cause);

@@ -5,8 +5,6 @@ import dev.drover.model.DurationParser;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.FencingTargetOptions;
 import dev.drover.model.config.HostParameterParser;
-import dev.drover.model.config.ResourceConfig;
-import dev.drover.model.config.SettingSet;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.FencingDeviceAccess;
 import dev.drover.model.status.ClusterState;
@@ -76,18 +74,10 @@ final class FencingDeviceLookup {
 
   /** Returns the devices that isolate a node until each of them has unfenced it. */
   List<String> unfencingDevices(String node) {
-    return configuration
-        .allResources()
-        .filter(each -> each.meta().stream().anyMatch(FencingDeviceLookup::providesUnfencing))
-        .flatMap(ResourceConfig::selfAndDescendants)
-        .filter(each -> each.agent() != null && each.agent().isFenceDevice())
-        .filter(device -> FencingTargetOptions.of(device).mayFence(node))
-        .map(ResourceConfig::id)
+    return FencingTargetOptions.providingUnfencing(configuration).stream()
+        .filter(device -> device.mayFence(node))
+        .map(FencingTargetOptions::id)
         .toList();
-  }
-
-  private static boolean providesUnfencing(SettingSet options) {
-    return "unfencing".equalsIgnoreCase(options.values().get("provides"));
   }
 
   /** Whether the configuration has a device of that name that can fence the node. */
