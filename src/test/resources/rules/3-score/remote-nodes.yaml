@@ -137,6 +137,7 @@
     concludes: [{AvoidsNode: [far, n1, a failed attempt to connect]}]
   silent:
     - changed: {Node: {kind: GUEST}}
+    - with: {Active: [far, n1, STARTED]}
     - changed: {FailureResponse: {onFail: IGNORE}}
 
 "Each member has one attempt to start the connection to an unclean remote node":
