@@ -77,10 +77,12 @@
     given:
       - RescheduleRecurring: [fabric, &monitor {resource: fabric, node: n1, operation: monitor, intervalMs: 10000}]
       - RecordedResult: *monitor
+      - RecurringOperationsOn: [fabric, fabric, n1, STARTED]
       - Resource: {id: fabric, standard: stonith}
       - CanBeUnfenced: n1
     concludes: [{Unfence: [n1, Device parameters changed for its monitor]}]
   silent:
+    - without: RecurringOperationsOn
     - changed: {Resource: {standard: ocf}}
     - changed: {CanBeUnfenced: {node: n2}}
 

@@ -182,8 +182,8 @@ final class WorkerSessions {
 
   private static boolean awaitsProbe(NodeState node, String resource) {
     return node.findHistory(resource)
-        .map(history -> history.attributes().containsKey(ResourceHistory.PROBE_AGAIN))
-        .orElseGet(() -> node.flags().containsKey(NodeState.PROBES_REQUESTED));
+        .filter(history -> history.attributes().containsKey(ResourceHistory.PROBE_AGAIN))
+        .isPresent();
   }
 
   /** Whether a resource has stopped on its former host, whose history may only be deleted. */

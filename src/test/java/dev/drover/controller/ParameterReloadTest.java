@@ -144,23 +144,22 @@ class ParameterReloadTest {
     assertNothingToDo();
   }
 
-  /** As in Pacemaker, a reload is recorded as a start. */
   @Test
-  void promotedResourceWithoutMonitorIsPromotedAgain() throws Exception {
-    replaceInConfiguration(", operations: {monitor: {interval: 9s, role: Promoted}}", "");
+  void promotedResourceWithoutMonitorKeepsItsRole() throws Exception {
+    String monitor = "monitor: {interval: 9s, role: Promoted}";
+    String start = "start: {parameters: {mode: cold}}";
+    replaceInConfiguration(monitor, start);
     fixture.finishOperations();
     promoteReplica();
     fixture.events.clear();
-    replaceInConfiguration(
-        "size: 3}, operations: {monitor: {interval: 9s, role: Promoted}}", "size: 4}");
+    replaceInConfiguration("size: 3}, operations: {" + monitor, "size: 4}, operations: {" + start);
     fixture.finishOperations();
     assertEquals(
         List.of(
             "replica on a: reload-agent requested (resource definition change)",
-            "replica on a: reload-agent succeeded",
-            "replica on a: promote requested",
-            "replica on a: promote succeeded"),
+            "replica on a: reload-agent succeeded"),
         fixture.events);
+    assertEquals(Task.PROMOTE, lastRecord("replica").operation());
     assertNothingToDo();
   }
 

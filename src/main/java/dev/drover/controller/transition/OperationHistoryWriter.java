@@ -229,6 +229,9 @@ public final class OperationHistoryWriter {
                 : Task.START;
     Map<String, String> attributes = new LinkedHashMap<>(digests);
     attributes.put("on_node", node.name());
+    if (isReload && task == Task.PROMOTE) {
+      attributes.put(OperationRecord.RELOADED, "1");
+    }
     String transition = "%d:-1:%d:%s".formatted(callId, entry.expectedRc, UNKNOWN_TRANSITION);
     OperationRecord operation =
         new OperationRecord(

@@ -62,6 +62,9 @@ public record OperationRecord(
   /** The attribute of a last failure whose recurring operation was cancelled since. */
   public static final String CANCELLED = "cancelled";
 
+  /** The attribute of a promotion that stands for a reload, whose digests are those of a start. */
+  public static final String RELOADED = "reloaded";
+
   // A name that begins with "is" would add a field to messages and data files.
 
   /**

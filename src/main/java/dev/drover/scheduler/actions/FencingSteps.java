@@ -167,6 +167,8 @@ final class FencingSteps {
       for (ScheduledResource resource : List.of(connection, host)) {
         List<Step> stops = steps.executed(resource, Task.STOP);
         stops.forEach(steps.graph::markUrgent);
+        // A probe may find the host running, and so the guest alive.
+        steps.graph.order(steps.executed(host, Task.MONITOR), stops, false);
         steps.graph.order(stops, List.of(fencing), true);
       }
     }

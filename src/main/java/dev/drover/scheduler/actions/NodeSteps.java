@@ -97,6 +97,11 @@ final class NodeSteps {
         || (task == Task.MIGRATE_TO && node.equals(step.node()));
   }
 
+  private boolean precedesDemotion(Step step) {
+    return step.task() == Task.RELOAD_AGENT
+        && !steps.executed(Objects.requireNonNull(step.resource()), Task.DEMOTE).isEmpty();
+  }
+
   private static String resourceOf(Step step) {
     return Objects.requireNonNull(step.resource()).id();
   }
@@ -163,7 +168,9 @@ final class NodeSteps {
     }
     boolean isLeaving = order.actions() == NodeActions.LEAVING;
     List<Step> ordered =
-        onNode.stream().filter(step -> leaves(step, order.node()) == isLeaving).toList();
+        onNode.stream()
+            .filter(step -> (leaves(step, order.node()) || precedesDemotion(step)) == isLeaving)
+            .toList();
     if (order.afterStart()) {
       steps.graph.order(steps.endOf(resource, Task.START), ordered, true);
       if (isLeaving) {

@@ -118,7 +118,7 @@ public final class PlannedAgentCallBuilder {
     String timeout =
         action.parameters().getOrDefault(Action.TIMEOUT, Long.toString(input.timeoutMs()));
     if (task == Task.RELOAD_AGENT) {
-      // A reload is recorded as a start, so its digest must be that of a start.
+      // The record of a reload holds the digests of a start.
       input = parameters.digestInput(primitive, Task.START, 0, node.id());
     }
     Map<String, String> values = new LinkedHashMap<>(input.operationParameters());

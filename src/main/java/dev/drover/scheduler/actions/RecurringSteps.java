@@ -28,6 +28,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -106,7 +107,7 @@ final class RecurringSteps {
     addCancellations(primitive);
     addReloads(primitive);
     Role role = input.placementOf(primitive).role();
-    if (!isBlocked(primitive, Task.START)) {
+    if (!isBlocked(primitive, Task.START) && !staysPromoted(primitive)) {
       boolean isPromoted = role == Role.PROMOTED && !isBlocked(primitive, Task.PROMOTE);
       Map<String, String> expected =
           role != Role.PROMOTED
@@ -137,6 +138,14 @@ final class RecurringSteps {
 
   private boolean isBlocked(ScheduledResource primitive, Task task) {
     return steps.of(primitive, task).stream().anyMatch(Step::isImpossible);
+  }
+
+  /** Whether a demotion on the primitive's own node is due but impossible. */
+  private boolean staysPromoted(ScheduledResource primitive) {
+    String node = input.placementOf(primitive).node();
+    return input.placementOf(primitive).role() != Role.PROMOTED
+        && steps.of(primitive, Task.DEMOTE).stream()
+            .anyMatch(step -> step.isImpossible() && Objects.equals(node, step.node()));
   }
 
   private <F> List<F> sorted(
@@ -205,7 +214,9 @@ final class RecurringSteps {
     }
     boolean keepsRole =
         steps.executed(primitive, Task.DEMOTE).isEmpty()
-            && (isBlocked(primitive, Task.START) || isBlocked(primitive, Task.PROMOTE));
+            && (isBlocked(primitive, Task.START)
+                || isBlocked(primitive, Task.PROMOTE)
+                || staysPromoted(primitive));
     for (CancelRecurring fact :
         sorted(unwanted, primitive, CancelRecurring::operation, CancelRecurring::node)) {
       Recurrence recurrence = Recurrence.of(fact.node(), fact.operation());

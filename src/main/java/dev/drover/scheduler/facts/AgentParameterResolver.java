@@ -6,6 +6,7 @@ import dev.drover.model.fact.FencingDeviceDigests;
 import dev.drover.model.fact.Operation;
 import dev.drover.model.fact.ParameterChange;
 import dev.drover.model.status.OperationRecord;
+import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import dev.drover.scheduler.conditions.ConditionContext;
 import dev.drover.scheduler.conditions.SettingResolver;
@@ -95,8 +96,15 @@ public final class AgentParameterResolver {
     if (primitive.isRemoved() || "#uname".equals(resolve(primitive, nodeId).get("addr"))) {
       return ParameterChange.NONE;
     }
-    return ParameterDigests.compareWithoutPrivate(
-        record, digestInput(primitive, record.operation(), record.intervalMs(), nodeId));
+    return ParameterDigests.compareWithoutPrivate(record, digestInput(primitive, record, nodeId));
+  }
+
+  /** Returns the present form of the parameters whose digests a record holds. */
+  public DigestInput digestInput(
+      PrimitiveDefinition primitive, OperationRecord record, String nodeId) {
+    boolean isReload = record.attributes().containsKey(OperationRecord.RELOADED);
+    return digestInput(
+        primitive, isReload ? Task.START : record.operation(), record.intervalMs(), nodeId);
   }
 
   /** Returns the parameters that an operation would run with now. */

@@ -102,8 +102,7 @@ public final class MaskedDigests {
     return primitive == null || entry == null
         ? Map.of()
         : ParameterDigests.currentDigests(
-            record,
-            parameters.digestInput(primitive, record.operation(), record.intervalMs(), entry.id()));
+            record, parameters.digestInput(primitive, record, entry.id()));
   }
 
   private String replaceUnfencingDigests(NodeState node, String list) {
