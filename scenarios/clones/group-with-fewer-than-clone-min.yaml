@@ -23,6 +23,8 @@ steps:
       - never: stop web
   - when:
       - resource-options: {resource: web, values: {target-role: Stopped}}
+    then:
+      - stopped: web
   - when:
       - resource-options: {resource: web, values: {target-role: Started}}
     then:

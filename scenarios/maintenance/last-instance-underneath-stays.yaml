@@ -17,6 +17,8 @@ steps:
       - {runs: web, on: c}
   - when:
       - enters-maintenance: c
+    then:
+      - never: stop storage
   - when:
       - fails: {resource: disk, operation: monitor, on: a, code: 1, times: 1}
       - standby: b

@@ -12,8 +12,12 @@ steps:
       - {runs: web, on: a}
   - when:
       - fails: {resource: web, operation: monitor, code: 1, times: 1}
+    then:
+      - never: stop web
   - when:
       - enters-maintenance: cluster
+    then:
+      - {resource: web, is: unmanaged}
   - when:
       - leaves-maintenance: cluster
     then:

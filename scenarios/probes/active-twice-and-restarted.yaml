@@ -17,6 +17,8 @@ steps:
       - {runs: web, on: b}
   - when:
       - enters-maintenance: cluster
+    then:
+      - {runs: web, on: b}
   - when:
       - started-manually: {resource: web, on: a}
       - dies: fs
@@ -25,6 +27,8 @@ steps:
       - in-order: [stop web on b, start fs on b, start web on b]
   - when:
       - enters-maintenance: cluster
+    then:
+      - {runs: web, on: b}
   - when:
       - started-manually: {resource: web, on: a}
       - fails: {resource: web, operation: probe, on: b, code: 1, times: 1}

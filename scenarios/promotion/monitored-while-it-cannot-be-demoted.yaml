@@ -23,6 +23,8 @@ steps:
       - {runs: db, on: a, role: Promoted}
   - when:
       - fails: {resource: web, operation: monitor, code: 1, times: 1}
+    then:
+      - {resource: web, is: blocked}
   - when:
       - resource-options: {resource: db, values: {target-role: Unpromoted}}
     then:

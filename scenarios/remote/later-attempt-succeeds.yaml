@@ -12,6 +12,8 @@ cluster:
 steps:
   - when:
       - standby: b
+    then:
+      - {node: b, is: standby}
   - when:
       - fails: {resource: far, operation: start, on: a, times: 1}
       - resource-options: {resource: far, values: {target-role: Started}}
