@@ -267,15 +267,21 @@ class LiveMigrationTest {
     shutDownTarget();
   }
 
-  @Test
-  void stopOnTheTargetIsRepeatedOnlyWithTheFencingOfTheSource() {
-    // Otherwise the rules may wait with this stop until the source is fenced.
-    isTargetListedFirst = true;
+  /** The migration may have been completed, and then the service is better left running. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void targetIsLeftAloneUntilTheSourceIsFenced(boolean isListedFirst) {
+    isTargetListedFirst = isListedFirst;
     beginToMigrateWeb(text -> text);
-    cluster.breakFencing();
+    Runnable repair = cluster.breakFencing();
     cluster.cutPower(source);
     cluster.runFor(Duration.ofMinutes(1));
     assertThat(cluster.countLogLines("web on " + target + ": stop requested"))
-        .isBetween(1L, 2 * cluster.countLogLines(source + ": fencing requested"));
+        .as(cluster::log)
+        .isZero();
+
+    repair.run();
+    cluster.awaitRunning("web", target);
+    cluster.assertFenced(source);
   }
 }
