@@ -36,8 +36,11 @@ final class ChangeCheck {
   private final ClusterFile firstFile;
   private final List<Commit> commits = new ArrayList<>();
 
-  /** The position of the entry of each command. A command's mark is the name of its operator. */
-  private final Map<String, Integer> positions = new HashMap<>();
+  /**
+   * The entry of each command. A command's mark is the name of its operator. A lost entry takes
+   * effect again if the cluster later continues with the log that still has it.
+   */
+  private final Map<String, byte[]> entries = new HashMap<>();
 
   private final Map<String, ClusterFile> sentFiles = new HashMap<>();
   private final List<Attribute> attributes = new ArrayList<>();
@@ -101,7 +104,7 @@ final class ChangeCheck {
       if (Character.isDigit(text.charAt(start + 2))) {
         Matcher mark = MARK.matcher(text).region(start, text.length());
         if (mark.lookingAt()
-            && positions.putIfAbsent(mark.group(), position) == null
+            && entries.computeIfAbsent(mark.group(), unused -> entry) == entry
             && sentFiles.containsKey(mark.group())) {
           file = sentFiles.get(mark.group());
           fileChangeMillis = cluster.time.millis();
@@ -127,7 +130,7 @@ final class ChangeCheck {
   }
 
   void acknowledged(String mark, String command) {
-    if (!positions.containsKey(mark)) {
+    if (!entries.containsKey(mark)) {
       cluster.violate(
           Guarantee.CHANGE_KEPT, command + " of " + mark + " is acknowledged, but not committed");
     }
