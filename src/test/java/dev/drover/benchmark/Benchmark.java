@@ -28,6 +28,7 @@ import picocli.CommandLine.TypeConversionException;
     name = "src/test/benchmark/run",
     description = {
       "Measure how long Drover and Pacemaker's scheduler take to decide, and print the results as Markdown.",
+      "Drover runs with the Java options of its daemon.",
       "If crm_simulate is not installed, only Drover is measured."
     },
     mixinStandardHelpOptions = true,
@@ -94,7 +95,7 @@ final class Benchmark implements Callable<Integer> {
       names = "--heap",
       paramLabel = "MEGABYTES",
       description = "The maximum heap size of Drover (default: ${DEFAULT-VALUE}).")
-  private int heap = 3_584;
+  private int heap = DroverScheduler.DAEMON_HEAP_MEGABYTES;
 
   @Option(
       names = "--keep",

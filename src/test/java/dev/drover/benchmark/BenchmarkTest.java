@@ -154,11 +154,11 @@ class BenchmarkTest {
   }
 
   @Test
-  void usesTheCollectorOptionsOfTheLauncher() throws Exception {
+  void usesTheOptionsOfTheDaemon() throws Exception {
     String launcher =
         Files.readString(DefaultScheduler.installationFolder().resolve("packaging/launcher.sh"));
-    DroverScheduler.COLLECTOR_OPTIONS.forEach(
-        option -> assertTrue(launcher.contains(option), option));
+    DroverScheduler.DAEMON_OPTIONS.forEach(option -> assertTrue(launcher.contains(option), option));
+    assertTrue(launcher.contains("DROVER_HEAP:-" + DroverScheduler.DAEMON_HEAP_MEGABYTES + "m"));
   }
 
   @Test

@@ -18,15 +18,22 @@ final class DroverScheduler implements MeasuredScheduler {
   private static final Pattern TIME =
       Pattern.compile("(?m)^(\\S+\\.xml) ([\\d.]+) s, reading ([\\d.]+) s$");
 
-  /** The options of the garbage collector that the launcher uses with {@code --profile}. */
-  static final List<String> COLLECTOR_OPTIONS =
+  /** The options for the compiler and for memory that the launcher gives to the daemon. */
+  static final List<String> DAEMON_OPTIONS =
       List.of(
-          "-XX:+UseParallelGC",
-          // few objects outlive a decision
-          "-XX:SurvivorRatio=16",
-          // otherwise the young generation shrinks while the benchmark runs
-          "-XX:-UseAdaptiveSizePolicy",
-          "-XX:+UseTransparentHugePages");
+          "-XX:TieredStopAtLevel=1",
+          "-XX:CICompilerCount=1",
+          "-XX:+UseSerialGC",
+          "-Xms16m",
+          "-Xmn12m",
+          "-XX:MinHeapFreeRatio=10",
+          "-XX:MaxHeapFreeRatio=25",
+          "-XX:ReservedCodeCacheSize=32m",
+          "-Xss512k",
+          "-XX:+ExitOnOutOfMemoryError");
+
+  /** The maximum heap size of the daemon, unless {@code DROVER_HEAP} is set. */
+  static final int DAEMON_HEAP_MEGABYTES = 512;
 
   private final Duration warmUp;
   private final int heapMegabytes;
@@ -81,10 +88,8 @@ final class DroverScheduler implements MeasuredScheduler {
         new ArrayList<>(
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                String.format(Locale.ROOT, "-Xmx%dm", heapMegabytes),
-                // a young generation large enough that no object of a decision is copied
-                String.format(Locale.ROOT, "-Xmn%dm", heapMegabytes * 4 / 5)));
-    command.addAll(COLLECTOR_OPTIONS);
+                String.format(Locale.ROOT, "-Xmx%dm", heapMegabytes)));
+    command.addAll(DAEMON_OPTIONS);
     command.addAll(
         List.of(
             "-Ddrover.home=" + DefaultScheduler.installationFolder(),
