@@ -13,7 +13,8 @@ steps:
   - when: [reports: {node: n1, name: pingd, value: 0}, reports: {node: n2, name: pingd, value: 0}]
 ---
 scenario: no-failback-to-preferred-node
-# why web: web runs on n2: it moved there at 2026-01-01 00:00:06Z, after n1 was fenced at 2026-01-01 00:00:05Z, because peer is no longer part of the cluster; it stays, because its score there is the highest, 100 compared with 50 on n1, because of its `resource-stickiness` (+100 on n2), despite the constraint `home` (+50 on n1).
+# why web: web runs on n2: it moved there at 2026-01-01 00:00:06Z, after n1 was fenced; it stays because of its `resource-stickiness`.
+# formerly web: web runs on n2: it moved there at 2026-01-01 00:00:06Z, after n1 was fenced at 2026-01-01 00:00:05Z, because peer is no longer part of the cluster; it stays, because its score there is the highest, 100 compared with 50 on n1, because of its `resource-stickiness` (+100 on n2), despite the constraint `home` (+50 on n1).
 # why n1: n1 runs pdu; n1 was fenced at 2026-01-01 00:00:05Z, because peer is no longer part of the cluster, and has returned.
 cluster:
   nodes: [n1, n2]
@@ -28,7 +29,8 @@ steps:
   - when: [comes-up: n1]
 ---
 scenario: group-stickiness-adds-up
-# why site: ip runs on n1: its score there is the highest, 300 compared with 200 on n2, because of the `resource-stickiness` of fs and app (+200 on n1) and its `resource-stickiness` (+100 on n1), despite the constraint `prefer-n2` (+200 on n2).
+# why site: ip runs on n1: its score there is the highest, because of its `resource-stickiness`, despite the constraint `prefer-n2`.
+# formerly site: ip runs on n1: its score there is the highest, 300 compared with 200 on n2, because of the `resource-stickiness` of fs and app (+200 on n1) and its `resource-stickiness` (+100 on n1), despite the constraint `prefer-n2` (+200 on n2).
 cluster:
   nodes: [n1, n2]
   resources:
@@ -64,7 +66,8 @@ steps:
   - when: [time-passes: 15s]
 ---
 scenario: threshold-with-three-nodes
-# why web: web runs on n2: its monitor on n1 failed (not running; migration-threshold=1), and among the other nodes its score on n2 is the highest, 100 compared with 0 on n3, because of its `resource-stickiness` (+100 on n2).
+# why web: web runs on n2: its monitor on n1 failed (not running; migration-threshold=1), and among the other nodes its score there is the highest, because of its `resource-stickiness`.
+# formerly web: web runs on n2: its monitor on n1 failed (not running; migration-threshold=1), and among the other nodes its score on n2 is the highest, 100 compared with 0 on n3, because of its `resource-stickiness` (+100 on n2).
 cluster:
   nodes: [n1, n2, n3]
   resources:
@@ -172,7 +175,8 @@ steps:
   - when: [fails: {resource: pg, operation: promote, on: n2, code: 1, times: always}, resource-options: {resource: db, values: {migration-threshold: 1}}, standby: n1]
 ---
 scenario: fencing-device-was-disabled
-# why web: web does not run yet: no fencing device can fence n1 (pdu is disabled by target-role=Stopped), which has to be fenced first, because peer is no longer part of the cluster, and 2 attempts have failed.
+# why web: web does not run yet: no fencing device can fence n1 (pdu is disabled by target-role=Stopped), which has to be fenced first.
+# formerly web: web does not run yet: no fencing device can fence n1 (pdu is disabled by target-role=Stopped), which has to be fenced first, because peer is no longer part of the cluster, and 2 attempts have failed.
 cluster:
   options: {fencing-max-attempts: 2}
   nodes: [n1, n2]
@@ -184,8 +188,10 @@ steps:
   - when: [loses-power: n1]
 ---
 scenario: promoted-by-agent-score
-# why db: db is promoted on n1: its promotion score there is the highest, 20 compared with 10 on n2, because of the agent's `master-pg` (+20 on n1; +10 on n2).
-# why vip: vip runs on n1: the promoted instance of db, which must be on the same node, is there, because its promotion score there is the highest, 20 compared with 10 on n2, because of the agent's `master-pg` (+20 on n1; +10 on n2).
+# why db: db is promoted on n1: its promotion score there is the highest, because of the agent's `master-pg`.
+# formerly db: db is promoted on n1: its promotion score there is the highest, 20 compared with 10 on n2, because of the agent's `master-pg` (+20 on n1; +10 on n2).
+# why vip: vip runs on n1: it scores highest there together with the promoted instance of db, because of the agent's `master-pg`.
+# formerly vip: vip runs on n1: the promoted instance of db, which must be on the same node, is there, because its promotion score there is the highest, 20 compared with 10 on n2, because of the agent's `master-pg` (+20 on n1; +10 on n2).
 # why pg:1: pg:1 runs unpromoted on n2: the promoted role goes to n1 (promoted-max=1).
 cluster:
   nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
@@ -200,7 +206,8 @@ steps:
   - when: []
 ---
 scenario: promoted-by-constraint
-# why db: db is promoted on n2: its promotion score there is the highest, 60 compared with 20 on n1, because of the constraint `main-site` (+50 on n2), despite the agent's `master-pg` (+10 on n2; +20 on n1).
+# why db: db is promoted on n2: its promotion score there is the highest, because of the constraint `main-site`, despite the agent's `master-pg`.
+# formerly db: db is promoted on n2: its promotion score there is the highest, 60 compared with 20 on n1, because of the constraint `main-site` (+50 on n2), despite the agent's `master-pg` (+10 on n2; +20 on n1).
 cluster:
   nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
   resources:
@@ -212,7 +219,8 @@ steps:
   - when: []
 ---
 scenario: promoted-by-stickiness-of-dependent
-# why db: db is promoted on n1: its promotion score there is the highest, 220 compared with 30 on n2, because of the `resource-stickiness` of vip (+200 on n1), despite the agent's `master-pg` (+20 on n1; +30 on n2).
+# why db: db is promoted on n1: its promotion score there is the highest, because of the `resource-stickiness` of vip, despite the agent's `master-pg`.
+# formerly db: db is promoted on n1: its promotion score there is the highest, 220 compared with 30 on n2, because of the `resource-stickiness` of vip (+200 on n1), despite the agent's `master-pg` (+20 on n1; +30 on n2).
 cluster:
   nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
   resources:
@@ -227,7 +235,8 @@ steps:
   - when: [node-attributes: {node: n2, values: {master-pg: 30}}]
 ---
 scenario: promoted-by-colocation
-# why db: db is promoted on n2: its promotion score there is the highest, 60 compared with 20 on n1, because of the colocation `near-app` with app (+50 on n2), despite the agent's `master-pg` (+10 on n2; +20 on n1).
+# why db: db is promoted on n2: its promotion score there is the highest, because of the colocation `near-app` with app, despite the agent's `master-pg`.
+# formerly db: db is promoted on n2: its promotion score there is the highest, 60 compared with 20 on n1, because of the colocation `near-app` with app (+50 on n2), despite the agent's `master-pg` (+10 on n2; +20 on n1).
 cluster:
   nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
   resources:
@@ -241,7 +250,8 @@ steps:
   - when: []
 ---
 scenario: promoted-role-stays-after-standby
-# why db: db is promoted on n2: it moved there at 2026-01-01 00:00:07Z, after n1 was put into standby; it stays, because n1 has the same promotion score of 10, and n2 has the promoted role already.
+# why db: db is promoted on n2: it moved there at 2026-01-01 00:00:07Z, after n1 was put into standby.
+# formerly db: db is promoted on n2: it moved there at 2026-01-01 00:00:07Z, after n1 was put into standby; it stays, because n1 has the same promotion score of 10, and n2 has the promoted role already.
 cluster:
   nodes: {n1: {attributes: {master-pg: 10}}, n2: {attributes: {master-pg: 10}}}
   resources:
@@ -278,8 +288,10 @@ steps:
   - when: []
 ---
 scenario: replica-is-too-far-behind
-# why db: db is not promoted: the constraint `stale` bans its promotion on n2 (lag=90, more than 5), and n1 was fenced at 2026-01-01 00:00:07Z, because peer is no longer part of the cluster.
-# why vip: vip does not run: it needs db, which is not promoted: the constraint `stale` bans its promotion on n2 (lag=90, more than 5), and n1 was fenced at 2026-01-01 00:00:07Z, because peer is no longer part of the cluster.
+# why db: db is not promoted: the constraint `stale` bans its promotion on n2 (lag=90, more than 5), and n1 was fenced at 2026-01-01 00:00:07Z.
+# formerly db: db is not promoted: the constraint `stale` bans its promotion on n2 (lag=90, more than 5), and n1 was fenced at 2026-01-01 00:00:07Z, because peer is no longer part of the cluster.
+# why vip: vip does not run: db is not promoted: the constraint `stale` bans its promotion on n2 (lag=90, more than 5), and n1 was fenced at 2026-01-01 00:00:07Z.
+# formerly vip: vip does not run: it needs db, which is not promoted: the constraint `stale` bans its promotion on n2 (lag=90, more than 5), and n1 was fenced at 2026-01-01 00:00:07Z, because peer is no longer part of the cluster.
 cluster:
   nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}}
   resources:
@@ -383,7 +395,8 @@ steps:
   - when: [fence-device-fails: pdu, loses-power: n1]
 ---
 scenario: third-node-has-history-of-clone
-# why db: db is promoted on n1: its promotion score there is the highest, 20 compared with 10 on n2, because of the agent's `master-pg` (+20 on n1; +10 on n2).
+# why db: db is promoted on n1: its promotion score there is the highest, because of the agent's `master-pg`.
+# formerly db: db is promoted on n1: its promotion score there is the highest, 20 compared with 10 on n2, because of the agent's `master-pg` (+20 on n1; +10 on n2).
 cluster:
   nodes: {n1: {attributes: {master-pg: 20}}, n2: {attributes: {master-pg: 10}}, n3: }
   resources:
@@ -408,7 +421,8 @@ steps:
   - when: [hangs: {resource: web, operation: stop, on: n1}, fails: {resource: web, operation: monitor, on: n1}]
 ---
 scenario: move-waits-for-fencing
-# why web: web waits for the fencing of n1 before it moves to n2: n1 has to be fenced, because the stop of web failed there (error occurred), but 2 attempts with pdu have failed.
+# why web: web waits for the fencing of n1 before it moves to n2: n1 has to be fenced, but 2 attempts with pdu have failed.
+# formerly web: web waits for the fencing of n1 before it moves to n2: n1 has to be fenced, because the stop of web failed there (error occurred), but 2 attempts with pdu have failed.
 # why n1: n1 has to be fenced, because the stop of web failed there (error occurred), but 2 attempts with pdu have failed.
 cluster:
   options: {fencing-max-attempts: 2}
@@ -421,7 +435,8 @@ steps:
   - when: [fence-device-fails: pdu, fails: {resource: web, operation: stop, on: n1, times: always}, fails: {resource: web, operation: monitor, on: n1}]
 ---
 scenario: device-lists-other-names
-# why web: web does not run yet: no fencing device can fence n1 (`pcmk_host_list` of pdu lists only host1 and host2), which has to be fenced first, because peer is no longer part of the cluster, and 2 attempts have failed.
+# why web: web does not run yet: no fencing device can fence n1 (`pcmk_host_list` of pdu lists only host1 and host2), which has to be fenced first.
+# formerly web: web does not run yet: no fencing device can fence n1 (`pcmk_host_list` of pdu lists only host1 and host2), which has to be fenced first, because peer is no longer part of the cluster, and 2 attempts have failed.
 cluster:
   options: {fencing-max-attempts: 2}
   nodes: [n1, n2]
@@ -470,7 +485,8 @@ steps:
   - when: [shuts-down: n1]
 ---
 scenario: moved-by-command
-# why web: web runs on n2: its score there is the highest, INFINITY compared with 0 on n1, because of a move by a command (+INFINITY on n2).
+# why web: web runs on n2: it moved there at 2026-01-01 00:00:05Z, after an operator moved it or a colocated resource from n1; it stays because of a move by a command.
+# formerly web: web runs on n2: its score there is the highest, INFINITY compared with 0 on n1, because of a move by a command (+INFINITY on n2).
 cluster:
   nodes: [n1, n2]
   resources:
@@ -509,7 +525,8 @@ steps:
   - when: [standby: n1]
 ---
 scenario: idle-node-is-fenced
-# why web: web runs on n1: it has been there since 2026-01-01 00:00:02Z, and no other node is possible now: n2 was fenced at 2026-01-01 00:00:04Z, because peer is no longer part of the cluster.
+# why web: web runs on n1: it was there already, and n2 was fenced at 2026-01-01 00:00:04Z.
+# formerly web: web runs on n1: it has been there since 2026-01-01 00:00:02Z, and no other node is possible now: n2 was fenced at 2026-01-01 00:00:04Z, because peer is no longer part of the cluster.
 cluster:
   nodes: [n1, n2]
   resources:
@@ -530,3 +547,39 @@ steps:
   - when: []
   - when: [loses-power: n1]
   - when: [confirmed-down: n1]
+---
+scenario: each-node-is-alone
+# why n1: n1 runs nothing: vm1 does not run, because the cluster has no quorum.
+cluster:
+  options: {fencing-watchdog-timeout: -1}
+  nodes: {n1: {watchdog: 60s}, n2: {watchdog: 60s}, n3: {watchdog: 60s}}
+  resources:
+    - {primitive: vm1, agent: "systemd:vm1"}
+    - {primitive: vm2, agent: "systemd:vm2"}
+steps:
+  - when: []
+  - when: [{network: {splits: [[n1], [n2], [n3]]}}]
+---
+scenario: one-failed-start
+# why db: db runs on n2: its start on n1 failed (error occurred; start-failure-is-fatal=true).
+cluster:
+  options: {fencing-enabled: false}
+  defaults: {resource: {migration-threshold: 5000}}
+  nodes: [n1, n2]
+  resources: [{primitive: db, agent: "systemd:db"}]
+steps:
+  - when: [{fails: {resource: db, operation: start, on: n1, times: 1}}]
+---
+scenario: address-does-not-stop
+# why export: export does not run: n1 is in standby, and addr, which must be on the same node, cannot move: its stop on n1 failed (error occurred).
+cluster:
+  options: {fencing-enabled: false}
+  nodes: [n1, n2]
+  resources:
+    - group: share
+      members:
+        - {primitive: addr, agent: "ocf:pacemaker:Dummy"}
+        - {primitive: export, agent: "systemd:export"}
+steps:
+  - when: []
+  - when: [{fails: {resource: addr, operation: stop, times: always}}, {standby: n1}]

@@ -29,12 +29,14 @@ final class LocationUpdate {
   private final long now;
   private final Map<String, Location> changed = new HashMap<>();
   private final List<String> tracked = new ArrayList<>();
+  private final DepartureReasons reasons;
   private boolean hasNewLocation;
 
   LocationUpdate(ClusterState state, ExecutableDecision decision, long now) {
     this.memory = state.status().memory();
     this.decision = decision;
     this.causes = new MoveCauseFinder(state, decision);
+    this.reasons = new DepartureReasons(decision.decision());
     this.now = now;
   }
 
@@ -45,6 +47,7 @@ final class LocationUpdate {
       visit(outermost, outermost, false, false, promotable);
       promotable.forEach((name, instances) -> update(name, Role.PROMOTED, instances, outermost));
     }
+    changed.putAll(reasons.explain());
     if (changed.isEmpty() && tracked.size() == memory.locations().size()) {
       return memory;
     }
@@ -123,6 +126,9 @@ final class LocationUpdate {
     } else if (next.contains(location.node()) && isThere && location.departure() != null) {
       location = location.withDeparture(null);
     }
+    location =
+        reasons.note(
+            name, location, instances, isThere && next.contains(location.node()), !next.isEmpty());
     tracked.add(name);
     if (location != known) {
       changed.put(name, location);

@@ -127,7 +127,7 @@ final class MemoryRecorder {
         .orElse(reason);
   }
 
-  /** Records the move that a successful operation completes, if any. */
+  /** Records the move or restart that a successful operation completes, if any. */
   void recordSuccess(PlannedOperation operation, Instant now) {
     Role role =
         switch (operation.entry().task().known()) {
@@ -138,13 +138,16 @@ final class MemoryRecorder {
     String resource = operation.entry().resource();
     Location last = memory().locations().get(resource);
     MoveCause cause = last == null ? null : last.departure();
-    if (last != null && cause != null && last.role() == role) {
+    boolean isThere = last != null && last.node().equals(operation.node());
+    if (last != null
+        && last.role() == role
+        && (cause != null || (isThere && last.reason() != null))) {
       set(
           memory()
               .withLocation(
                   resource,
-                  last.node().equals(operation.node())
-                      ? last.withDeparture(null)
+                  isThere || cause == null
+                      ? last.restartedAt(now.toEpochMilli())
                       : last.movedTo(operation.node(), cause, now.toEpochMilli())));
     }
   }

@@ -11,6 +11,9 @@ import dev.drover.model.status.ClockLag;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.OperationRecord;
+import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.task.Task;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -20,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Finds out why a decision takes a resource off its node. */
 final class MoveCauseFinder {
@@ -84,8 +88,26 @@ final class MoveCauseFinder {
     if (node.uncleanReason() != null) {
       return MoveCause.NODE_LOST;
     }
-    // No decision has stopped a resource that is gone already.
-    return isThere ? MoveCause.PLACEMENT : MoveCause.FAILURE;
+    // A resource that is gone already has failed, unless an earlier decision has stopped it.
+    return isThere || wasStoppedWithoutFailure(outermost, node.name())
+        ? MoveCause.PLACEMENT
+        : MoveCause.FAILURE;
+  }
+
+  private boolean wasStoppedWithoutFailure(ResourceAssessment outermost, String node) {
+    Set<String> names =
+        outermost.primitives().map(ResourceAssessment::baseName).collect(Collectors.toSet());
+    List<OperationRecord> operations =
+        state.status().nodes().stream()
+            .filter(each -> each.name().equals(node))
+            .flatMap(each -> each.history().stream())
+            .filter(
+                history ->
+                    names.contains(ResourceHistory.withoutInstanceNumber(history.resource())))
+            .flatMap(history -> history.operations().stream())
+            .toList();
+    return operations.stream().anyMatch(each -> each.operation() == Task.STOP)
+        && operations.stream().noneMatch(OperationRecord::hasFailed);
   }
 
   /** Returns the failures and commands that concern a node, by the outermost resources affected. */

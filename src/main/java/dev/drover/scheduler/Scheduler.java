@@ -181,14 +181,7 @@ public final class Scheduler {
         DecisionStages stages = new DecisionStages(decisionInput, state, now, session, true, true);
         Decision decision = stages.decide();
         return new DecisionTrace(
-            state,
-            now,
-            decisionInput.nodes(),
-            decision,
-            stages.conclusions,
-            stages.orders,
-            stages.colocations,
-            stages.scoreHistory);
+            state, now, decisionInput.nodes(), decision, stages.conclusions, stages.scoreHistory);
       }
     }
 

@@ -1,7 +1,5 @@
 package dev.drover.simulator;
 
-import static java.util.Map.entry;
-
 import dev.drover.format.report.transition.ExplanationReport;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Action;
@@ -11,6 +9,7 @@ import dev.drover.model.plan.Decision.ResourcePlacement;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.rules.compiler.FormerNameFormatter;
+import dev.drover.scheduler.explanation.reason.FormerWording;
 import dev.drover.simulator.StepReport.DecisionRound;
 import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.cluster.ServiceNames;
@@ -28,33 +27,6 @@ import java.util.stream.Stream;
 
 /** Collects the reasons that decisions gave for an action, a resource or a node. */
 final class DecisionReasons {
-  /** The words of earlier releases, which users' expectations quote, by a pattern of today's. */
-  private static final Map<String, String> FORMER_WORDING =
-      Map.ofEntries(
-          entry(
-              "it cannot share a node with (.+?), which runs on", "$1, which must be apart, is on"),
-          entry("its daemon should be running but does not answer", "peer is unexpectedly down"),
-          entry("its join state is not recognized", "peer was in an unknown state"),
-          entry("the connection is due for another attempt", "reconnect interval is set"),
-          entry("it failed with other parameters", "resource parameters have changed"),
-          entry("bans it from", "keeps it away from"),
-          entry("by a command", "by hand"),
-          entry("(is|are) unhealthy", "$1 in bad health"),
-          entry("most recently because", "last because"),
-          entry(
-              "insufficient capacity \\(service limit\\)",
-              "too little room under its limit of services"),
-          entry("changed for its monitor", "changed (reschedule)"),
-          entry("changed without a restart", "changed (reload)"),
-          entry("unrunnable (\\S+ (start|running|promote|promoted))", "required $1"),
-          entry("has not completed yet", "has not ended yet"),
-          entry("its dependencies form a cycle", "it waits for itself"),
-          entry(
-              "an action that must come first cannot run",
-              "something that must happen first is not possible"),
-          entry("must come first, but cannot run", "must come first, and is not possible"),
-          entry("(\\d) similar reasons", "$1 more reasons like these"));
-
   private final Configuration configuration;
   private final List<Decision> decisions;
   private final List<Decision> finalDecisions;
@@ -190,18 +162,10 @@ final class DecisionReasons {
     return anyContains(reasons, words) || anyContains(sentencesFor(subject), words);
   }
 
-  private static Stream<String> inBothWordings(String sentence) {
-    String former = sentence;
-    for (Map.Entry<String, String> words : FORMER_WORDING.entrySet()) {
-      former = former.replaceAll(words.getKey(), words.getValue());
-    }
-    return Stream.of(sentence, former);
-  }
-
   private static boolean anyContains(Stream<String> reasons, String words) {
     String wanted = words.toLowerCase(Locale.ROOT);
     return reasons
-        .flatMap(DecisionReasons::inBothWordings)
+        .flatMap(FormerWording::variants)
         .anyMatch(reason -> reason.toLowerCase(Locale.ROOT).contains(wanted));
   }
 }

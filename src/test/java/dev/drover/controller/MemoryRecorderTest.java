@@ -99,7 +99,9 @@ class MemoryRecorderTest {
     configure(CLUSTER + "  - {locate: web, on: b, score: INFINITY, id: %s}".formatted(constraint));
 
     assertThat(moves("web")).extracting(Move::cause).containsExactly(cause);
-    assertThat(moves("ip")).isEqualTo(moves("web"));
+    assertThat(moves("ip"))
+        .usingRecursiveFieldByFieldElementComparatorIgnoringFields("reason")
+        .isEqualTo(moves("web"));
   }
 
   @Test

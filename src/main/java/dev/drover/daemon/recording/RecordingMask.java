@@ -209,7 +209,7 @@ public final class RecordingMask {
                     secrets.maskText(old.result()),
                     old.returnedAt(),
                     old.isConfirmed())),
-        memory.locations(),
+        replaceValues(memory.locations(), (resource, old) -> old.withReasons(secrets::maskText)),
         replaceValues(
             memory.attributes(),
             (node, remembered) ->

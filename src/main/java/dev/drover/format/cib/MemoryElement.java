@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,20 +62,11 @@ final class MemoryElement {
                       "at-ms",
                       last.since(),
                       "cause",
-                      last.departure());
-              last.moves()
-                  .forEach(
-                      move ->
-                          location.add(
-                              "moved",
-                              "from",
-                              move.source(),
-                              "to",
-                              move.target(),
-                              "at-ms",
-                              move.time(),
-                              "cause",
-                              move.cause()));
+                      last.departure(),
+                      "reason",
+                      last.reason());
+              last.moves().forEach(move -> write(location, "moved", move));
+              Stream.ofNullable(last.restart()).forEach(move -> write(location, "restarted", move));
             });
     memory
         .attributes()
@@ -107,6 +99,21 @@ final class MemoryElement {
     return element;
   }
 
+  private static void write(XmlElement location, String name, Move move) {
+    location.add(
+        name,
+        "from",
+        move.source(),
+        "to",
+        move.target(),
+        "at-ms",
+        move.time(),
+        "cause",
+        move.cause(),
+        "reason",
+        move.reason());
+  }
+
   static ClusterMemory read(CibDocument document, XmlElement element) throws InputException {
     Map<String, Fencing> fencings = new TreeMap<>();
     Map<String, Location> locations = new TreeMap<>();
@@ -129,7 +136,14 @@ final class MemoryElement {
               document.booleanValue(child, "promoted", false) ? Role.PROMOTED : Role.STARTED;
           locations.put(
               child.get("primitive", ""),
-              new Location(role, node, time, cause(child), moves(document, child)));
+              new Location(
+                  role,
+                  node,
+                  time,
+                  cause(child),
+                  moves(document, child, "moved"),
+                  child.get("reason"),
+                  moves(document, child, "restarted").stream().findFirst().orElse(null)));
         }
         case "reported" ->
             attributes
@@ -153,15 +167,17 @@ final class MemoryElement {
     return memory;
   }
 
-  private static List<Move> moves(CibDocument document, XmlElement location) throws InputException {
+  private static List<Move> moves(CibDocument document, XmlElement location, String name)
+      throws InputException {
     List<Move> moves = new ArrayList<>();
-    for (XmlElement move : location.children("moved").toList()) {
+    for (XmlElement move : location.children(name).toList()) {
       moves.add(
           new Move(
               document.number(move, "at-ms", 0),
               move.get("from", ""),
               move.get("to", ""),
-              Objects.requireNonNullElse(cause(move), MoveCause.PLACEMENT)));
+              Objects.requireNonNullElse(cause(move), MoveCause.PLACEMENT),
+              move.get("reason")));
     }
     return moves;
   }

@@ -13,10 +13,13 @@ import dev.drover.model.plan.SubjectExplanation.Effect;
 import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
 import dev.drover.model.plan.SubjectExplanation.ScorePart;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes why a resource or node is as it is: first in a sentence, then in detail. */
@@ -65,20 +68,34 @@ public final class SubjectExplanationReport {
   private static String toText(SubjectExplanation explanation, StatePositionFinder positions) {
     SubjectExplanationReport report = new SubjectExplanationReport(positions);
     report.text.append(explanation.sentence()).append('\n');
+    if (explanation.detail() != null) {
+      report.text.append("\nIn full: ").append(explanation.detail()).append('\n');
+    }
     report.writeAdvice(explanation.advice());
     report.writeChanges(explanation.changes(), describe(explanation.goal()));
-    if (!explanation.nodes().isEmpty()) {
-      report.text.append("\nNodes:\n");
-      explanation.nodes().forEach(report::writeNode);
-    }
+    report.writeList("History", explanation.history());
+    report.writeScores(
+        "Nodes",
+        explanation.nodes().stream()
+            .flatMap(node -> rows(node.node(), node.score(), node.parts(), node.obstacle()))
+            .toList());
+    report.writeScores(
+        "Promotion",
+        explanation.nodes().stream()
+            .filter(node -> node.promotionScore() != null)
+            .flatMap(
+                node ->
+                    rows(
+                        node.node(),
+                        node.promotionScore(),
+                        node.promotionParts(),
+                        node.promotionObstacle()))
+            .toList());
     if (!explanation.causes().isEmpty()) {
       report.text.append("\nBecause:\n");
       report.writeCauses(explanation.causes(), 1);
     }
-    if (!explanation.parts().isEmpty()) {
-      report.text.append("\nAlso:\n");
-      explanation.parts().forEach(part -> report.writeLine(1, part));
-    }
+    report.writeList("Also", explanation.parts());
     return report.text.toString();
   }
 
@@ -144,35 +161,52 @@ public final class SubjectExplanationReport {
         : positions.find(reference).map(position -> " (" + position + ")").orElse("");
   }
 
-  private void writeNode(NodeSuitability node) {
-    String obstacle = node.obstacle();
-    Score score = node.score();
-    boolean isBanned = obstacle != null && score != null && score.isMinusInfinity();
-    writeLine(
-        1,
-        "%s: %s%s"
-            .formatted(
-                node.node(),
-                obstacle == null ? "possible" : "not possible, because " + obstacle,
-                score == null || isBanned ? "" : "; score " + score));
-    if (!isBanned) {
-      writeParts(node.parts(), 2);
-    }
-    if (node.promotionObstacle() != null) {
-      writeLine(2, "no promotion, because " + node.promotionObstacle());
-    } else if (node.promotionScore() != null) {
-      writeLine(2, "promotion score " + node.promotionScore());
-      writeParts(node.promotionParts(), 3);
-    }
+  private void writeList(String heading, List<String> lines) {
+    text.append(lines.isEmpty() ? "" : "\n" + heading + ":\n");
+    lines.forEach(line -> writeLine(1, line));
   }
 
-  private void writeParts(List<ScorePart> parts, int depth) {
-    for (ScorePart part : parts) {
-      writeLine(
-          depth,
-          "%s%s from %s"
-              .formatted(part.score().isPositive() ? "+" : "", part.score(), part.description()));
+  /** Returns the rows of a node: its obstacle, and the parts of its score unless it is banned. */
+  private static Stream<List<String>> rows(
+      String node, @Nullable Score score, List<ScorePart> parts, @Nullable String obstacle) {
+    List<List<String>> rows = new ArrayList<>();
+    if (obstacle != null) {
+      rows.add(List.of("", "not possible, because " + obstacle));
     }
+    if (obstacle == null || score == null || !score.isMinusInfinity()) {
+      parts.forEach(
+          part ->
+              rows.add(
+                  List.of(
+                      (part.score().isPositive() ? "+" : "") + part.score(), part.description())));
+    }
+    if (rows.isEmpty()) {
+      rows.add(List.of("", ""));
+    }
+    return IntStream.range(0, rows.size())
+        .mapToObj(
+            i ->
+                List.of(
+                    i == 0 ? node : "",
+                    i == 0 && score != null ? score.toString() : "",
+                    rows.get(i).get(0),
+                    rows.get(i).get(1)));
+  }
+
+  private void writeScores(String heading, List<List<String>> rows) {
+    if (rows.isEmpty()) {
+      return;
+    }
+    List<List<String>> table = new ArrayList<>(rows);
+    table.add(0, List.of("NODE", "SCORE", "PART", "REASON"));
+    Object[] widths =
+        IntStream.range(0, 3)
+            .mapToObj(
+                column -> table.stream().mapToInt(row -> row.get(column).length()).max().orElse(1))
+            .toArray();
+    String format = "  %%-%ds  %%%ds  %%%ds  %%s".formatted(widths);
+    text.append('\n').append(heading).append(":\n");
+    table.forEach(row -> text.append(format.formatted(row.toArray()).stripTrailing()).append('\n'));
   }
 
   private void writeCauses(List<Cause> causes, int depth) {
@@ -192,12 +226,14 @@ public final class SubjectExplanationReport {
       json.writeNumber("format", DecisionJson.FORMAT);
       json.writeText("subject", explanation.subject());
       json.writeText("sentence", explanation.sentence());
+      json.writeText("detail", explanation.detail());
       json.writeText("goal", describe(explanation.goal()));
       json.writeList("changes", explanation.changes(), this::writeChange);
       json.writeList("advice", explanation.advice(), this::write);
       json.writeList("nodes", explanation.nodes(), this::write);
       json.writeList("causes", explanation.causes(), this::write);
       json.writeTexts("parts", explanation.parts());
+      json.writeTexts("history", explanation.history());
       json.writeList("scoreRules", explanation.scoreRules(), this::write);
     }
 

@@ -12,4 +12,4 @@ import dev.drover.model.contract.Stage;
  * @param reason the reason as reports and explanations show it
  */
 @ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
-public record AvoidsNode(String resource, String node, String reason) {}
+public record AvoidsNode(String resource, String node, String reason) implements HasReason {}

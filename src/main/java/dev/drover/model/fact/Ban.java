@@ -13,4 +13,4 @@ import dev.drover.model.contract.Stage;
  */
 @InputFact(from = Stage.ACT)
 @ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
-public record Ban(String resource, String node, String reason) {}
+public record Ban(String resource, String node, String reason) implements HasReason {}

@@ -12,4 +12,4 @@ import dev.drover.model.contract.Stage;
  */
 @FormerName("NotPlaced")
 @ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
-public record MustNotBePlaced(String resource, String reason) {}
+public record MustNotBePlaced(String resource, String reason) implements HasReason {}

@@ -12,4 +12,4 @@ import dev.drover.model.contract.Stage;
  */
 @FormerName("NeverPromoted")
 @ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
-public record PromotionNotAllowed(String resource, String reason) {}
+public record PromotionNotAllowed(String resource, String reason) implements HasReason {}

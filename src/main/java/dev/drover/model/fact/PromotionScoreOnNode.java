@@ -15,4 +15,5 @@ import dev.drover.model.contract.Stage;
  */
 @FormerName("PromotionWeight")
 @ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
-public record PromotionScoreOnNode(String resource, String node, Score score, String reason) {}
+public record PromotionScoreOnNode(String resource, String node, Score score, String reason)
+    implements HasReason {}

@@ -12,4 +12,4 @@ import dev.drover.model.contract.Stage;
  * @param reason the reason as reports and explanations show it
  */
 @ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
-public record RoleLimit(String resource, Role role, String reason) {}
+public record RoleLimit(String resource, Role role, String reason) implements HasReason {}

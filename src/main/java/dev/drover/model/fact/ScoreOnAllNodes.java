@@ -14,4 +14,4 @@ import dev.drover.model.contract.Stage;
  */
 @FormerName("Everywhere")
 @ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
-public record ScoreOnAllNodes(String resource, Score score, String reason) {}
+public record ScoreOnAllNodes(String resource, Score score, String reason) implements HasReason {}

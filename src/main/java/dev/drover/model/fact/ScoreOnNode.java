@@ -15,4 +15,5 @@ import dev.drover.model.contract.Stage;
  */
 @FormerName("Weight")
 @ConcludedFact(from = Stage.SCORE, until = Stage.PLACE)
-public record ScoreOnNode(String resource, String node, Score score, String reason) {}
+public record ScoreOnNode(String resource, String node, Score score, String reason)
+    implements HasReason {}

@@ -14,4 +14,4 @@ import dev.drover.model.contract.Stage;
 @FormerName("Withheld")
 @InputFact(from = Stage.ORDER)
 @ConcludedFact(from = Stage.ACT, until = Stage.ORDER)
-public record StartNotAllowed(String resource, String reason) {}
+public record StartNotAllowed(String resource, String reason) implements HasReason {}

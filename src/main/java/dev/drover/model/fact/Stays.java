@@ -10,4 +10,4 @@ import dev.drover.model.contract.Stage;
  * @param reason the reason as reports and explanations show it
  */
 @ConcludedFact(from = Stage.PLACE, until = Stage.PLACE)
-public record Stays(String resource, String reason) {}
+public record Stays(String resource, String reason) implements HasReason {}

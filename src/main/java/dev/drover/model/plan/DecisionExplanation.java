@@ -1,5 +1,6 @@
 package dev.drover.model.plan;
 
+import dev.drover.model.Role;
 import dev.drover.model.Score;
 import java.util.List;
 import java.util.Map;
@@ -53,8 +54,8 @@ public interface DecisionExplanation {
 
   /**
    * Returns the sentences in which expectations look for a reason: the first one about a resource
-   * or node, and one for each of its primitives that does not run. The latter also come without the
-   * details that release 0.2.0 lacked, because expectations quote them.
+   * or node, and those for each of its primitives that does not run. They also come in the words of
+   * earlier releases, because expectations quote them.
    */
   Stream<String> sentencesAbout(String name);
 
@@ -86,6 +87,14 @@ public interface DecisionExplanation {
    */
   default Optional<IneffectiveMove> explainMove(
       String resource, String node, Score score, boolean isPromotion) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns why this decision takes a primitive or its promoted role off a node, or restarts it
+   * there, in words that can be remembered, such as {@code because of the rule "…"}.
+   */
+  default Optional<String> explainDeparture(String resource, Role role, String node) {
     return Optional.empty();
   }
 

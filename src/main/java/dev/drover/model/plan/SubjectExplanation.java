@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  * Explains why a resource or node is as it is.
  *
  * @param subject the name of the resource or node
- * @param sentence the explanation in one sentence
+ * @param sentence the explanation in one short sentence
+ * @param detail the same with all that the sentence has no room for; null if it lacks nothing
  * @param goal what the changes achieve
  * @param changes what would achieve the goal; each entry is enough, and all parts of an entry are
  *     necessary. Empty if it does so already, or if no change of the known state is enough.
@@ -18,30 +19,20 @@ import org.jspecify.annotations.Nullable;
  * @param parts the explanations of the other resources in a group, clone or bundle, one sentence
  *     each; for a node, those of its resources
  * @param scoreRules the rules that have concluded the parts of the scores
+ * @param history the last moves of a resource and a later restart, one sentence each
  */
 public record SubjectExplanation(
     String subject,
     String sentence,
+    @Nullable String detail,
     Effect goal,
     List<List<StateReference>> changes,
     List<Advice> advice,
     List<NodeSuitability> nodes,
     List<Cause> causes,
     List<String> parts,
-    List<Cause> scoreRules) {
-  /** Creates an explanation without scores. */
-  public SubjectExplanation(
-      String subject,
-      String sentence,
-      Effect goal,
-      List<List<StateReference>> changes,
-      List<Advice> advice,
-      List<NodeSuitability> nodes,
-      List<Cause> causes,
-      List<String> parts) {
-    this(subject, sentence, goal, changes, advice, nodes, causes, parts, List.of());
-  }
-
+    List<Cause> scoreRules,
+    List<String> history) {
   /** Lists what changes can achieve for the subject. */
   public enum Effect {
     RUN,

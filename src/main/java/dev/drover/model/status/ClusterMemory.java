@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,7 @@ public record ClusterMemory(
   /** The number of skipped waits that are kept of each resource. */
   static final int MAX_SKIPPED_WAITS = 100;
 
-  /** The number of characters that are kept of each text about a fencing. */
+  /** The number of characters that are kept of each text about a fencing or move. */
   static final int MAX_TEXT_LENGTH = 200;
 
   /**
@@ -75,28 +76,87 @@ public record ClusterMemory(
    * @param role started, or promoted for a promotable clone
    * @param departure why it is leaving or has left the node; null while it stays
    * @param moves the latest moves, oldest first
+   * @param reason what makes it leave or restart, as in {@link Move}; null if that is not known
+   * @param restart its last restart on this node that no failure has caused; null if there is none
    */
   public record Location(
-      Role role, String node, long since, @Nullable MoveCause departure, List<Move> moves) {
+      Role role,
+      String node,
+      long since,
+      @Nullable MoveCause departure,
+      List<Move> moves,
+      @Nullable String reason,
+      @Nullable Move restart) {
     public Location {
       moves = List.copyOf(moves.subList(Math.max(0, moves.size() - MAX_MOVES), moves.size()));
+      reason = reason == null ? null : Fencing.shorten(reason);
     }
 
-    /** Returns a copy with another departure. */
+    /** Creates a location without a reason to leave, and without a restart. */
+    public Location(
+        Role role, String node, long since, @Nullable MoveCause departure, List<Move> moves) {
+      this(role, node, since, departure, moves, null, null);
+    }
+
+    /** Returns a copy with another departure, whose reason is not known. */
     public Location withDeparture(@Nullable MoveCause cause) {
-      return new Location(role, node, since, cause, moves);
+      return new Location(role, node, since, cause, moves, null, restart);
+    }
+
+    /** Returns a copy with another reason to leave or restart. */
+    public Location withReason(@Nullable String other) {
+      return new Location(role, node, since, departure, moves, other, restart);
     }
 
     /** Returns the location after a move to another node. */
     public Location movedTo(String target, MoveCause cause, long time) {
-      Move move = new Move(time, node, target, cause);
+      Move move = new Move(time, node, target, cause, cause == MoveCause.PLACEMENT ? reason : null);
       return new Location(
           role, target, time, null, Stream.concat(moves.stream(), Stream.of(move)).toList());
     }
+
+    /** Returns the location after a start or promotion on the same node. */
+    public Location restartedAt(long time) {
+      return new Location(
+          role,
+          node,
+          since,
+          null,
+          moves,
+          null,
+          reason == null ? null : new Move(time, node, node, MoveCause.PLACEMENT, reason));
+    }
+
+    /** Returns a copy in which all reasons are rewritten. */
+    public Location withReasons(UnaryOperator<String> change) {
+      return new Location(
+          role,
+          node,
+          since,
+          departure,
+          moves.stream().map(move -> move.withReason(change)).toList(),
+          reason == null ? null : change.apply(reason),
+          restart == null ? null : restart.withReason(change));
+    }
   }
 
-  /** A start or promotion on another node than before. */
-  public record Move(long time, String source, String target, MoveCause cause) {}
+  /**
+   * A start or promotion on another node than before, or a restart.
+   *
+   * @param reason what decided if the cause is placement, such as {@code because of the rule "…"};
+   *     null if that is not known. Members of release 0.3.0 and earlier ignore it.
+   */
+  public record Move(
+      long time, String source, String target, MoveCause cause, @Nullable String reason) {
+    /** Creates a move without a reason. */
+    public Move(long time, String source, String target, MoveCause cause) {
+      this(time, source, target, cause, null);
+    }
+
+    private Move withReason(UnaryOperator<String> change) {
+      return reason == null ? this : new Move(time, source, target, cause, change.apply(reason));
+    }
+  }
 
   /**
    * The waits of one resource that an operator has ended. A later wait has another end, and

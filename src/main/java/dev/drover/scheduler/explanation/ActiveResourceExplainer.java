@@ -1,36 +1,44 @@
 package dev.drover.scheduler.explanation;
 
+import dev.drover.model.Role;
+import dev.drover.model.fact.Cause;
+import dev.drover.model.fact.Interrupted;
+import dev.drover.model.fact.MustStop;
 import dev.drover.model.fact.RecoverForGuestNode;
 import dev.drover.model.fact.RedoOperation;
+import dev.drover.model.fact.RestartDue;
+import dev.drover.model.fact.RestartsWith;
 import dev.drover.model.fact.RunsInside;
 import dev.drover.model.fact.StopForAgentChange;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
-import dev.drover.model.plan.SubjectExplanation.Advice;
 import dev.drover.model.task.Task;
+import dev.drover.rules.Conclusion;
+import dev.drover.scheduler.explanation.reason.Answer;
+import dev.drover.scheduler.explanation.reason.Answer.State;
+import dev.drover.scheduler.explanation.reason.Reason;
+import dev.drover.scheduler.explanation.reason.Reason.About;
+import dev.drover.scheduler.explanation.reason.Reason.Cited;
+import dev.drover.scheduler.explanation.reason.Reason.Condition;
+import dev.drover.scheduler.explanation.reason.Reason.Effect;
+import dev.drover.scheduler.explanation.reason.Reason.Failure;
+import dev.drover.scheduler.explanation.reason.Reason.Joint;
+import dev.drover.scheduler.explanation.reason.Reason.Noted;
+import dev.drover.scheduler.explanation.reason.Reason.Pair;
+import dev.drover.scheduler.explanation.reason.Reason.Progress;
+import dev.drover.scheduler.explanation.reason.Reason.Topic;
+import dev.drover.scheduler.explanation.reason.Remedy;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Explains why an active primitive stays, moves, restarts or stops, and what that waits for. */
-final class ActiveResourceExplainer {
-  private final ExplanationContext context;
-  private final StoppedResourceExplainer stoppedResources;
-  private final PlacementExplainer placements;
-  private final StartExplainer starts;
-
-  ActiveResourceExplainer(ExplanationContext context, StoppedResourceExplainer stoppedResources) {
-    this.context = context;
-    this.stoppedResources = stoppedResources;
-    this.placements = new PlacementExplainer(context);
-    this.starts = new StartExplainer(context);
-  }
-
+record ActiveResourceExplainer(ExplanationContext context) {
   /** Returns whether a primitive keeps running where it is, without a failure. */
   boolean isSettled(ResourceAssessment primitive) {
-    return stoppedResources.isActive(primitive)
+    return context.isActive(primitive)
         && !primitive.failed()
         && context
             .placedNode(primitive.id())
@@ -48,161 +56,178 @@ final class ActiveResourceExplainer {
   /** Explains a primitive that is active on an online node. */
   Answer explain(ResourceAssessment primitive) {
     String id = primitive.id();
-    String current = Reason.joinNames(primitive.activeOn());
+    List<String> current = primitive.activeOn();
     Optional<String> next = context.placedNode(id);
     Optional<Action> stop = findStop(primitive);
     Optional<Action> start =
         context.findAction(id, Task.START).or(() -> context.findAction(id, Task.MIGRATE_FROM));
-    boolean staysThere = next.filter(primitive.activeOn()::contains).isPresent();
+    boolean staysThere = next.filter(current::contains).isPresent();
     if (staysThere && stop.isEmpty()) {
       return primitive.failed()
-          ? Answer.of(id, "has failed on " + current, explainUnrecovered(primitive))
-          : Answer.of(id, "runs on " + current, placements.explain(primitive, next.orElseThrow()));
+          ? Answer.of(id, State.HAS_FAILED, current, explainUnrecovered(primitive))
+          : Answer.of(
+              id,
+              State.RUNS,
+              current,
+              context.placements.explainWithPast(primitive, next.orElseThrow()));
     }
     if (next.isEmpty() || start.isEmpty()) {
       return stop.isPresent()
-          ? explainStop(primitive, stop.get(), current)
-          : explainImpossibleStop(primitive, current);
+          ? explainStop(primitive, stop.get())
+          : explainImpossibleStop(primitive, next);
     }
-    Optional<NodeAssessment> fenced = context.findAwaitedFencing(start.get());
-    if (fenced.isPresent()) {
-      return Answer.of(
-          id,
-          "waits for the fencing of %s before it %s %s"
-              .formatted(fenced.get().name(), staysThere ? "restarts on" : "moves to", next.get()),
-          new FencingExplainer(context).explainUnclean(fenced.get()));
-    }
-    return staysThere
-        ? Answer.of(
-            id,
-            "restarts on " + next.get(),
-            explainRestart(primitive, stop.orElseThrow(), start.get()))
-        : Answer.of(
-            id,
-            "moves from %s to %s".formatted(current, next.get()),
-            placements.explain(primitive, next.get()));
+    List<String> target = List.of(next.get());
+    return context
+        .findAwaitedFencing(start.get())
+        .map(
+            fenced ->
+                new Answer(
+                    id,
+                    staysThere ? State.AWAITS_FENCING_TO_RESTART : State.AWAITS_FENCING_TO_MOVE,
+                    List.of(List.of(fenced.name()), target),
+                    context.fencing.explain(fenced, false),
+                    false))
+        .orElseGet(
+            () ->
+                new Answer(
+                    id,
+                    staysThere ? State.RESTARTS : State.MOVES,
+                    List.of(current, target),
+                    staysThere
+                        ? explainRestart(primitive, Role.STARTED)
+                        : context.placements.explain(primitive, next.get()),
+                    false));
   }
 
-  private Answer explainStop(ResourceAssessment primitive, Action stop, String current) {
-    Reason reason = stoppedResources.explain(primitive).reason();
-    String state =
-        context
-            .findAwaitedFencing(stop)
-            .map(node -> "stops on %s after the fencing of %s".formatted(current, node.name()))
-            .orElse("stops on " + current);
-    return new Answer(primitive.id(), state, reason, true);
-  }
-
-  private Answer explainImpossibleStop(ResourceAssessment primitive, String current) {
-    Optional<String> next = context.placedNode(primitive.id());
-    Reason blocked = stoppedResources.blockedActions().explainStop(primitive);
-    if (next.isPresent()) {
-      return Answer.of(
-          primitive.id(), "cannot move from %s to %s".formatted(current, next.get()), blocked);
-    }
-    Reason need = stoppedResources.explain(primitive).reason();
+  private Answer explainStop(ResourceAssessment primitive, Action stop) {
+    List<String> fenced =
+        context.findAwaitedFencing(stop).map(NodeAssessment::name).stream().toList();
     return new Answer(
         primitive.id(),
-        "has to stop on " + current,
-        Reason.from("%s, but %s".formatted(need.text(), blocked.text()), need, blocked),
+        fenced.isEmpty() ? State.STOPS : State.STOPS_AFTER_FENCING,
+        List.of(primitive.activeOn(), fenced),
+        context.stopped.explain(primitive).reason(),
         true);
+  }
+
+  private Answer explainImpossibleStop(ResourceAssessment primitive, Optional<String> next) {
+    Reason blocked = context.blocked.explainStop(primitive);
+    return next.isPresent()
+        ? new Answer(
+            primitive.id(),
+            State.CANNOT_MOVE,
+            List.of(primitive.activeOn(), List.of(next.get())),
+            blocked,
+            false)
+        : new Answer(
+            primitive.id(),
+            State.HAS_TO_STOP,
+            List.of(primitive.activeOn()),
+            new Pair(context.stopped.explain(primitive).reason(), Joint.BUT, blocked),
+            true);
   }
 
   /** Returns the failure of a primitive, and why the cluster does not restart it. */
   private Reason explainUnrecovered(ResourceAssessment primitive) {
-    Optional<Reason> failure = findFailure(primitive);
+    Optional<Failure> failure = findFailure(primitive);
     Reason response =
-        placements
+        context
+            .placements
             .findStay(primitive)
             .orElseGet(
                 () ->
                     context.findAction(primitive.id(), Task.DEMOTE).isPresent()
-                        ? Reason.of("it is demoted")
-                        : stoppedResources.blockedActions().explainStop(primitive));
-    boolean lacksFencing =
-        primitive.blocked()
-            && new FencingExplainer(context).isDisabled()
-            && activeNodes(primitive)
-                .flatMap(
-                    node ->
-                        context.wording.findLastFailedOperation(primitive.id(), node.id()).stream())
-                .anyMatch(operation -> operation.operation() == Task.STOP);
-    String text =
-        lacksFencing
-            ? "it is blocked, because fencing is disabled (fencing-enabled=false)"
-            : response.text();
-    return Reason.from(failure.map(found -> found.text() + ", and ").orElse("") + text, response)
-        .withAdvice(
-            primitive.blocked()
-                ? List.of(
-                    new Advice(
-                        "make sure that %s has stopped, fix the cause, and clean up its failures"
-                            .formatted(primitive.baseName()),
-                        List.of("resource", "cleanup", primitive.baseName())))
-                : List.of());
+                        ? Condition.DEMOTED
+                        : context.blocked.explainStop(primitive));
+    if (primitive.blocked()
+        && context.fencing.isDisabled()
+        && failure.filter(found -> Task.STOP.matches(found.task())).isPresent()) {
+      response =
+          Condition.BLOCKED_WITHOUT_FENCING.citing(
+              response.find(Cited.class).map(Cited::facts).orElse(List.of()));
+    }
+    Reason reason = failure.isPresent() ? new Pair(failure.get(), Joint.AND, response) : response;
+    return primitive.blocked()
+        ? reason.advising(Remedy.Kind.CLEAN_UP, primitive.baseName(), "")
+        : reason;
   }
 
-  private Stream<NodeAssessment> activeNodes(ResourceAssessment primitive) {
+  /** Returns the last failure of a failed primitive on a node on which it is active. */
+  Optional<Failure> findFailure(ResourceAssessment primitive) {
     return primitive.activeOn().stream()
-        .flatMap(name -> context.decision.assessment().findNode(name).stream());
+        .filter(name -> primitive.failed())
+        .flatMap(name -> context.decision.assessment().findNode(name).stream())
+        .flatMap(node -> context.facts.findFailure(primitive.id(), node.id()).stream())
+        .findFirst();
   }
 
-  private Optional<Reason> findFailure(ResourceAssessment primitive) {
-    return activeNodes(primitive)
-        .filter(node -> primitive.failed())
-        .flatMap(node -> context.wording.findLastFailure(primitive.id(), node.id()).stream())
-        .findFirst()
-        .map(Reason::of);
-  }
-
-  private Reason explainRestart(ResourceAssessment primitive, Action stop, Action start) {
+  /** Returns why a primitive gives up a role and takes it again on the same node. */
+  Reason explainRestart(ResourceAssessment primitive, Role role) {
     if (primitive.activeOn().size() > 1) {
-      return Reason.of(
-          "it is active on %s, and may run only once (`multiple-active`)"
-              .formatted(Reason.joinNames(primitive.activeOn())));
+      return new About(Topic.MULTIPLY_ACTIVE, primitive.activeOn());
     }
     return findFailure(primitive)
-        .or(() -> findRestartRule(primitive.id()))
+        .map(Reason.class::cast)
         .or(
             () ->
-                starts.findActionsBefore(start).stream()
-                    .filter(
-                        action ->
-                            (action.task() == Task.START || action.task() == Task.PROMOTE)
-                                && !primitive.id().equals(action.resource()))
-                    .findFirst()
-                    .map(
-                        first ->
-                            Reason.of("it is ordered after " + StartExplainer.describe(first))))
-        .orElseGet(
-            () ->
-                Reason.of(
-                    Reason.withDetails(
-                        "the transition requires it",
-                        Objects.requireNonNullElse(stop.reason(), ""))));
+                context
+                    .conclusions
+                    .about(primitive.id(), Interrupted.class, Interrupted::resource)
+                    .filter(fact -> fact.role() == role || fact.role() == Role.STARTED)
+                    .min(
+                        Comparator.comparing((Interrupted fact) -> fact.cause().kind())
+                            .thenComparing(fact -> fact.cause().subject()))
+                    .map(fact -> explainInterruption(fact).citing(List.of(fact))))
+        .orElse(Condition.STOP_REQUIRED);
   }
 
-  private Optional<Reason> findRestartRule(String id) {
+  private Reason explainInterruption(Interrupted fact) {
+    Cause cause = fact.cause();
+    List<Conclusion> derivation =
+        context.conclusions.derivation(
+            fact,
+            source ->
+                source instanceof MustStop
+                    || source instanceof RestartDue
+                    || source instanceof RestartsWith
+                    || source instanceof RedoOperation);
+    Reason reason =
+        switch (cause.kind()) {
+          case CHANGED_DEFINITION -> Condition.PARAMETERS_CHANGED;
+          case MIGRATION_CYCLE -> Condition.MIGRATION_CYCLE;
+          case UNFENCING -> Topic.UNFENCED.of(context.nodeName(cause.subject()));
+          case PROVIDER_STARTS -> context.blocked.toAction(cause, Progress.RESTARTING);
+          default ->
+              explainOwnStop(fact.resource())
+                  .orElse(
+                      new Noted(
+                          Condition.STOP_REQUIRED, List.of(Topic.QUOTED.of(cause.subject()))));
+        };
+    return derivation.stream()
+        .filter(
+            step ->
+                context.citations.isFromPolicy(step.rule())
+                    || (step.fact() instanceof MustStop && reason instanceof Noted))
+        .flatMap(
+            step -> context.facts.findOwnRule(step.fact(), Effect.RESTARTS, "", reason).stream())
+        .findFirst()
+        .orElse(reason);
+  }
+
+  private Optional<Reason> explainOwnStop(String id) {
     ConclusionIndex facts = context.conclusions;
     return Stream.of(
-            facts.factsAbout(id, StopForAgentChange.class, StopForAgentChange::resource).stream()
-                .map(fact -> Reason.of("its agent was replaced", fact)),
-            facts.factsAbout(id, RedoOperation.class, RedoOperation::resource).stream()
-                .filter(fact -> fact.intervalMs() == 0)
-                .map(fact -> Reason.of("its parameters have changed", fact)),
-            facts.factsAbout(id, RecoverForGuestNode.class, RecoverForGuestNode::resource).stream()
-                .map(
-                    fact ->
-                        Reason.of(
-                            "that recovers its guest node " + context.nodeName(fact.guest()),
-                            fact)),
-            facts.facts(RunsInside.class).stream()
-                .filter(inside -> inside.launcher().equals(id))
+            facts
+                .about(id, StopForAgentChange.class, StopForAgentChange::resource)
+                .<Reason>map(fact -> Condition.AGENT_REPLACED),
+            facts
+                .about(id, RecoverForGuestNode.class, RecoverForGuestNode::resource)
+                .map(fact -> Topic.GUEST_RECOVERY.of(context.nodeName(fact.guest()))),
+            facts
+                .about(id, RunsInside.class, RunsInside::launcher)
                 .flatMap(inside -> context.resource(inside.resource()).stream())
                 .filter(ResourceAssessment::failed)
-                .map(
-                    failed ->
-                        Reason.of("%s, which runs inside it, has failed".formatted(failed.id()))))
+                .map(failed -> Topic.FAILURE_INSIDE.of(failed.id())))
         .flatMap(reasons -> reasons)
         .findFirst();
   }

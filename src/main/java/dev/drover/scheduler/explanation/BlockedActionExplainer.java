@@ -1,38 +1,53 @@
 package dev.drover.scheduler.explanation;
 
-import dev.drover.model.ResourceKind;
+import dev.drover.model.Role;
+import dev.drover.model.fact.Cause;
 import dev.drover.model.fact.CloneOptions;
+import dev.drover.model.fact.DependsOn;
 import dev.drover.model.fact.Frozen;
+import dev.drover.model.fact.Lacks;
 import dev.drover.model.fact.OrderPair;
+import dev.drover.model.fact.Pinned;
 import dev.drover.model.fact.RoleBlocked;
 import dev.drover.model.fact.StartNotAllowed;
+import dev.drover.model.fact.Unavailable;
 import dev.drover.model.plan.Action;
-import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
+import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
+import dev.drover.rules.Conclusion;
 import dev.drover.scheduler.explanation.StoppedResourceExplainer.StopReason;
+import dev.drover.scheduler.explanation.reason.Reason;
+import dev.drover.scheduler.explanation.reason.Reason.About;
+import dev.drover.scheduler.explanation.reason.Reason.Condition;
+import dev.drover.scheduler.explanation.reason.Reason.FatalFailure;
+import dev.drover.scheduler.explanation.reason.Reason.Joint;
+import dev.drover.scheduler.explanation.reason.Reason.Link;
+import dev.drover.scheduler.explanation.reason.Reason.Noted;
+import dev.drover.scheduler.explanation.reason.Reason.OtherAction;
+import dev.drover.scheduler.explanation.reason.Reason.Pair;
+import dev.drover.scheduler.explanation.reason.Reason.Progress;
+import dev.drover.scheduler.explanation.reason.Reason.TooFewInstances;
+import dev.drover.scheduler.explanation.reason.Reason.Topic;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds out why a resource that has a node does not start, stop or get promoted there. */
-final class BlockedActionExplainer {
-  private static final String MUST_START_FIRST = "%s, which must start first, does not run";
-
-  private final ExplanationContext context;
-  private final StoppedResourceExplainer stoppedResources;
-  private final StartExplainer starts;
-
-  BlockedActionExplainer(ExplanationContext context, StoppedResourceExplainer stoppedResources) {
-    this.context = context;
-    this.stoppedResources = stoppedResources;
-    this.starts = new StartExplainer(context);
-  }
-
+/**
+ * Finds out why a resource that has a node does not start, stop or get promoted there. It follows
+ * the causes that the rules about order have concluded.
+ */
+record BlockedActionExplainer(ExplanationContext context) {
   /**
    * Returns what the start of a primitive waits for, or what prevents it.
    *
@@ -41,95 +56,188 @@ final class BlockedActionExplainer {
   StopReason explainStart(ResourceAssessment primitive, Set<String> explained) {
     Optional<Action> start = context.findStart(primitive.id());
     if (start.isEmpty()) {
-      return explain(primitive, Task.START, explained);
+      return explain(primitive, Role.STARTED, explained);
     }
-    Reason waiting = starts.explainWaiting(start.get());
-    if (!start.get().isProbe()) {
-      return StopReason.starting(waiting);
-    }
-    return findBlocker(primitive, Task.START, explained)
-        .filter(blocker -> !blocker.isStarting())
-        .orElseGet(
-            () ->
-                StopReason.starting(
-                    starts.explainFencingBefore(start.get()).isPresent()
-                        ? waiting
-                        : waiting.reworded(
-                            "it is probed first, and the next transition decides about its start")));
+    Optional<Reason> fencing = context.fencing.findAwaited(start.get());
+    return start.get().isProbe()
+        ? findBlocker(primitive, Role.STARTED, explained)
+            .filter(blocker -> !blocker.isStarting())
+            .orElseGet(() -> StopReason.starting(fencing.orElse(Condition.PROBED_FIRST)))
+        : StopReason.starting(fencing.orElseGet(() -> explainWaiting(start.get())));
   }
 
-  /** Returns why a start or promotion that the transition lacks cannot run. */
-  StopReason explain(ResourceAssessment primitive, Task task, Set<String> explained) {
-    return findBlocker(primitive, task, explained)
-        .orElseGet(() -> StopReason.stopped(starts.explainBlocked(primitive, task)));
-  }
-
-  /** Returns the rule, order or other resource that prevents a start or promotion. */
-  Optional<StopReason> findBlocker(ResourceAssessment primitive, Task task, Set<String> explained) {
-    Set<String> names = context.namesInConstraints(primitive.id());
-    return findRule(primitive)
+  /** Returns what comes directly before a start or probe that the transition contains. */
+  Reason explainWaiting(Action start) {
+    List<Action> before = findActionsBefore(start);
+    return before.stream()
+        .filter(
+            action ->
+                action.kind() == Action.ExecutorKind.FENCE
+                    && context.findAwaitedFencing(start).isEmpty())
+        .findFirst()
+        .map(unfencing -> Topic.UNFENCED_FIRST.of(String.valueOf(unfencing.node())))
         .or(
             () ->
-                mandatoryOrders()
+                context
+                    .findRefusal(start)
+                    .map(refusal -> new About(Topic.REFUSED_BY_GATE, refusal.holders())))
+        .or(
+            () ->
+                before.stream()
                     .filter(
-                        order -> names.contains(order.next()) && task.matches(order.nextAction()))
-                    .flatMap(order -> findMissingFirst(primitive, task, order, explained).stream())
-                    .findFirst())
-        .or(() -> findMissingStart(primitive, task, explained));
+                        action ->
+                            action.resource() != null
+                                && !baseNameOf(action).equals(baseNameOf(start)))
+                    .findFirst()
+                    .map(
+                        first ->
+                            toAction(
+                                first,
+                                context
+                                        .resource(String.valueOf(first.resource()))
+                                        .map(ResourceAssessment::pending)
+                                        .isPresent()
+                                    ? Progress.PENDING
+                                    : Progress.PLANNED)))
+        .orElseGet(
+            () ->
+                Topic.STARTS_ON.of(
+                    context
+                        .placedNode(String.valueOf(start.resource()))
+                        .orElse(String.valueOf(start.node()))));
   }
 
-  private Stream<OrderPair> mandatoryOrders() {
-    return context.trace.orders().stream()
-        .filter(order -> order.kind() == OrderPair.Kind.MANDATORY && order.isFirstStartOrPromote());
+  private static String baseNameOf(Action action) {
+    return ResourceHistory.withoutInstanceNumber(String.valueOf(action.resource()));
   }
 
-  private Optional<StopReason> findRule(ResourceAssessment primitive) {
+  /** Returns the actions that an action waits for, through actions without effect. */
+  private List<Action> findActionsBefore(Action start) {
+    List<Action> found = new ArrayList<>();
+    Set<Integer> visited = new HashSet<>(Set.of(start.id()));
+    Deque<Action> toVisit = new ArrayDeque<>(List.of(start));
+    while (!toVisit.isEmpty()) {
+      for (Action before : context.actionsBefore(toVisit.remove())) {
+        if (visited.add(before.id())) {
+          (before.isWithoutEffect() ? toVisit : found).add(before);
+        }
+      }
+    }
+    return found;
+  }
+
+  /** Returns why a primitive cannot take a role in this transition. */
+  StopReason explain(ResourceAssessment primitive, Role role, Set<String> explained) {
+    return findBlocker(primitive, role, explained)
+        .orElseGet(() -> StopReason.stopped(explainDirectly(primitive, role)));
+  }
+
+  /** Returns the rule or other resource that keeps a primitive from a role. */
+  Optional<StopReason> findBlocker(ResourceAssessment primitive, Role role, Set<String> explained) {
     ConclusionIndex facts = context.conclusions;
+    String id = primitive.id();
     return Stream.of(
+            context.applyingTo(id, StartNotAllowed.class, StartNotAllowed::resource),
             facts
-                .factsAbout(primitive.id(), StartNotAllowed.class, StartNotAllowed::resource)
-                .stream(),
-            facts.factsAbout(primitive.id(), RoleBlocked.class, RoleBlocked::resource).stream()
-                .filter(context.ownRules::isTimed),
-            facts.factsAbout(primitive.id(), Frozen.class, Frozen::resource).stream())
+                .about(id, RoleBlocked.class, RoleBlocked::resource)
+                .filter(
+                    fact ->
+                        context.facts.isTimed(fact)
+                            || facts.conclusionsOf(fact).stream()
+                                .anyMatch(found -> context.citations.isFromPolicy(found.rule()))),
+            context.applyingTo(id, Frozen.class, Frozen::resource))
         .<Object>flatMap(each -> each)
-        .min(Comparator.comparing(context.ownRules::isTimed))
-        .map(fact -> new StopReason(context.explain(fact), context.ownRules.isTimed(fact), false));
+        .min(Comparator.comparing(context.facts::isTimed))
+        .map(
+            fact -> new StopReason(context.facts.explain(fact), context.facts.isTimed(fact), false))
+        .or(
+            () ->
+                blocks(primitive, role).stream()
+                    .flatMap(block -> findProvider(block, explained).stream())
+                    .findFirst());
   }
 
-  /** Returns the reason if the first action of an order does not happen. */
-  private Optional<StopReason> findMissingFirst(
-      ResourceAssessment primitive, Task task, OrderPair order, Set<String> explained) {
-    String first = order.first();
-    if (first == null) {
+  private List<RoleBlocked> blocks(ResourceAssessment primitive, Role role) {
+    return context
+        .conclusions
+        .about(primitive.id(), RoleBlocked.class, RoleBlocked::resource)
+        .filter(
+            block ->
+                block.role() == role
+                    && block.cause().kind() != Cause.Kind.NOT_ALLOWED
+                    && !block.cause().subject().isEmpty())
+        .sorted(
+            Comparator.comparing((RoleBlocked block) -> block.cause().kind())
+                .thenComparing(block -> block.cause().subject()))
+        .toList();
+  }
+
+  /**
+   * Explains the provider that a primitive lacks. A user's rule that makes it necessary is named.
+   */
+  private Optional<StopReason> findProvider(RoleBlocked block, Set<String> explained) {
+    Cause cause = block.cause();
+    if (cause.kind() == Cause.Kind.IMPOSSIBLE_TASK) {
       return Optional.empty();
     }
-    boolean isPromotion = Task.PROMOTE.matches(order.firstAction());
-    List<ResourceAssessment> parts = context.primitivesNamed(first);
-    boolean isCloneWithInstance =
-        parts.stream().anyMatch(part -> !part.id().equals(part.baseName()))
-            && parts.stream().anyMatch(context::isRunningSoon);
-    if (isCloneWithInstance) {
-      return (isPromotion
-              ? stoppedResources.promotions().findMissingPromotion(first, explained)
-              : context.resource(first).flatMap(this::findTooFewInstances))
-          .map(found -> found.withFormerText(starts.explainBlocked(primitive, task)));
-    }
+    List<Conclusion> derivation =
+        context.conclusions.derivation(
+            block, source -> source instanceof Lacks || source instanceof DependsOn);
+    List<Reason> rules =
+        derivation.stream()
+            .map(Conclusion::rule)
+            .filter(context.citations::isFromPolicy)
+            .limit(1)
+            .map(Topic.RULE::of)
+            .toList();
     // Without the order after a promotion, the resource could start beside a replica.
-    List<StateReference> references =
-        isPromotion ? List.of() : List.of(new StateReference(Kind.CONSTRAINT, first, order.id()));
-    return parts.stream()
-        .filter(part -> !context.isRunningSoon(part) || isOnlyProbed(part))
-        .findFirst()
+    List<StateReference> orders =
+        derivation.stream()
+            .flatMap(step -> step.sources().stream())
+            .flatMap(
+                source ->
+                    source instanceof OrderPair order && !Task.PROMOTE.matches(order.firstAction())
+                        ? Stream.of(
+                            new StateReference(
+                                Kind.CONSTRAINT,
+                                Objects.requireNonNullElse(order.first(), block.resource()),
+                                order.id()))
+                        : Stream.empty())
+            .limit(1)
+            .toList();
+    List<ResourceAssessment> parts = context.primitivesNamed(cause.subject());
+    Link link =
+        cause.kind() == Cause.Kind.PRIMARY_BLOCKED ? Link.PRIMARY_STOPPED : Link.STARTS_FIRST;
+    Optional<StopReason> stopped =
+        parts.stream()
+            .filter(this::isUnavailable)
+            .min(Comparator.comparing(ResourceAssessment::removed))
+            .filter(
+                part ->
+                    part.id().equals(part.baseName())
+                        || parts.stream().allMatch(this::isUnavailable))
+            .map(part -> context.stopped.explainDependency(link, part, orders, explained));
+    return stopped
+        .or(
+            () ->
+                Task.START.matches(cause.task())
+                    ? context.resource(cause.subject()).flatMap(this::findTooFewInstances)
+                    : cause.kind() == Cause.Kind.NO_PEER
+                        ? Optional.empty()
+                        : context.promotions.findMissingPromotion(cause.subject(), explained))
         .map(
-            stopped ->
-                stoppedResources.explainDependency(
-                    MUST_START_FIRST, stopped, references, explained));
+            found ->
+                rules.isEmpty()
+                    ? found
+                    : new StopReason(
+                        new Noted(found.reason(), rules), found.isStarting(), found.isDependent()));
   }
 
-  private boolean isOnlyProbed(ResourceAssessment primitive) {
-    return primitive.activeOn().isEmpty()
-        && context.findStart(primitive.id()).filter(Action::isProbe).isPresent();
+  private boolean isUnavailable(ResourceAssessment primitive) {
+    return context
+        .conclusions
+        .about(primitive.id(), Unavailable.class, Unavailable::resource)
+        .anyMatch(fact -> fact.role() == Role.STARTED);
   }
 
   private Optional<StopReason> findTooFewInstances(ResourceAssessment clone) {
@@ -137,77 +245,127 @@ final class BlockedActionExplainer {
         clone.members().stream()
             .filter(instance -> instance.primitives().allMatch(context::isRunningSoon))
             .count();
-    int minimum = stoppedResources.findOptions(clone).map(CloneOptions::cloneMin).orElse(0);
-    if (running >= minimum) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        StopReason.stopped(
-            new Reason(
-                "%1$s must start first with at least %2$d instances, but has %3$d (clone-min=%2$d)"
-                    .formatted(clone.id(), minimum, running),
-                List.of(),
-                List.of(new StateReference(Kind.RESOURCE_OPTION, clone.id(), "clone-min")),
-                clone
-                    .primitives()
-                    .filter(part -> !part.removed() && context.placedNode(part.id()).isEmpty())
-                    .limit(1)
-                    .flatMap(part -> stoppedResources.explainNodes(part).stream())
-                    .toList())));
+    int minimum = context.optionsOf(clone).map(CloneOptions::cloneMin).orElse(0);
+    List<Reason> causes =
+        clone
+            .primitives()
+            .filter(part -> !part.removed() && context.placedNode(part.id()).isEmpty())
+            .limit(1)
+            .flatMap(part -> context.stopped.explainNodes(part, true).stream())
+            .toList();
+    return running >= minimum
+        ? Optional.empty()
+        : Optional.of(
+            StopReason.stopped(
+                new TooFewInstances(clone.id(), minimum, running, causes)
+                    .referringTo(
+                        List.of(
+                            new StateReference(Kind.RESOURCE_OPTION, clone.id(), "clone-min")))));
   }
 
-  /** Follows an order that no constraint states: in a group, or after the container of a node. */
-  private Optional<StopReason> findMissingStart(
-      ResourceAssessment primitive, Task task, Set<String> explained) {
-    if (starts.findUnfencedNode().isPresent()) {
-      return Optional.empty();
-    }
-    return context
-        .placedNode(primitive.id())
-        .flatMap(context.decision.assessment()::findNode)
-        .map(NodeAssessment::container)
-        .flatMap(context::resource)
-        .filter(container -> !context.isRunningSoon(container))
+  /** Returns the immediate cause for which a primitive cannot take a role. */
+  Reason explainDirectly(ResourceAssessment primitive, Role role) {
+    return findUnfencedNode()
         .or(
             () ->
-                starts
-                    .findCause(primitive, task)
-                    .filter(cause -> Task.START.matches(cause.task()))
-                    .flatMap(cause -> context.resource(cause.subject())))
-        .filter(first -> first.kind() == ResourceKind.PRIMITIVE && !explained.contains(first.id()))
-        .map(
-            first ->
-                stoppedResources
-                    .explainDependency(MUST_START_FIRST, first, List.of(), explained)
-                    .withFormerText(starts.explainBlocked(primitive, task)));
+                blocks(primitive, role).stream()
+                    .findFirst()
+                    .map(block -> explain(block.cause(), primitive)))
+        .orElse(Condition.IMPOSSIBLE_ACTION);
   }
 
   /** Returns why an active primitive cannot be stopped. */
   Reason explainStop(ResourceAssessment primitive) {
-    PlacementExplainer placements = new PlacementExplainer(context);
-    Set<String> names = context.namesInConstraints(primitive.id());
-    Stream<ResourceAssessment> later =
-        Stream.concat(
-            context.laterGroupMembers(primitive),
-            mandatoryOrders()
-                .filter(order -> names.contains(order.first()) && order.next() != null)
-                .flatMap(order -> context.primitivesNamed(String.valueOf(order.next())).stream()));
-    return placements
+    return context
+        .placements
         .findStay(primitive)
+        .or(() -> findPinned(primitive.id(), primitive))
+        .or(this::findUnfencedNode)
         .or(
             () ->
-                later
-                    .filter(each -> !each.activeOn().isEmpty())
-                    .flatMap(
-                        each ->
-                            placements.findStay(each).stream()
-                                .map(
-                                    stay ->
-                                        Reason.from(
-                                            "%s must stop first: %s"
-                                                .formatted(each.id(), stay.text()),
-                                            stay)))
-                    .findFirst())
-        .orElseGet(() -> starts.explainBlocked(primitive, Task.STOP));
+                context
+                    .conclusions
+                    .about(primitive.id(), Pinned.class, Pinned::resource)
+                    .map(Pinned::cause)
+                    .filter(cause -> !cause.subject().isEmpty())
+                    .min(Comparator.comparing(Cause::subject))
+                    .map(cause -> toAction(cause, Progress.IMPOSSIBLE)))
+        .orElse(Condition.IMPOSSIBLE_ACTION);
+  }
+
+  /** Follows the resources that pin one another to the one that may not be stopped itself. */
+  private Optional<Reason> findPinned(String id, ResourceAssessment subject) {
+    return context
+        .conclusions
+        .about(id, Pinned.class, Pinned::resource)
+        .flatMap(
+            pinned -> context.conclusions.derivation(pinned, Pinned.class::isInstance).stream())
+        .flatMap(step -> context.resource(((Pinned) step.fact()).resource()).stream())
+        .filter(held -> !held.baseName().equals(subject.baseName()))
+        .flatMap(
+            held ->
+                context.placements.findStay(held).stream()
+                    .map(
+                        stay ->
+                            context
+                                .active
+                                .findFailure(held)
+                                .filter(failure -> held.blocked())
+                                .<Reason>map(failure -> new FatalFailure(failure, stay))
+                                .orElse(stay))
+                    .map(reason -> Link.STOPS_FIRST.to(held.id(), reason)))
+        .findFirst();
+  }
+
+  /** Returns a node that has to be fenced and is not, which holds up most actions. */
+  private Optional<Reason> findUnfencedNode() {
+    return context.decision.assessment().nodes().stream()
+        .filter(node -> node.uncleanReason() != null && !context.isFenced(node))
+        .findFirst()
+        .flatMap(context.obstacles::findForAll);
+  }
+
+  private Reason explain(Cause cause, ResourceAssessment subject) {
+    Optional<Reason> joining =
+        context.decision.assessment().nodes().stream()
+            .filter(node -> node.pending() && Task.MONITOR.matches(cause.task()))
+            .findFirst()
+            .flatMap(context.obstacles::findForAll);
+    if (joining.isPresent()) {
+      return new Pair(toAction(cause, Progress.IMPOSSIBLE), Joint.EXPLAINED_BY, joining.get());
+    }
+    return switch (cause.kind()) {
+      case NO_PEER -> Topic.NO_PEER.of(cause.subject());
+      case PRIMARY_BLOCKED -> Topic.PRIMARY_BLOCKED.of(cause.subject());
+      default ->
+          findPinned(cause.subject(), subject)
+              .filter(pinned -> cause.kind() == Cause.Kind.IMPOSSIBLE_TASK)
+              .orElseGet(() -> toAction(cause, Progress.IMPOSSIBLE));
+    };
+  }
+
+  /** Returns the action that a cause names. For a group or clone, it is that of a primitive. */
+  Reason toAction(Cause cause, Progress progress) {
+    Set<String> ids =
+        context.primitivesNamed(cause.subject()).stream()
+            .map(ResourceAssessment::id)
+            .collect(Collectors.toSet());
+    return context.decision.transition().actions().stream()
+        .filter(
+            action ->
+                action.task().text().equals(cause.task())
+                    && ids.contains(action.resource())
+                    && (progress == Progress.IMPOSSIBLE ? !action.runnable() : action.isExecuted()))
+        .findFirst()
+        .map(action -> toAction(action, progress))
+        .orElse(new OtherAction(progress, cause.task(), cause.subject(), null));
+  }
+
+  private static Reason toAction(Action action, Progress progress) {
+    return new OtherAction(
+        progress,
+        (action.isProbe() ? Task.PROBE : action.task()).text(),
+        String.valueOf(action.resource()),
+        action.node());
   }
 }

@@ -23,6 +23,10 @@ import dev.drover.model.plan.SubjectExplanation.CitedRule;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.rules.Conclusion;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
+import dev.drover.scheduler.explanation.reason.Reason;
+import dev.drover.scheduler.explanation.reason.Reason.Cited;
+import dev.drover.scheduler.explanation.reason.Reason.Via;
+import dev.drover.scheduler.explanation.reason.Sentences;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -46,6 +50,7 @@ final class CitationFinder {
   private final ConclusionIndex conclusions;
   private final UnaryOperator<String> nodeName;
   private final Map<String, String> defaults;
+  private final boolean hasOwnRules;
   private final Map<String, CitedRule> rules = new HashMap<>();
 
   /** The text that follows the name of a rule if it is a policy's own. */
@@ -68,6 +73,7 @@ final class CitationFinder {
     this.conclusions = conclusions;
     this.nodeName = nodeName;
     this.defaults = tracer.defaults().values();
+    this.hasOwnRules = tracer.hasOwnRules();
     configuration
         .locations()
         .forEach(
@@ -81,6 +87,45 @@ final class CitationFinder {
         policyPositions.put(rule.name(), " (%s:%d)".formatted(rule.file(), rule.line()));
       }
     }
+  }
+
+  boolean isFromPolicy(String rule) {
+    return policyPositions.containsKey(rule);
+  }
+
+  /** Returns whether the rules are a whole copy of the built-in ones, with changes. */
+  boolean isEditedCopy() {
+    return hasOwnRules && policyPositions.isEmpty();
+  }
+
+  /** Returns the parts of the cluster state behind a reason and all that it follows from. */
+  Set<StateReference> referencesOf(Reason reason) {
+    Set<StateReference> found = new LinkedHashSet<>();
+    reason
+        .all()
+        .forEach(
+            each -> {
+              if (each instanceof Cited cited) {
+                found.addAll(cited.references());
+                cited.facts().forEach(fact -> found.addAll(findReferences(fact)));
+              }
+            });
+    return found;
+  }
+
+  /** Returns the rules and the parts of the cluster state behind a reason, step by step. */
+  List<Cause> trace(Reason reason) {
+    List<Cause> causes = new ArrayList<>();
+    if (reason instanceof Cited cited) {
+      cited.facts().forEach(fact -> causes.addAll(causesOf(fact)));
+      cited.references().forEach(reference -> causes.add(leaf(reference, "")));
+    }
+    for (Reason further : reason.causes()) {
+      List<Cause> behind = trace(further);
+      boolean isStep = !behind.isEmpty() && (reason instanceof Via || reason.causes().size() > 1);
+      causes.addAll(isStep ? List.of(new Cause(Sentences.clause(further), null, behind)) : behind);
+    }
+    return causes.stream().distinct().toList();
   }
 
   /** Returns the parts of the cluster state from which a fact was concluded. */
@@ -144,12 +189,10 @@ final class CitationFinder {
   private static Optional<Cause> citeMissing(Object fact) {
     return fact instanceof TicketUnusable ticket
         ? Optional.of(
-            leaf(
-                "the ticket `%s` is %s"
-                    .formatted(ticket.ticket(), ticket.revoked() ? "not granted" : "in standby"),
-                Kind.TICKET,
-                "",
-                ticket.ticket()))
+            new Cause(
+                Sentences.clause(FactExplainer.ofTicket(ticket.ticket(), ticket.revoked())),
+                new StateReference(Kind.TICKET, "", ticket.ticket()),
+                List.of()))
         : Optional.empty();
   }
 
@@ -158,7 +201,7 @@ final class CitationFinder {
     if (source instanceof ClusterOption option) {
       return isConfigured(option)
           ? Stream.of(
-              leaf(option.name() + "=" + option.value(), Kind.CLUSTER_OPTION, "", option.name()))
+              leaf(new StateReference(Kind.CLUSTER_OPTION, "", option.name()), option.value()))
           : Stream.empty();
     } else if (source instanceof Resource resource) {
       return citeOptions(resource.baseName(), resource, rule);
@@ -174,13 +217,11 @@ final class CitationFinder {
     } else if (source instanceof TicketNeed need) {
       return Stream.of(constraint(need.resource(), need.id()));
     } else if (source instanceof NodeAttribute attribute) {
-      String node = nodeName.apply(attribute.node());
       return Stream.of(
           leaf(
-              "%s=%s of %s".formatted(attribute.name(), attribute.value(), node),
-              Kind.NODE_ATTRIBUTE,
-              node,
-              attribute.name()));
+              new StateReference(
+                  Kind.NODE_ATTRIBUTE, nodeName.apply(attribute.node()), attribute.name()),
+              attribute.value()));
     } else if (source instanceof RecordedFailCount failures) {
       return Stream.of(failure(failures.baseName(), failures.node()));
     } else if (source instanceof RecordedResult result && !result.endedAsExpected()) {
@@ -188,37 +229,24 @@ final class CitationFinder {
           failure(ResourceHistory.withoutInstanceNumber(result.resource()), result.node()));
     } else if (source instanceof NodeMembership membership
         && !(membership.isMember() && membership.isOnline())) {
-      return Stream.of(cite(new StateReference(Kind.NODE, nodeName.apply(membership.node()), "")));
+      return Stream.of(
+          leaf(new StateReference(Kind.NODE, nodeName.apply(membership.node()), ""), ""));
     } else if (source instanceof Quorum quorum && !quorum.held()) {
-      return Stream.of(leaf("the cluster has no quorum", Kind.QUORUM, "", ""));
+      return Stream.of(leaf(new StateReference(Kind.QUORUM, "", ""), ""));
     }
     return Stream.empty();
   }
 
-  /** Returns a leaf for a part of the cluster state that no rule has read. */
-  static Cause cite(StateReference reference) {
-    String text =
-        switch (reference.kind()) {
-          case CONSTRAINT -> "the constraint `%s`".formatted(reference.name());
-          case NODE -> "%s is not in the cluster".formatted(reference.owner());
-          case PROMOTION_SCORE ->
-              "`%s` of %s is missing or negative".formatted(reference.name(), reference.owner());
-          default -> reference.name();
-        };
-    return new Cause(text, reference, List.of());
-  }
-
   private Cause failure(String resource, String node) {
-    String name = nodeName.apply(node);
-    return leaf("failures of %s on %s".formatted(resource, name), Kind.FAILURES, resource, name);
+    return leaf(new StateReference(Kind.FAILURES, resource, nodeName.apply(node)), "");
   }
 
   private static Cause constraint(String resource, String id) {
-    return cite(new StateReference(Kind.CONSTRAINT, resource, id));
+    return leaf(new StateReference(Kind.CONSTRAINT, resource, id), "");
   }
 
-  private static Cause leaf(String text, Kind kind, String owner, String name) {
-    return new Cause(text, new StateReference(kind, owner, name), List.of());
+  private static Cause leaf(StateReference reference, String value) {
+    return new Cause(Sentences.citation(reference, value), reference, List.of());
   }
 
   private boolean isConfigured(ClusterOption option) {
@@ -243,10 +271,8 @@ final class CitationFinder {
                     .map(
                         owner ->
                             leaf(
-                                option.getKey() + "=" + option.getValue(),
-                                Kind.RESOURCE_OPTION,
-                                owner,
-                                option.getKey()))
+                                new StateReference(Kind.RESOURCE_OPTION, owner, option.getKey()),
+                                option.getValue()))
                     .stream());
   }
 

@@ -6,11 +6,13 @@ import dev.drover.rules.Conclusion;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,12 +44,12 @@ final class ConclusionIndex {
    *
    * @param subjectOf returns the resource or node that a fact is about; always the same for a class
    */
-  <T> List<T> factsAbout(String subject, Class<T> type, Function<T, String> subjectOf) {
+  <T> Stream<T> about(String subject, Class<T> type, Function<T, String> subjectOf) {
     Map<String, ? extends List<?>> bySubject =
         factsBySubject.computeIfAbsent(
             type, first -> facts(type).stream().collect(Collectors.groupingBy(subjectOf)));
     List<?> found = bySubject.get(subject);
-    return found == null ? List.of() : found.stream().map(type::cast).toList();
+    return found == null ? Stream.empty() : found.stream().map(type::cast);
   }
 
   /** Returns how a fact was concluded; empty if it was given. */
@@ -61,6 +63,18 @@ final class ConclusionIndex {
         .flatMap(found -> found.sources().stream())
         .filter(type::isInstance)
         .map(type::cast);
+  }
+
+  /** Returns how a fact was concluded, and likewise its sources that pass a test; nearest first. */
+  List<Conclusion> derivation(Object fact, Predicate<Object> isFollowed) {
+    List<Conclusion> steps = new ArrayList<>(conclusionsOf(fact));
+    Set<Object> visited = new HashSet<>(Set.of(fact));
+    for (int i = 0; i < steps.size(); i++) {
+      steps.get(i).sources().stream()
+          .filter(source -> isFollowed.test(source) && visited.add(source))
+          .forEach(source -> steps.addAll(conclusionsOf(source)));
+    }
+    return steps;
   }
 
   /** Returns what a conclusion was drawn from, including the facts of which it contains a sum. */

@@ -1,7 +1,5 @@
 package dev.drover.scheduler.explanation;
 
-import dev.drover.model.fact.Colocation;
-import dev.drover.model.fact.OrderPair;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import dev.drover.rules.Conclusion;
@@ -30,8 +28,6 @@ public interface DecisionTracer {
    * Holds a decision with all that explains it.
    *
    * @param conclusions what the rules concluded, and from what
-   * @param orders the configured orders
-   * @param colocations the configured colocations
    * @param scores how the scores of the resources came about
    */
   record DecisionTrace(
@@ -40,7 +36,5 @@ public interface DecisionTracer {
       NodeTable nodes,
       Decision decision,
       List<Conclusion> conclusions,
-      List<OrderPair> orders,
-      List<Colocation> colocations,
       ScoreHistory scores) {}
 }

@@ -2,6 +2,7 @@ package dev.drover.scheduler.explanation;
 
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
+import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.fact.ClusterOption;
 import dev.drover.model.fact.RemoteConnection;
 import dev.drover.model.fact.Usable;
@@ -18,13 +19,17 @@ import dev.drover.model.plan.TransitionGraph;
 import dev.drover.model.plan.TransitionGraph.ActionDependency;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
+import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.Refusal;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.explanation.DecisionTracer.DecisionTrace;
+import dev.drover.scheduler.explanation.reason.Reason;
 import dev.drover.scheduler.facts.NodeTable.NodeEntry;
+import dev.drover.scheduler.placement.ScoreHistory;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,6 +39,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -43,13 +50,25 @@ final class ExplanationContext {
   private static final int MAX_TRIALS = 16;
   private static final int RESOURCES_IN_ALL_TRIALS = 20_000;
 
+  /** The number of resources after which a chain of causes is not followed one by one. */
+  private static final int MAX_CHAIN = 16;
+
   private final DecisionTracer tracer;
   final DecisionTrace trace;
   final Decision decision;
   final ConclusionIndex conclusions;
   final CitationFinder citations;
-  final FactWording wording;
-  final OwnRuleWording ownRules;
+
+  final FactExplainer facts = new FactExplainer(this);
+  final ScoreReader scores = new ScoreReader(this);
+  final PastEventFinder past = new PastEventFinder(this);
+  final FencingExplainer fencing = new FencingExplainer(this);
+  final NodeObstacleFinder obstacles = new NodeObstacleFinder(this);
+  final PlacementExplainer placements = new PlacementExplainer(this);
+  final PromotionExplainer promotions = new PromotionExplainer(this);
+  final BlockedActionExplainer blocked = new BlockedActionExplainer(this);
+  final StoppedResourceExplainer stopped = new StoppedResourceExplainer(this);
+  final ActiveResourceExplainer active = new ActiveResourceExplainer(this);
 
   /** The error of the latest attempt to fence each node, as far as it is known. */
   final Map<String, String> fencingErrors;
@@ -59,6 +78,10 @@ final class ExplanationContext {
   private final Map<String, String> parents = new HashMap<>();
   private final Map<String, String> bundlesByNode = new HashMap<>();
   private final Set<String> usableNodes;
+  final Set<String> onlineNodes;
+
+  /** The names without instance number of all primitives that certainly run. */
+  private final Set<String> activeNames;
 
   /** The executed actions of each resource, by the resource's id. */
   private final Map<String, List<Action>> actionsByResource = new HashMap<>();
@@ -100,8 +123,14 @@ final class ExplanationContext {
     }
     this.citations =
         new CitationFinder(tracer, trace.state().configuration(), conclusions, this::nodeName);
-    this.wording = new FactWording(trace.state().status(), conclusions, citations, this::nodeName);
-    this.ownRules = new OwnRuleWording(tracer, conclusions, wording);
+    this.onlineNodes = StoppedResourceExplainer.findOnlineNodes(decision);
+    this.activeNames =
+        decision
+            .assessment()
+            .primitives()
+            .filter(this::isActive)
+            .map(ResourceAssessment::baseName)
+            .collect(Collectors.toSet());
     readTransition(decision.transition());
     this.usableNodes = findUsableNodes();
   }
@@ -164,18 +193,46 @@ final class ExplanationContext {
         .flatMap(decision.assessment()::findNode);
   }
 
-  /** Returns why rules have concluded a fact that holds a resource on all nodes. */
-  Reason explain(Object fact) {
-    Reason reason = Reason.of(wording.describe(fact), fact);
-    return ownRules.describe(fact).map(reason::reworded).orElse(reason);
+  /** Adds to a reason the cluster option that decided, with its value. */
+  Reason byOption(Reason reason, String name) {
+    return conclusions
+        .about(name, ClusterOption.class, ClusterOption::name)
+        .findFirst()
+        .map(option -> reason.by(name, option.value()))
+        .orElse(reason);
   }
 
-  /** Returns a cluster option with its value, such as {@code fencing-enabled=false}. */
-  String describeOption(String name) {
-    return conclusions.factsAbout(name, ClusterOption.class, ClusterOption::name).stream()
-        .findFirst()
-        .map(option -> name + "=" + option.value())
-        .orElse(name);
+  /** Returns whether a primitive certainly runs. */
+  boolean isActive(ResourceAssessment primitive) {
+    return StoppedResourceExplainer.isActive(primitive, onlineNodes);
+  }
+
+  boolean hasActiveInstance(ResourceAssessment primitive) {
+    return activeNames.contains(primitive.baseName());
+  }
+
+  /** Returns the limits of a clone. */
+  Optional<CloneOptions> optionsOf(ResourceAssessment clone) {
+    return conclusions.about(clone.id(), CloneOptions.class, CloneOptions::resource).findFirst();
+  }
+
+  ScoreHistory.NodeResult scoreOf(String primitive, NodeAssessment node) {
+    return trace.scores().result(primitive, node.id());
+  }
+
+  /** Returns the last operation of a resource on the node with an id that passes a test. */
+  Optional<OperationRecord> findLastOperation(
+      String resource, String node, Predicate<OperationRecord> test) {
+    String name = ResourceHistory.withoutInstanceNumber(resource);
+    return trace.state().status().nodes().stream()
+        .filter(state -> state.id().equals(node))
+        .flatMap(state -> state.history().stream())
+        .filter(history -> ResourceHistory.withoutInstanceNumber(history.resource()).equals(name))
+        .flatMap(history -> history.operations().stream())
+        .filter(test)
+        .max(
+            Comparator.comparingLong(OperationRecord::lastChange)
+                .thenComparingInt(OperationRecord::callId));
   }
 
   /** Returns the permanent and transient attributes of a node. */
@@ -295,6 +352,11 @@ final class ExplanationContext {
     return ids;
   }
 
+  /** Returns the facts of a class about a resource or anything around it, from the inside out. */
+  <T> Stream<T> applyingTo(String resource, Class<T> type, Function<T, String> subjectOf) {
+    return withAncestors(resource).stream().flatMap(id -> conclusions.about(id, type, subjectOf));
+  }
+
   /** Returns the names that constraints may use for a resource or something around it. */
   Set<String> namesInConstraints(String resource) {
     return withAncestors(resource).stream()
@@ -358,16 +420,26 @@ final class ExplanationContext {
         .findFirst();
   }
 
-  /** Returns the members after a primitive in its group; none if it is in no group. */
-  Stream<ResourceAssessment> laterGroupMembers(ResourceAssessment primitive) {
-    return Optional.ofNullable(parents.get(primitive.id())).flatMap(this::resource).stream()
+  /**
+   * Returns where a chain of causes continues. A long one skips to the first member of a group that
+   * passes a test, and a very long one ends.
+   *
+   * @param length the number of resources in the chain so far
+   */
+  Optional<ResourceAssessment> nextInChain(
+      ResourceAssessment next, int length, Predicate<ResourceAssessment> test) {
+    if (length < MAX_CHAIN) {
+      return Optional.of(next);
+    }
+    return parentOf(next)
         .filter(parent -> parent.kind() == ResourceKind.GROUP)
-        .flatMap(
-            group ->
-                group
-                    .primitives()
-                    .dropWhile(member -> !member.id().equals(primitive.id()))
-                    .skip(1));
+        .flatMap(group -> group.primitives().filter(test).findFirst())
+        .or(() -> Optional.of(next))
+        .filter(found -> length < 2 * MAX_CHAIN);
+  }
+
+  Optional<ResourceAssessment> parentOf(ResourceAssessment resource) {
+    return Optional.ofNullable(parents.get(resource.id())).flatMap(this::resource);
   }
 
   /** Returns the group, clone or bundle that is or contains a resource, or else the resource. */

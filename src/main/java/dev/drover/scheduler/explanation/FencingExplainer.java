@@ -12,191 +12,150 @@ import dev.drover.model.fact.OnFail;
 import dev.drover.model.fact.QuorumPolicy;
 import dev.drover.model.fact.RevocableFencing;
 import dev.drover.model.fact.Unclean;
+import dev.drover.model.plan.Action;
 import dev.drover.model.plan.ClusterAssessment.ManagementMode;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
-import dev.drover.model.plan.SubjectExplanation.Advice;
 import dev.drover.model.status.NodeState;
+import dev.drover.scheduler.explanation.reason.Reason;
+import dev.drover.scheduler.explanation.reason.Reason.Between;
+import dev.drover.scheduler.explanation.reason.Reason.Cited;
+import dev.drover.scheduler.explanation.reason.Reason.Condition;
+import dev.drover.scheduler.explanation.reason.Reason.FailedAttempts;
+import dev.drover.scheduler.explanation.reason.Reason.NeedsFencing;
+import dev.drover.scheduler.explanation.reason.Reason.NoUsableDevice;
+import dev.drover.scheduler.explanation.reason.Reason.Relation;
+import dev.drover.scheduler.explanation.reason.Reason.Topic;
+import dev.drover.scheduler.explanation.reason.Remedy;
 import dev.drover.scheduler.facts.FencingTopologyBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Explains why a node has to be fenced, why that does not happen, and what an operator can do. */
-final class FencingExplainer {
-  private final ExplanationContext context;
-  private final ExecutionPolicy policy;
-
-  FencingExplainer(ExplanationContext context) {
-    this.context = context;
-    this.policy = context.decision.executionPolicy();
+record FencingExplainer(ExplanationContext context) {
+  /** Returns the fencing that an action waits for; empty if it waits for none. */
+  Optional<Reason> findAwaited(Action action) {
+    return context.findAwaitedFencing(action).map(node -> explain(node, true));
   }
 
-  /** Explains an unclean node. */
-  Reason explainUnclean(NodeAssessment node) {
-    return explain(node, "has to be fenced")
-        .withFormerText(
-            "%s has to be fenced, because %s".formatted(node.name(), node.uncleanReason()));
-  }
-
-  /** Explains the fencing that an action waits for. */
-  Reason explainAwaited(NodeAssessment node) {
-    int failures = countFailures(node);
-    return explain(node, "has to be fenced first")
-        .withFormerText(
-            node.name()
-                + " has to be fenced first"
-                + (failures == 0
-                    ? ""
-                    : ", which has failed " + (failures == 1 ? "once" : failures + " times")));
-  }
-
-  private Reason explain(NodeAssessment node, String need) {
-    List<Unclean> facts = context.conclusions.factsAbout(node.id(), Unclean.class, Unclean::node);
-    List<StateReference> references =
-        node.online() ? List.of() : List.of(new StateReference(Kind.NODE, node.name(), ""));
-    String claim = "%s, because %s".formatted(need, describeCause(node, facts));
-    Reason reason =
-        new Reason(
-            node.name() + " " + claim,
-            new NodeObstacleFinder(context).findStates(node),
-            references,
-            List.of());
-    if (node.kind() == NodeKind.GUEST) {
-      return reason; // a restart of its container fences it
-    }
-    if (!context.isFenced(node)) {
-      return reason
-          .reworded(reason.text() + ", but is not fenced: " + findObstacle(node))
-          .withAdvice(List.of(confirmation(node)));
-    }
-    int failures = countFailures(node);
+  /**
+   * Explains an unclean node.
+   *
+   * @param isAwaited whether an action waits for its fencing
+   */
+  Reason explain(NodeAssessment node, boolean isAwaited) {
+    int failures =
+        context
+            .reportOf(node)
+            .map(report -> report.failureCount(NodeState.FENCING_FAILURES))
+            .orElse(0);
     List<String> devices = findUsableDevices(node);
-    if (devices.isEmpty() && policy.watchdogTimeout().isZero()) {
-      return reason
-          .reworded(
-              "no fencing device can fence %s (%s), which %s%s"
-                  .formatted(
-                      node.name(),
-                      describeMissingDevice(node),
-                      claim,
-                      failures == 0 ? "" : ", and " + describeFailures(failures, "")))
-          .withAdvice(
-              List.of(
-                  new Advice(
-                      "configure a device that can fence %s: it must be enabled, and list this name in `pcmk_host_list` or `pcmk_host_map`"
-                          .formatted(node.name()),
-                      List.of("stonith", "config")),
-                  confirmation(node)));
+    List<Remedy> remedies = new ArrayList<>();
+    @Nullable Reason obstacle = null;
+    // A restart of its container fences a guest node.
+    if (node.kind() != NodeKind.GUEST && !context.isFenced(node)) {
+      obstacle = findObstacle(node);
+    } else if (node.kind() != NodeKind.GUEST
+        && devices.isEmpty()
+        && policy().watchdogTimeout().isZero()) {
+      obstacle = new NoUsableDevice(explainMissingDevice(node));
+      remedies.add(new Remedy(Remedy.Kind.CONFIGURE_DEVICE, "", node.name()));
+    } else if (node.kind() != NodeKind.GUEST && failures > 0) {
+      obstacle = new FailedAttempts(devices, context.fencingErrors.getOrDefault(node.name(), ""));
+      devices.stream()
+          .limit(1)
+          .forEach(device -> remedies.add(new Remedy(Remedy.Kind.REPAIR_DEVICE, device, "")));
     }
-    if (failures == 0) {
-      return reason;
+    if (obstacle != null) {
+      remedies.add(new Remedy(Remedy.Kind.CONFIRM_FENCING, "", node.name()));
     }
-    String means = devices.isEmpty() ? " with its watchdog" : " with " + Reason.joinNames(devices);
-    List<Advice> advice = new ArrayList<>();
-    devices.stream()
-        .findFirst()
-        .ifPresent(
-            device ->
-                advice.add(
-                    new Advice(
-                        "repair the fencing device or the network path to it; the cluster keeps trying",
-                        List.of("stonith", "test", device))));
-    advice.add(confirmation(node));
-    return reason
-        .reworded(
-            reason.text()
-                + ", but "
-                + Reason.withDetails(
-                    describeFailures(failures, means),
-                    context.fencingErrors.getOrDefault(node.name(), "")))
-        .withAdvice(advice);
+    return new Cited(
+        new NeedsFencing(
+            node.name(),
+            isAwaited,
+            findCause(node),
+            String.valueOf(node.uncleanReason()),
+            failures,
+            obstacle),
+        context.obstacles.findStates(node),
+        node.online() ? List.of() : List.of(new StateReference(Kind.NODE, node.name(), "")),
+        remedies);
   }
 
-  /** Returns the advice to tell the cluster that a node is off. */
-  static Advice confirmation(NodeAssessment node) {
-    return new Advice(
-        "if you have checked that %s is powered off, confirm it; otherwise its services could run twice"
-            .formatted(node.name()),
-        List.of("fence", "confirm", "--it-is-off", node.name()));
+  private ExecutionPolicy policy() {
+    return context.decision.executionPolicy();
   }
 
-  private String describeCause(NodeAssessment node, List<Unclean> facts) {
-    String reason = String.valueOf(node.uncleanReason());
-    List<Unclean> named = facts.stream().filter(fact -> fact.reason().equals(reason)).toList();
+  private Reason findCause(NodeAssessment node) {
+    String reported = String.valueOf(node.uncleanReason());
+    List<Unclean> facts =
+        context
+            .conclusions
+            .about(node.id(), Unclean.class, Unclean::node)
+            .filter(fact -> fact.reason().equals(reported))
+            .toList();
     if (!node.hasReported() && node.kind() == NodeKind.MEMBER) {
-      return "it has never joined the cluster (%s)"
-          .formatted(context.describeOption("startup-fencing"));
+      return context.byOption(Condition.NEVER_JOINED, "startup-fencing");
     }
-    if (named.stream()
+    if (facts.stream()
         .anyMatch(
             fact -> context.conclusions.sources(fact, QuorumPolicy.class).findAny().isPresent())) {
-      return "the cluster has no quorum (%s)".formatted(context.describeOption("no-quorum-policy"));
+      return context.byOption(Condition.NO_QUORUM, "no-quorum-policy");
     }
-    return named.stream()
+    return facts.stream()
         .flatMap(
             fact ->
                 Stream.concat(
-                    context.wording.describeFailureOnNode(fact, OnFail.FENCE).stream(),
+                    context.facts.findFailureOnNode(fact, OnFail.FENCE).stream(),
                     context
                         .conclusions
                         .sources(fact, LacksTicket.class)
                         .map(
                             ticket ->
-                                "%s ran there when the ticket `%s` was revoked (loss-policy=fence)"
-                                    .formatted(ticket.resource(), ticket.ticket()))))
+                                Relation.RAN_WITHOUT_TICKET.of(
+                                    ticket.resource(), ticket.ticket()))))
         .findFirst()
-        .orElse(reason);
-  }
-
-  private int countFailures(NodeAssessment node) {
-    return context
-        .reportOf(node)
-        .map(report -> report.failureCount(NodeState.FENCING_FAILURES))
-        .orElse(0);
-  }
-
-  private static String describeFailures(int failures, String means) {
-    return (failures == 1 ? "%d attempt%s has failed" : "%d attempts%s have failed")
-        .formatted(failures, means);
+        .orElse(Topic.QUOTED.of(reported));
   }
 
   /** Returns the option or mode because of which the transition does not fence a node. */
-  String findObstacle(NodeAssessment node) {
+  Reason findObstacle(NodeAssessment node) {
     ConclusionIndex conclusions = context.conclusions;
     if (isDisabled()) {
-      return "fencing is disabled (fencing-enabled=false)";
+      return Condition.FENCING_DISABLED;
     } else if (conclusions.facts(FencingAvailable.class).isEmpty()) {
-      return "there is no fencing device";
+      return Condition.NO_FENCING_DEVICE;
     } else if (!conclusions.facts(LeftToPacemaker.class).isEmpty()) {
-      return "the services are left to Pacemaker (pacemaker-migration)";
+      return Condition.LEFT_TO_PACEMAKER;
     } else if (context.decision.assessment().management() == ManagementMode.MAINTENANCE) {
-      return "the cluster is in maintenance (maintenance-mode=true)";
+      return Condition.CLUSTER_IN_MAINTENANCE;
     } else if (node.uncleanReason() == null && node.maintenance()) {
-      return node.name() + " is in maintenance";
+      return Topic.MAINTENANCE.of(node.name());
     } else if (!context.decision.assessment().quorate()
-        && conclusions.factsAbout(node.id(), CanBeFenced.class, CanBeFenced::node).isEmpty()) {
-      return "the cluster has no quorum (%s)".formatted(context.describeOption("no-quorum-policy"));
+        && conclusions.about(node.id(), CanBeFenced.class, CanBeFenced::node).findAny().isEmpty()) {
+      return context.byOption(Condition.NO_QUORUM, "no-quorum-policy");
     } else if (conclusions.facts(AnyManagedResource.class).isEmpty()) {
-      return "the cluster manages no resource (`is-managed` or `maintenance`)";
-    } else if (!conclusions
-        .factsAbout(node.id(), RevocableFencing.class, RevocableFencing::node)
-        .isEmpty()) {
-      return "its connection is restored instead";
+      return Condition.NOTHING_MANAGED;
+    } else if (conclusions
+        .about(node.id(), RevocableFencing.class, RevocableFencing::node)
+        .findAny()
+        .isPresent()) {
+      return Condition.CONNECTION_RESTORED;
     }
-    return node.uncleanReason() == null
-        ? "no managed resource was active there"
-        : "no rule concludes its fencing";
+    return node.uncleanReason() == null ? Condition.NOTHING_WAS_ACTIVE : Condition.NO_FENCING_RULE;
   }
 
   /** Returns whether the configuration disables fencing. */
   boolean isDisabled() {
-    return !context
+    return context
         .conclusions
-        .factsAbout("fencing-enabled", ClusterOption.class, ClusterOption::name)
-        .contains(new ClusterOption("fencing-enabled", "true"));
+        .about("fencing-enabled", ClusterOption.class, ClusterOption::name)
+        .noneMatch(option -> option.value().equals("true"));
   }
 
   private List<FencingTargetOptions> devices() {
@@ -211,7 +170,7 @@ final class FencingExplainer {
   }
 
   private List<List<String>> findLevels(NodeAssessment node) {
-    return policy
+    return policy()
         .fencingLevels()
         .getOrDefault(
             node.name(),
@@ -234,7 +193,7 @@ final class FencingExplainer {
                     executors.stream()
                         .anyMatch(
                             member ->
-                                !policy
+                                !policy()
                                     .deviceAccess()
                                     .excludedDevices(member, node.name())
                                     .contains(device)))
@@ -245,33 +204,31 @@ final class FencingExplainer {
         : levels.stream().filter(usable::containsAll).flatMap(List::stream).distinct().toList();
   }
 
-  private String describeMissingDevice(NodeAssessment node) {
+  private List<Reason> explainMissingDevice(NodeAssessment node) {
     List<String> listing = findListingDevices(node);
     List<String> inLevels = findLevels(node).stream().flatMap(List::stream).distinct().toList();
-    List<String> clauses = new ArrayList<>();
+    List<Reason> reasons = new ArrayList<>();
     for (FencingTargetOptions device : devices()) {
       String id = device.id();
       if (!inLevels.isEmpty() && !inLevels.contains(id)) {
         continue;
       }
       if (!listing.contains(id)) {
-        List<String> hosts = device.hosts().stream().sorted().toList();
         if (listing.isEmpty() || !inLevels.isEmpty()) {
-          clauses.add(
-              "`%s` of %s lists %s"
-                  .formatted(
-                      device.hostMap().isEmpty() ? "pcmk_host_list" : "pcmk_host_map",
-                      id,
-                      hosts.isEmpty() ? "no node" : "only " + Reason.joinNames(hosts)));
+          reasons.add(
+              new Between(
+                  device.hostMap().isEmpty() ? Relation.HOST_LIST : Relation.HOST_MAP,
+                  device.hosts().stream().sorted().toList(),
+                  id));
         }
-      } else if (policy.deviceAccess().disabled().contains(id)) {
-        clauses.add(id + " is disabled by target-role=Stopped");
+      } else if (policy().deviceAccess().disabled().contains(id)) {
+        reasons.add(Topic.DEVICE_DISABLED.of(id));
       } else if (inLevels.isEmpty()
-          || policy.deviceAccess().bannedByNode().values().stream()
+          || policy().deviceAccess().bannedByNode().values().stream()
               .anyMatch(banned -> banned.contains(id))) {
-        clauses.add(id + " is banned from the other online members");
+        reasons.add(Topic.DEVICE_BANNED.of(id));
       }
     }
-    return clauses.isEmpty() ? "its devices are not configured" : Reason.join(clauses, 2);
+    return reasons.isEmpty() ? List.of(Condition.DEVICES_MISSING) : reasons;
   }
 }

@@ -9,6 +9,10 @@ import dev.drover.model.plan.DecisionExplanation.IneffectiveMove;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
+import dev.drover.scheduler.explanation.reason.Reason;
+import dev.drover.scheduler.explanation.reason.Reason.Condition;
+import dev.drover.scheduler.explanation.reason.Reason.Contradiction;
+import dev.drover.scheduler.explanation.reason.Sentences;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -37,38 +41,27 @@ record MoveExplainer(
       return Optional.empty();
     }
     ResourceAssessment first = primitives.get(0);
-    Optional<Reason> reason = new PlacementExplainer(context.get()).findStay(first);
-    if (hasRole) {
-      return describe("stays on", reason, "the cluster does not stop it there");
-    }
-    return placed.isEmpty()
-        ? describe(
-            "does not move to",
-            reason
-                .or(() -> findObstacle(primitives, false))
-                .or(() -> findConflict(first))
-                .or(() -> findObstacle(primitives, true)),
-            "other constraints or scores prevent it")
-        : describe(
-            "is not promoted on",
-            reason.or(() -> findConflict(first)),
-            "its promotion score or another constraint prevents it");
-  }
-
-  private Optional<IneffectiveMove> describe(
-      String verb, Optional<Reason> found, String otherwise) {
-    Reason reason = found.orElse(Reason.of(otherwise));
+    Optional<Reason> stay = context.get().placements.findStay(first);
+    Reason reason =
+        hasRole
+            ? stay.orElse(Condition.NOT_STOPPED)
+            : placed.isEmpty()
+                ? stay.or(() -> findObstacle(primitives, false))
+                    .or(() -> findConflict(first))
+                    .or(() -> findObstacle(primitives, true))
+                    .orElse(Condition.MOVE_OUTWEIGHED)
+                : stay.or(() -> findConflict(first)).orElse(Condition.PROMOTION_OUTWEIGHED);
     return Optional.of(
         new IneffectiveMove(
-            "`%s` %s `%s` for now: %s".formatted(resource, verb, node, reason.text()),
-            reason.allReferences(context.get().citations).stream()
+            Sentences.ineffectiveMove(resource, node, hasRole, !placed.isEmpty(), reason),
+            context.get().citations.referencesOf(reason).stream()
                 .sorted(Comparator.comparing(StateReference::kind))
                 .toList()));
   }
 
   /** Colocations come last, because a member of a group may only follow one with an obstacle. */
   private Optional<Reason> findObstacle(List<ResourceAssessment> primitives, boolean isColocation) {
-    NodeObstacleFinder obstacles = new NodeObstacleFinder(context.get());
+    NodeObstacleFinder obstacles = context.get().obstacles;
     return decision.assessment().findNode(node).stream()
         .flatMap(
             target ->
@@ -96,16 +89,9 @@ record MoveExplainer(
           && names.contains(name)
           && each.node() != null
           && (isHere ? Score.MINUS_INFINITY : Score.INFINITY).equals(each.score())) {
-        String text =
-            (isHere ? "%s bans `%s` from `%s`" : "%s pins `%s` to `%s`")
-                .formatted(
-                    each.id().startsWith(LocationConstraint.COMMAND_ID + "-")
-                        ? "another command"
-                        : "the constraint `" + each.id() + "`",
-                    name,
-                    each.node());
-        StateReference reference = new StateReference(Kind.CONSTRAINT, name, each.id());
-        return Optional.of(new Reason(text, List.of(), List.of(reference), List.of()));
+        return Optional.of(
+            new Contradiction(each.id(), name, each.node(), isHere)
+                .referringTo(List.of(new StateReference(Kind.CONSTRAINT, name, each.id()))));
       }
     }
     return Optional.empty();

@@ -5,29 +5,31 @@ import dev.drover.model.plan.NodeAssessment.RecoveryWaitCondition;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.SubjectExplanation;
-import dev.drover.model.plan.SubjectExplanation.Effect;
 import dev.drover.model.status.NodeState;
 import dev.drover.scheduler.explanation.RequiredChangeFinder.Goal;
-import java.time.Duration;
+import dev.drover.scheduler.explanation.reason.Answer;
+import dev.drover.scheduler.explanation.reason.Answer.State;
+import dev.drover.scheduler.explanation.reason.Reason;
+import dev.drover.scheduler.explanation.reason.Reason.Between;
+import dev.drover.scheduler.explanation.reason.Reason.Condition;
+import dev.drover.scheduler.explanation.reason.Reason.Each;
+import dev.drover.scheduler.explanation.reason.Reason.Joint;
+import dev.drover.scheduler.explanation.reason.Reason.Link;
+import dev.drover.scheduler.explanation.reason.Reason.Pair;
+import dev.drover.scheduler.explanation.reason.Reason.Relation;
+import dev.drover.scheduler.explanation.reason.Reason.WasFenced;
+import dev.drover.scheduler.explanation.reason.Remedy;
+import dev.drover.scheduler.explanation.reason.Sentences;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** Explains why a node is fenced, unavailable or empty, or which resources it runs. */
-final class NodeExplainer {
+record NodeExplainer(ExplanationContext context) {
   private static final int MAX_RESOURCES = 20;
-
-  /** For this long, the first sentence about a node that has returned mentions its fencing. */
-  private static final Duration RECENT = Duration.ofDays(1);
-
-  private final ExplanationContext context;
-  private final NodeObstacleFinder nodeObstacles;
-
-  NodeExplainer(ExplanationContext context) {
-    this.context = context;
-    this.nodeObstacles = new NodeObstacleFinder(context);
-  }
 
   /**
    * The goal that a node can run resources.
@@ -40,7 +42,8 @@ final class NodeExplainer {
       return context
           .node(id)
           .filter(context::isUsable)
-          .filter(node -> !isUsable || new NodeExplainer(context).runsResource(node))
+          .filter(
+              node -> !isUsable || new NodeExplainer(context).runningOn(node).findAny().isPresent())
           .isPresent();
     }
 
@@ -49,7 +52,7 @@ final class NodeExplainer {
       return context
           .node(id)
           .map(node -> new NodeExplainer(context).findReason(node))
-          .map(reason -> reason.allReferences(context.citations))
+          .map(context.citations::referencesOf)
           .orElse(Set.of());
     }
   }
@@ -60,135 +63,109 @@ final class NodeExplainer {
    * @param withTrials whether to find changes and causes, which takes further decisions
    */
   SubjectExplanation explain(NodeAssessment node, boolean withTrials) {
-    Reason reason = findReason(node);
+    Answer answer = answer(node);
     RunningNode goal = new RunningNode(node.id(), context.isUsable(node));
+    Stream<String> resources =
+        runningOn(node)
+            .limit(MAX_RESOURCES)
+            .map(
+                primitive ->
+                    Sentences.about(
+                        primitive.id(),
+                        context.placements.explainWithPast(primitive, node.name())));
     return new SubjectExplanation(
         node.name(),
-        reason.text() + describePast(node) + ".",
-        Effect.RUN_RESOURCES,
+        Sentences.first(answer),
+        Sentences.inFull(answer).orElse(null),
+        SubjectExplanation.Effect.RUN_RESOURCES,
         !withTrials || goal.isReached(context)
             ? List.of()
             : new RequiredChangeFinder(context, goal).find(),
-        reason.allAdvice(),
+        Remedy.adviceFor(answer.reason()).toList(),
         List.of(),
         withTrials
-            ? new CitationFilter(context).filter(reason.toCauses(context.citations))
+            ? new CitationFilter(context).filter(context.citations.trace(answer.reason()))
             : List.of(),
-        Stream.concat(describeFencingResult(node).stream(), describeResources(node).stream())
-            .toList());
+        Stream.concat(
+                context.past.findFencing(node.name()).map(Sentences::result).stream(), resources)
+            .toList(),
+        List.of(),
+        List.of());
   }
 
-  /** Returns what the sentence about the present state of a node lacks; may be empty. */
-  private String describePast(NodeAssessment node) {
-    PastEventWording past = new PastEventWording(context);
+  /** Returns the present state of a node, with what it leaves out of the past. */
+  Answer answer(NodeAssessment node) {
+    Reason reason = findReason(node);
+    Optional<WasFenced> fenced =
+        context
+            .past
+            .findFencing(node.name())
+            .filter(each -> context.past.isRecent(each.fencing().time()));
     if (node.leftRunningCondition() != RecoveryWaitCondition.NOTHING) {
-      return ": it left the cluster while services were running there";
+      reason = new Pair(reason, Joint.EXPLAINED_BY, Condition.LEFT_WITH_SERVICES);
+    } else if (node.uncleanReason() == null && node.online() && fenced.isPresent()) {
+      reason = new Pair(reason, Joint.ASIDE, Link.RETURNED.to(node.name(), fenced.get()));
+    } else if (node.uncleanReason() == null
+        && !node.online()
+        && context.past.findAbsence(node.name()).isEmpty()
+        && context.reportOf(node).filter(NodeState::wentOffline).isPresent()) {
+      reason = new Pair(reason, Joint.EXPLAINED_BY, Condition.SHUT_DOWN_OR_FENCED);
     }
-    if (!node.online()
-        && node.uncleanReason() == null
-        && past.describeAbsence(node.name()).isEmpty()) {
-      return context.reportOf(node).filter(NodeState::wentOffline).isPresent()
-          ? ": it was shut down or fenced"
-          : "";
-    }
-    long recently = context.trace.now().minus(RECENT).toEpochMilli();
-    return past.findFencing(node.name())
-        .filter(
-            fencing -> node.online() && node.uncleanReason() == null && fencing.time() > recently)
-        .map(
-            fencing ->
-                "; %s %s, and has returned"
-                    .formatted(node.name(), PastEventWording.describe(fencing)))
-        .orElse("");
-  }
-
-  private Optional<String> describeFencingResult(NodeAssessment node) {
-    return new PastEventWording(context)
-        .findFencing(node.name())
-        .map(
-            fencing ->
-                "%s %s; result: %s."
-                    .formatted(node.name(), PastEventWording.describe(fencing), fencing.result()));
+    return Answer.of(node.name(), State.NODE, List.of(), reason);
   }
 
   private Reason findReason(NodeAssessment node) {
-    Optional<Reason> obstacle = nodeObstacles.findForAll(node);
-    if (obstacle.isPresent()) {
-      return obstacle.get();
-    }
-    List<String> placed = placedOn(node).map(ResourceAssessment::id).toList();
-    return placed.isEmpty()
-        ? explainEmptyNode(node)
-        : Reason.of("%s runs %s".formatted(node.name(), Reason.joinNames(placed)));
+    List<String> running = runningOn(node).map(ResourceAssessment::id).toList();
+    return context
+        .obstacles
+        .findForAll(node)
+        .orElseGet(
+            () ->
+                running.isEmpty()
+                    ? explainEmptyNode(node)
+                    : new Between(Relation.RUN_BY, running, node.name()));
   }
 
   private Reason explainEmptyNode(NodeAssessment node) {
-    StoppedResourceExplainer explainer = new StoppedResourceExplainer(context);
-    List<Reason> reasons =
-        context
-            .decision
-            .assessment()
-            .primitives()
-            .filter(primitive -> !primitive.removed())
-            .limit(MAX_RESOURCES)
-            .map(primitive -> explainAbsence(primitive, node, explainer))
-            .toList();
-    String text =
-        reasons.isEmpty()
-            ? "no resource is configured"
-            : Reason.join(reasons.stream().map(Reason::text).toList(), 2);
-    return new Reason(
-        "%s is ready and runs nothing: %s".formatted(node.name(), text),
-        List.of(),
-        List.of(),
-        reasons);
+    Map<String, Reason> reasons = new LinkedHashMap<>();
+    context
+        .decision
+        .assessment()
+        .primitives()
+        .filter(primitive -> !primitive.removed())
+        .limit(MAX_RESOURCES)
+        .forEach(primitive -> reasons.put(primitive.id(), explainAbsence(primitive, node)));
+    return Link.EMPTY_NODE.to(
+        node.name(), reasons.isEmpty() ? Condition.NO_RESOURCES : new Each(reasons));
   }
 
-  private Reason explainAbsence(
-      ResourceAssessment primitive, NodeAssessment node, StoppedResourceExplainer explainer) {
-    Optional<String> placed = context.placedNode(primitive.id());
-    return nodeObstacles
-        .find(primitive.id(), node)
-        .map(
+  private Reason explainAbsence(ResourceAssessment primitive, NodeAssessment node) {
+    String id = primitive.id();
+    return context
+        .obstacles
+        .find(id, node)
+        .filter(
             reason ->
-                new Reason(
-                    "%s cannot run there, because %s".formatted(primitive.id(), reason.text()),
-                    List.of(),
-                    List.of(),
-                    List.of(reason)))
-        .orElseGet(
+                context.isRunningSoon(primitive)
+                    || context.obstacles.findColocation(id, node).isEmpty())
+        .map(reason -> Link.CANNOT_RUN.to(id, reason))
+        .or(
             () ->
-                placed.isPresent()
-                    ? Reason.of("%s is on %s".formatted(primitive.id(), placed.get()))
-                    : new Reason(
-                        "%s does not run".formatted(primitive.id()),
-                        List.of(),
-                        List.of(),
-                        List.of(explainer.explain(primitive).reason())));
+                context
+                    .placedNode(id)
+                    .filter(placed -> context.isRunningSoon(primitive))
+                    .map(placed -> Relation.PLACED_ON.of(id, placed)))
+        .orElseGet(() -> Link.STOPPED.to(id, context.stopped.explain(primitive).reason()));
   }
 
-  private boolean runsResource(NodeAssessment node) {
-    return placedOn(node).anyMatch(context::isRunningSoon);
-  }
-
-  private Stream<ResourceAssessment> placedOn(NodeAssessment node) {
+  private Stream<ResourceAssessment> runningOn(NodeAssessment node) {
     return context
         .decision
         .assessment()
         .primitives()
         .filter(
             primitive ->
-                context.placedNode(primitive.id()).filter(node.name()::equals).isPresent());
-  }
-
-  private List<String> describeResources(NodeAssessment node) {
-    PlacementExplainer placements = new PlacementExplainer(context);
-    return placedOn(node)
-        .limit(MAX_RESOURCES)
-        .map(
-            primitive ->
-                "%s: %s."
-                    .formatted(primitive.id(), placements.explain(primitive, node.name()).text()))
-        .toList();
+                context.placedNode(primitive.id()).equals(Optional.of(node.name()))
+                    && context.isRunningSoon(primitive));
   }
 }

@@ -1,6 +1,7 @@
 package dev.drover.scheduler.explanation;
 
 import dev.drover.model.NodeKind;
+import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.DecisionExplanation;
@@ -9,6 +10,10 @@ import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.model.status.ClusterState;
+import dev.drover.scheduler.explanation.reason.Answer;
+import dev.drover.scheduler.explanation.reason.FormerWording;
+import dev.drover.scheduler.explanation.reason.Reason.Arrived;
+import dev.drover.scheduler.explanation.reason.Sentences;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,34 +73,58 @@ public final class OnDemandExplanation implements DecisionExplanation {
     if (stopped.isEmpty() && unpromoted.isEmpty()) {
       return List.of();
     }
-    StoppedResourceExplainer explainer = new StoppedResourceExplainer(context());
+    ExplanationContext known = context();
     return Stream.concat(
-            unpromoted.stream()
-                .flatMap(clone -> explainer.promotions().describeMissing(clone).stream()),
-            stopped.stream()
-                .map(primitive -> explainer.describe(primitive, explainer.explain(primitive))))
+            unpromoted.stream().flatMap(clone -> known.promotions.describeMissing(clone).stream()),
+            stopped.stream().map(known.stopped::describe))
         .toList();
   }
 
   @Override
   public List<StoppedResource> stoppedPartsOf(String resource) {
-    ExplanationContext known = context();
-    StoppedResourceExplainer explainer = new StoppedResourceExplainer(known);
-    return known.primitivesNamed(resource).stream()
-        .filter(primitive -> !explainer.isActive(primitive))
-        .map(primitive -> explainer.describe(primitive, explainer.explain(primitive)))
-        .toList();
+    return findInactive(resource).map(context().stopped::describe).toList();
+  }
+
+  private Stream<ResourceAssessment> findInactive(String name) {
+    return context().primitivesNamed(name).stream()
+        .filter(primitive -> !context().isActive(primitive));
   }
 
   @Override
   public Stream<String> sentencesAbout(String name) {
+    StoppedResourceExplainer stopped = context().stopped;
+    Stream<Answer> ofParts =
+        findInactive(name)
+            .flatMap(
+                primitive -> {
+                  Answer answer = stopped.answer(primitive);
+                  return stopped.findAll(primitive, answer.reason()).map(answer::because);
+                });
+    Stream<Answer> own =
+        answer(name).stream()
+            .flatMap(
+                answer ->
+                    answer.reason() instanceof Arrived arrived
+                        ? Stream.of(answer, answer.because(arrived.reason()))
+                        : Stream.of(answer));
+    return Stream.concat(ofParts, own).flatMap(FormerWording::sentences).distinct();
+  }
+
+  /** Returns the first sentence about a resource or node, before it is put into words. */
+  Optional<Answer> answer(String name) {
+    return context().primitivesNamed(name).isEmpty()
+        ? decision.assessment().findNode(name).map(new NodeExplainer(context())::answer)
+        : Optional.of(new ResourceExplainer(context(), name).answer());
+  }
+
+  @Override
+  public Optional<String> explainDeparture(String resource, Role role, String node) {
     ExplanationContext known = context();
-    StoppedResourceExplainer explainer = new StoppedResourceExplainer(known);
-    return Stream.concat(
-        known.primitivesNamed(name).stream()
-            .filter(primitive -> !explainer.isActive(primitive))
-            .flatMap(explainer::describeInBothWordings),
-        explainBriefly(name).map(SubjectExplanation::sentence).stream());
+    return known.primitivesNamed(resource).isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Sentences.toRemember(
+                new ResourceExplainer(known, resource).explainDeparture(role, node)));
   }
 
   @Override
@@ -125,7 +154,7 @@ public final class OnDemandExplanation implements DecisionExplanation {
     ExplanationContext known = context();
     List<ResourceAssessment> primitives = known.primitivesNamed(name);
     if (!primitives.isEmpty() && !(withTrials && meansNode(name, known))) {
-      return Optional.of(new ResourceExplainer(known).explain(name, primitives, withTrials));
+      return Optional.of(new ResourceExplainer(known, name).explain(withTrials));
     }
     return decision
         .assessment()
@@ -146,7 +175,7 @@ public final class OnDemandExplanation implements DecisionExplanation {
             node ->
                 node.online()
                     || node.uncleanReason() != null
-                    || new PastEventWording(known).describeAbsence(name).isPresent())
+                    || known.past.findAbsence(name).isPresent())
         .isPresent();
   }
 

@@ -1,5 +1,6 @@
 package dev.drover.scheduler.explanation;
 
+import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
 import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.NodeCriterion;
@@ -7,9 +8,26 @@ import dev.drover.model.fact.Stays;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
-import dev.drover.scheduler.explanation.ScoreWording.NodeScore;
-import dev.drover.scheduler.explanation.ScoreWording.Part;
+import dev.drover.scheduler.explanation.reason.NodeScore;
+import dev.drover.scheduler.explanation.reason.Reason;
+import dev.drover.scheduler.explanation.reason.Reason.Condition;
+import dev.drover.scheduler.explanation.reason.Reason.Contest;
+import dev.drover.scheduler.explanation.reason.Reason.Each;
+import dev.drover.scheduler.explanation.reason.Reason.Joint;
+import dev.drover.scheduler.explanation.reason.Reason.Link;
+import dev.drover.scheduler.explanation.reason.Reason.MissedPromotion;
+import dev.drover.scheduler.explanation.reason.Reason.Outscored;
+import dev.drover.scheduler.explanation.reason.Reason.Pair;
+import dev.drover.scheduler.explanation.reason.Reason.Tie;
+import dev.drover.scheduler.explanation.reason.Reason.TieBreak;
+import dev.drover.scheduler.explanation.reason.Reason.Together;
+import dev.drover.scheduler.explanation.reason.Reason.Topic;
+import dev.drover.scheduler.explanation.reason.Reason.Via;
+import dev.drover.scheduler.explanation.reason.Reason.Wins;
+import dev.drover.scheduler.explanation.reason.Sentences;
+import dev.drover.scheduler.placement.ScoreHistory.ScoreTerm;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,247 +35,316 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Explains why a primitive runs on its node, and how suitable each node is for it. */
-final class PlacementExplainer {
-  private final ExplanationContext context;
-  private final NodeObstacleFinder nodeObstacles;
-  private final ScoreWording scores;
-
-  PlacementExplainer(ExplanationContext context) {
-    this.context = context;
-    this.nodeObstacles = new NodeObstacleFinder(context);
-    this.scores = new ScoreWording(context);
+record PlacementExplainer(ExplanationContext context) {
+  /** Returns why a primitive is placed on a node, and how it came there. */
+  Reason explainWithPast(ResourceAssessment primitive, String node) {
+    Reason reason = explain(primitive, node);
+    Reason withPast =
+        findStay(primitive).isPresent()
+            ? reason
+            : context.past.addArrival(reason, primitive, Role.STARTED, node);
+    return findMissedPromotion(primitive, node)
+        .<Reason>map(missed -> new Pair(withPast, Joint.ASIDE, missed))
+        .orElse(withPast);
   }
 
   /** Returns why a primitive is placed on a node. */
-  Reason explain(ResourceAssessment primitive, String nodeName) {
-    Reason reason = explain(primitive, nodeName, new HashSet<>());
-    return findMissedPromotion(primitive, nodeName)
-        .map(missed -> reason.reworded(reason.text() + "; " + missed))
-        .orElse(reason);
+  Reason explain(ResourceAssessment primitive, String node) {
+    return explain(
+        primitive,
+        context.decision.assessment().findNode(node).orElseThrow(),
+        context.nodesFor(primitive),
+        new HashSet<>());
   }
 
-  /** Returns a clause if an optional colocation with a promoted instance is not met. */
-  private Optional<String> findMissedPromotion(ResourceAssessment primitive, String node) {
-    Set<String> names = context.namesInConstraints(primitive.id());
-    for (Colocation wish : context.conclusions.facts(Colocation.class)) {
-      if (wish.primaryRole() != Role.PROMOTED
-          || wish.dependentRole() == Role.PROMOTED
-          || !wish.score().isPositive()
-          || wish.score().isInfinity()
-          || !wish.nodeAttribute().equals(Colocation.NODE)
-          || !names.contains(wish.dependent())) {
-        continue;
-      }
-      List<String> instances =
-          context.primitivesNamed(wish.primary()).stream()
-              .map(ResourceAssessment::id)
-              .filter(id -> context.placedNode(id).equals(Optional.of(node)))
-              .toList();
-      if (instances.stream().noneMatch(context::isPromotedNext)) {
-        return Optional.of(
-            "it is %s instance of %s, because the colocation `%s` is optional (score %s)"
-                .formatted(
-                    instances.isEmpty() ? "without the promoted" : "beside an unpromoted",
-                    wish.primary(),
-                    wish.id(),
-                    wish.score()));
+  /** Returns an optional colocation with a promoted instance that is not met. */
+  private Optional<Reason> findMissedPromotion(ResourceAssessment primitive, String node) {
+    for (Colocation wish : colocationsOf(primitive).toList()) {
+      if (wish.primaryRole() == Role.PROMOTED
+          && wish.dependentRole() != Role.PROMOTED
+          && wish.score().isPositive()
+          && !wish.score().isInfinity()
+          && wish.nodeAttribute().equals(Colocation.NODE)) {
+        List<ResourceAssessment> instances = placedOn(wish.primary(), node).toList();
+        if (instances.stream().noneMatch(instance -> context.isPromotedNext(instance.id()))) {
+          return Optional.of(new MissedPromotion(wish, !instances.isEmpty()));
+        }
       }
     }
     return Optional.empty();
   }
 
+  private Stream<Colocation> colocationsOf(ResourceAssessment primitive) {
+    return context.namesInConstraints(primitive.id()).stream()
+        .sorted()
+        .flatMap(name -> context.conclusions.about(name, Colocation.class, Colocation::dependent));
+  }
+
+  private Stream<ResourceAssessment> placedOn(String name, String node) {
+    return context.primitivesNamed(name).stream()
+        .filter(part -> context.placedNode(part.id()).equals(Optional.of(node)));
+  }
+
   /**
-   * Returns why a primitive is placed on a node.
+   * Returns why a primitive is placed on a node rather than on some others.
    *
    * @param explained the resources whose reasons are being looked for, to detect a cycle
    */
-  private Reason explain(ResourceAssessment primitive, String nodeName, Set<String> explained) {
+  private Reason explain(
+      ResourceAssessment primitive,
+      NodeAssessment node,
+      List<NodeAssessment> others,
+      Set<String> explained) {
     explained.add(primitive.id());
     Optional<Reason> stay = findStay(primitive);
     if (stay.isPresent()) {
       return stay.get();
     }
-    NodeAssessment node = context.decision.assessment().findNode(nodeName).orElseThrow();
     if (node.container() != null && context.outermost(primitive).bundle() != null) {
-      return Reason.of("it belongs to the container " + node.container());
+      return Topic.IN_CONTAINER.of(node.container());
     }
-    NodeScore score = scores.placementScore(primitive, node);
+    NodeScore score = context.scores.placementScore(primitive, node);
     Map<String, Reason> obstacles = new LinkedHashMap<>();
-    Map<String, Reason> decisiveObstacles = new LinkedHashMap<>();
-    List<NodeScore> rivals = new ArrayList<>();
-    PastEventWording past = new PastEventWording(context);
-    for (NodeAssessment other : context.nodesFor(primitive)) {
-      if (other.equals(node)) {
-        continue;
-      }
-      NodeScore otherScore = scores.placementScore(primitive, other);
-      Optional<Reason> obstacle = nodeObstacles.find(primitive.id(), other);
-      if (obstacle.isEmpty()) {
-        rivals.add(otherScore);
-        continue;
-      }
-      obstacles.put(other.name(), obstacle.get());
-      if (mightHaveWon(primitive, otherScore, score)
-          && !past.wasThereBeforeFencing(primitive, Role.STARTED, nodeName, other.name())) {
-        decisiveObstacles.put(other.name(), obstacle.get());
+    Map<String, Reason> decisive = new LinkedHashMap<>();
+    List<NodeAssessment> rivals = new ArrayList<>();
+    for (NodeAssessment other : others.stream().filter(each -> !each.equals(node)).toList()) {
+      Optional<Reason> obstacle = context.obstacles.find(primitive.id(), other);
+      obstacle.ifPresentOrElse(
+          found -> obstacles.put(other.name(), found), () -> rivals.add(other));
+      if (obstacle.isPresent()
+          && mightHaveWon(primitive, other, score)
+          && !context.past.wasThereBeforeFencing(
+              primitive, Role.STARTED, node.name(), other.name())) {
+        decisive.put(other.name(), obstacle.get());
       }
     }
-    if (rivals.isEmpty()) {
-      return explainPrimary(primitive, node, explained)
-          .orElseGet(
-              () ->
-                  obstacles.isEmpty()
-                      ? Reason.of("there is no other node")
-                      : past.addArrival(
-                          Reason.ofNodes(obstacles, context),
-                          primitive,
-                          Role.STARTED,
-                          nodeName,
-                          obstacles.keySet()));
+    if (!rivals.isEmpty()) {
+      Reason comparison = compare(primitive, score, rivals);
+      return decisive.isEmpty()
+          ? comparison
+          : new Pair(new Each(decisive), Joint.AMONG_THE_REST, comparison);
     }
-    if (decisiveObstacles.isEmpty()) {
-      return past.addMove(
-          compare(primitive, score, rivals, "there"),
-          primitive,
-          Role.STARTED,
-          nodeName,
-          source ->
-              rivals.stream()
-                  .anyMatch(
-                      rival ->
-                          rival.node().name().equals(source)
-                              && rival.preference().compareTo(score.preference()) >= 0));
-    }
-    Reason others = Reason.ofNodes(decisiveObstacles);
-    Reason comparison = compare(primitive, score, rivals, "on " + nodeName);
-    return Reason.from(
-        "%s, and among the other nodes %s".formatted(others.text(), comparison.text()),
-        others,
-        comparison);
+    return explainByPrimary(primitive, node, others, explained)
+        .orElseGet(
+            () ->
+                obstacles.isEmpty()
+                    ? Condition.ONLY_NODE
+                    : context.past.addSince(
+                        context.obstacles.combine(obstacles, true),
+                        primitive,
+                        Role.STARTED,
+                        node.name(),
+                        obstacles.keySet()));
   }
 
   /** Returns why the cluster leaves a primitive where it is; empty if it may move. */
   Optional<Reason> findStay(ResourceAssessment primitive) {
-    return context.conclusions.factsAbout(primitive.id(), Stays.class, Stays::resource).stream()
+    return context
+        .conclusions
+        .about(primitive.id(), Stays.class, Stays::resource)
         .findFirst()
-        .map(stays -> context.explain(stays));
+        .map(context.facts::explain);
   }
 
-  /** Returns the reason if a primary keeps a primitive on a node, and away from others. */
-  private Optional<Reason> explainPrimary(
-      ResourceAssessment primitive, NodeAssessment node, Set<String> explained) {
+  /**
+   * Explains a primitive by the primary that it follows. If that points back to the primitive's own
+   * bans, these come first, and the primary answers only for the other nodes.
+   */
+  private Optional<Reason> explainByPrimary(
+      ResourceAssessment primitive,
+      NodeAssessment node,
+      List<NodeAssessment> others,
+      Set<String> explained) {
     Set<String> names = context.namesInConstraints(primitive.id());
-    return context.nodesFor(primitive).stream()
-        .flatMap(other -> nodeObstacles.findColocation(primitive.id(), other).stream())
-        .filter(
-            colocation -> colocation.score().isPositive() && names.contains(colocation.dependent()))
-        .distinct()
-        .flatMap(colocation -> explainPrimary(colocation, node, explained).stream())
-        .findFirst();
+    Optional<Reason> direct = follow(primitive, node, others, new HashSet<>(explained));
+    if (direct.isPresent() && !direct.get().leadsTo(names)) {
+      return direct;
+    }
+    Map<String, Reason> own = new LinkedHashMap<>();
+    for (NodeAssessment other : others) {
+      context
+          .obstacles
+          .bans(primitive.id(), other)
+          .filter(ban -> !other.equals(node) && !isFollowing(ban.cause(), names))
+          .findFirst()
+          .ifPresent(
+              ban -> own.put(other.name(), context.obstacles.explain(primitive.id(), other, ban)));
+    }
+    return direct
+        .filter(circle -> !own.isEmpty())
+        .flatMap(
+            circle ->
+                follow(
+                    primitive,
+                    node,
+                    others.stream().filter(other -> !own.containsKey(other.name())).toList(),
+                    explained))
+        .filter(reason -> !reason.leadsTo(names))
+        .map(
+            reason -> new Pair(context.obstacles.combine(own, true), Joint.AMONG_THE_REST, reason));
   }
 
-  private Optional<Reason> explainPrimary(
-      Colocation colocation, NodeAssessment node, Set<String> explained) {
-    String text = "%s, which must be on the same node, is there, because %s";
+  private Optional<Reason> follow(
+      ResourceAssessment primitive,
+      NodeAssessment node,
+      List<NodeAssessment> others,
+      Set<String> explained) {
+    Set<String> names = context.namesInConstraints(primitive.id());
+    return others.stream()
+        .flatMap(other -> context.obstacles.findColocation(primitive.id(), other).stream())
+        .filter(colocation -> isFollowing(colocation, names))
+        .distinct()
+        .flatMap(colocation -> explainPrimary(colocation, node, others, explained).stream())
+        .findFirst()
+        .map(
+            primary -> {
+              boolean isByScore =
+                  primary
+                      .find(Outscored.class)
+                      .filter(scores -> primary.find(Each.class).isEmpty() || scores.leadsTo(names))
+                      .isPresent();
+              boolean isByOwnBan =
+                  primary.find(Each.class).filter(bans -> bans.leadsTo(names)).isPresent();
+              return isByScore && !isByOwnBan
+                  ? new Together(context.outermost(primitive).id(), primary)
+                  : primary;
+            });
+  }
+
+  private static boolean isFollowing(Object cause, Set<String> names) {
+    return cause instanceof Colocation colocation
+        && colocation.score().isPositive()
+        && names.contains(colocation.dependent());
+  }
+
+  private Optional<Via> explainPrimary(
+      Colocation colocation,
+      NodeAssessment node,
+      List<NodeAssessment> others,
+      Set<String> explained) {
     if (colocation.primaryRole() == Role.PROMOTED) {
       return context
           .findPromotableClone(colocation.primary())
-          .flatMap(
-              clone ->
-                  new StoppedResourceExplainer(context).promotions().explainChoice(clone, node))
-          .map(
-              further ->
-                  Reason.from(
-                      text.formatted(
-                          "the promoted instance of " + colocation.primary(), further.text()),
-                      further));
+          .flatMap(clone -> context.promotions.explainChoice(clone, node))
+          .map(further -> new Via(Link.PROMOTED_THERE, colocation.primary(), further));
     }
-    // The first member of a group decides for all.
-    return context.primitivesNamed(colocation.primary()).stream()
-        .filter(primary -> context.placedNode(primary.id()).filter(node.name()::equals).isPresent())
+    // The first member of a group decides for all. Of a chain of colocations, only the end is
+    // named.
+    return placedOn(colocation.primary(), node.name())
         .findFirst()
+        .flatMap(
+            primary ->
+                context.nextInChain(
+                    primary,
+                    explained.size(),
+                    member -> context.placedNode(member.id()).equals(Optional.of(node.name()))))
         .filter(primary -> !explained.contains(primary.id()))
         .map(
             primary -> {
-              int known = explained.size();
-              Reason further = explain(primary, node.name(), explained);
-              // Of a chain of colocations, the sentence names only the end.
-              return explained.size() > known + 1
-                  ? further
-                  : Reason.from(text.formatted(primary.id(), further.text()), further);
+              Reason further = explain(primary, node, others, explained);
+              Reason plain = further instanceof Together together ? together.reason() : further;
+              return plain instanceof Via end && end.link() == Link.PRIMARY_THERE
+                  ? end
+                  : new Via(Link.PRIMARY_THERE, primary.id(), plain);
             });
   }
 
   /** Returns whether a resource might be on another node if it could run there. */
-  private boolean mightHaveWon(ResourceAssessment primitive, NodeScore other, NodeScore chosen) {
-    int order = other.preference().compareTo(chosen.preference());
-    return primitive.activeOn().contains(other.node().name())
-        || (!nodeObstacles.isLeftToOtherInstance(primitive.id(), other.node())
+  private boolean mightHaveWon(
+      ResourceAssessment primitive, NodeAssessment other, NodeScore chosen) {
+    int order =
+        context.scores.placementScore(primitive, other).preference().compareTo(chosen.preference());
+    return primitive.activeOn().contains(other.name())
+        || (!context.obstacles.isLeftToOtherInstance(primitive.id(), other)
             && (order > 0
                 || (order == 0
-                    && !nodeObstacles.isBannedByConfiguration(primitive.id(), other.node()))));
+                    && !context.obstacles.isBannedByConfiguration(primitive.id(), other))));
   }
 
   /** Compares a node with the best of the others, or with the one that the resource leaves. */
   private Reason compare(
-      ResourceAssessment primitive, NodeScore chosen, List<NodeScore> rivals, String place) {
-    NodeScore next =
-        rivals.stream()
-            .max(
-                Comparator.comparing(
-                        (NodeScore rival) -> primitive.activeOn().contains(rival.node().name()))
-                    .thenComparing(NodeScore::total))
-            .orElseThrow();
-    String other = next.node().name();
+      ResourceAssessment primitive, NodeScore chosen, List<NodeAssessment> rivals) {
+    NodeAssessment rival =
+        Collections.max(
+            rivals,
+            Comparator.comparing(
+                    (NodeAssessment each) -> primitive.activeOn().contains(each.name()))
+                .thenComparing(each -> context.scores.placementScore(primitive, each).total()));
+    NodeScore next = context.scores.placementScore(primitive, rival);
+    Optional<ScoreTerm> wish = context.obstacles.bans(primitive.id(), rival).findFirst();
+    if (wish.isPresent()) {
+      // The resource itself could run there, but it avoids the node or makes room for a dependent.
+      return new Each(
+          Map.of(rival.name(), context.obstacles.explain(primitive.id(), rival, wish.get())));
+    }
     int order = chosen.total().compareTo(next.total());
-    if (order > 0) {
-      return scores.compare(
-          "its score %s is the highest, %s compared with %s on %s"
-              .formatted(place, chosen.total(), next.total(), other),
-          chosen,
-          next);
+    if (order != 0) {
+      return order > 0
+          ? context.scores.compare(Contest.PLACEMENT, chosen, next)
+          : context.scores.compare(Contest.WAITING, next, chosen);
     }
-    if (order < 0) {
-      return scores.compare(
-          "it waits for other resources to move first, although its score on %s is higher"
-              .formatted(other),
-          next,
-          chosen);
-    }
-    String name = chosen.node().name();
-    String strategy = context.describeOption("placement-strategy");
-    NodeCriterion criterion =
-        context.trace.scores().result(primitive.id(), next.node().id()).tieBreak();
-    String tieBreak =
+    NodeCriterion criterion = context.scoreOf(primitive.id(), rival).tieBreak();
+    Reason tieBreak =
         criterion == null
-            ? "%s comes first by name".formatted(name)
+            ? new Wins(TieBreak.NAME, chosen.node())
             : switch (criterion) {
               case CURRENT_NODE, CURRENT_NODE_IF_PREFERRED ->
-                  "it runs on %s already".formatted(name);
-              case MORE_FREE_CAPACITY -> "%s has more free capacity (%s)".formatted(name, strategy);
+                  new Wins(TieBreak.CURRENT_NODE, chosen.node());
+              case MORE_FREE_CAPACITY ->
+                  context.byOption(
+                      new Wins(TieBreak.FREE_CAPACITY, chosen.node()), "placement-strategy");
               case FEWER_RESOURCES ->
-                  "fewer resources were placed on %s (%s)".formatted(name, strategy);
+                  context.byOption(
+                      new Wins(TieBreak.FEWER_RESOURCES, chosen.node()), "placement-strategy");
             };
     boolean lacksStickiness =
-        primitive.activeOn().contains(other) && next.parts().stream().noneMatch(Part::isStickiness);
-    return Reason.of(
-        "%s has the same score of %s, %sand %s"
-            .formatted(
-                other,
-                chosen.total(),
-                lacksStickiness ? "no `resource-stickiness` keeps it there, " : "",
-                tieBreak));
+        primitive.activeOn().contains(rival.name())
+            && next.parts().stream().noneMatch(part -> part.factor().isStickiness());
+    return new Tie(Contest.PLACEMENT, rival.name(), chosen.total(), lacksStickiness, tieBreak);
+  }
+
+  /**
+   * Returns the member whose scores have placed the group of a primitive, or else the primitive.
+   */
+  ResourceAssessment findChooser(ResourceAssessment primitive) {
+    Optional<String> node = context.placedNode(primitive.id());
+    return context
+        .parentOf(primitive)
+        .filter(
+            group ->
+                node.isPresent() && group.kind() == ResourceKind.GROUP && followsMember(primitive))
+        .map(group -> group.members().get(0))
+        .filter(first -> context.placedNode(first.id()).equals(node))
+        .orElse(primitive);
+  }
+
+  private boolean followsMember(ResourceAssessment primitive) {
+    return context.nodesFor(primitive).stream()
+        .flatMap(node -> context.obstacles.bans(primitive.id(), node))
+        .anyMatch(
+            ban ->
+                ban.cause() instanceof Colocation colocation
+                    && colocation.id().startsWith("#")
+                    && colocation.dependent().equals(primitive.id()));
   }
 
   /** Returns whether a primitive may run on a node, and its score there. */
   NodeSuitability assessNode(ResourceAssessment primitive, NodeAssessment node) {
+    ResourceAssessment scored =
+        context.obstacles.findOwnBan(primitive.id(), node).isPresent()
+            ? primitive
+            : findChooser(primitive);
+    Optional<Reason> obstacle = context.obstacles.find(scored.id(), node);
     return new NodeSuitability(
         node.name(),
-        nodeObstacles.find(primitive.id(), node).map(Reason::text).orElse(null),
-        context.trace.scores().result(primitive.id(), node.id()).total(),
-        scores.placementScore(primitive, node).toScoreParts(),
+        obstacle.map(Sentences::clause).orElse(null),
+        context.scoreOf(scored.id(), node).total(),
+        Sentences.rows(
+            context.scores.placementScore(scored, node),
+            scored.equals(primitive) ? List.of() : List.of(scored.baseName())),
         null,
         List.of(),
         null);

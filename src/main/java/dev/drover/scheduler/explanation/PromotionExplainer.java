@@ -15,7 +15,24 @@ import dev.drover.model.plan.StoppedResource;
 import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.explanation.StoppedResourceExplainer.StopReason;
-import dev.drover.scheduler.placement.ScoreHistory.AgentScore;
+import dev.drover.scheduler.explanation.reason.Answer;
+import dev.drover.scheduler.explanation.reason.Answer.State;
+import dev.drover.scheduler.explanation.reason.Reason;
+import dev.drover.scheduler.explanation.reason.Reason.About;
+import dev.drover.scheduler.explanation.reason.Reason.Between;
+import dev.drover.scheduler.explanation.reason.Reason.Condition;
+import dev.drover.scheduler.explanation.reason.Reason.Contest;
+import dev.drover.scheduler.explanation.reason.Reason.Each;
+import dev.drover.scheduler.explanation.reason.Reason.Joint;
+import dev.drover.scheduler.explanation.reason.Reason.Link;
+import dev.drover.scheduler.explanation.reason.Reason.NoPromotionScore;
+import dev.drover.scheduler.explanation.reason.Reason.Pair;
+import dev.drover.scheduler.explanation.reason.Reason.Relation;
+import dev.drover.scheduler.explanation.reason.Reason.Tie;
+import dev.drover.scheduler.explanation.reason.Reason.TieBreak;
+import dev.drover.scheduler.explanation.reason.Reason.Topic;
+import dev.drover.scheduler.explanation.reason.Reason.Wins;
+import dev.drover.scheduler.explanation.reason.Sentences;
 import dev.drover.scheduler.placement.ScoreHistory.Candidate;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -27,17 +44,9 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Explains where a promotable clone is promoted and why there, or why it is not promoted. */
-final class PromotionExplainer {
-  private final ExplanationContext context;
-  private final StoppedResourceExplainer stoppedResources;
-  private final PromotionObstacleFinder obstacles;
-  private final ScoreWording scores;
-
-  PromotionExplainer(ExplanationContext context, StoppedResourceExplainer stoppedResources) {
-    this.context = context;
-    this.stoppedResources = stoppedResources;
-    this.obstacles = new PromotionObstacleFinder(context);
-    this.scores = new ScoreWording(context);
+record PromotionExplainer(ExplanationContext context) {
+  private PromotionObstacleFinder obstacles() {
+    return new PromotionObstacleFinder(context);
   }
 
   /** Returns the running clones that should have a promoted instance, and have none for certain. */
@@ -71,27 +80,25 @@ final class PromotionExplainer {
         .toList();
   }
 
-  private List<String> findPromotedNodes(ResourceAssessment resource) {
-    return findPromotedNodes(resource, StoppedResourceExplainer.findOnlineNodes(context.decision));
-  }
-
   /** Describes a clone without a promoted instance; empty if it may have none. */
   Optional<StoppedResource> describeMissing(ResourceAssessment clone) {
     if (promotedMax(clone) == 0) {
       return Optional.empty();
     }
     StopReason missing = explainMissing(clone, new HashSet<>());
+    Answer answer =
+        Answer.of(
+            context.outermost(clone).id(),
+            missing.isStarting() ? State.NOT_PROMOTED_YET : State.NOT_PROMOTED,
+            List.of(),
+            missing.reason());
     return Optional.of(
         new StoppedResource(
-            clone.id(),
-            context.outermost(clone).id(),
-            missing.reason().text(),
-            missing.isStarting(),
-            true));
+            clone.id(), answer.subject(), Sentences.reasonOf(answer), missing.isStarting(), true));
   }
 
   private int promotedMax(ResourceAssessment clone) {
-    return stoppedResources.findOptions(clone).map(CloneOptions::promotedMax).orElse(1);
+    return context.optionsOf(clone).map(CloneOptions::promotedMax).orElse(1);
   }
 
   List<Candidate> candidates(ResourceAssessment clone) {
@@ -142,22 +149,27 @@ final class PromotionExplainer {
       Candidate last = staying.get(staying.size() - 1);
       return Answer.of(
           name,
-          "is promoted on " + Reason.joinNames(staying.stream().map(this::nodeName).toList()),
-          explainChoice(clone, last));
+          State.PROMOTED,
+          staying.stream().map(this::nodeName).toList(),
+          explainWithPast(clone, last));
     }
     StopReason missing = explainMissing(clone, new HashSet<>());
-    List<String> current = findPromotedNodes(clone);
-    String state = missing.isStarting() ? "is not promoted yet" : "is not promoted";
-    if (!current.isEmpty()) {
-      boolean isDemoted =
-          clone
-              .primitives()
-              .anyMatch(each -> context.findAction(each.id(), Task.DEMOTE).isPresent());
-      state =
-          (isDemoted ? "is being demoted on %s" : "has to be demoted on %s")
-              .formatted(Reason.joinNames(current));
-    }
-    return new Answer(name, state, missing.reason(), !missing.isStarting());
+    List<String> current = findPromotedNodes(clone, context.onlineNodes);
+    boolean isDemoted =
+        clone.primitives().anyMatch(each -> context.findAction(each.id(), Task.DEMOTE).isPresent());
+    State state =
+        current.isEmpty()
+            ? missing.isStarting() ? State.NOT_PROMOTED_YET : State.NOT_PROMOTED
+            : isDemoted ? State.BEING_DEMOTED : State.HAS_TO_BE_DEMOTED;
+    return new Answer(name, state, List.of(current), missing.reason(), !missing.isStarting());
+  }
+
+  private Reason explainWithPast(ResourceAssessment clone, Candidate chosen) {
+    return context.past.addArrival(
+        explainChoice(clone, chosen),
+        instance(chosen).primitives().findFirst().orElseThrow(),
+        Role.PROMOTED,
+        nodeName(chosen));
   }
 
   /** Explains the role of one instance that stays on its node; empty if it was no candidate. */
@@ -168,23 +180,22 @@ final class PromotionExplainer {
         .findFirst()
         .map(
             candidate -> {
-              String node = nodeName(candidate);
+              List<String> node = List.of(nodeName(candidate));
               if (isPromotedSoon(candidate)) {
                 return Answer.of(
                     primitive.id(),
-                    (staysPromoted(candidate) ? "is promoted on " : "is being promoted on ") + node,
-                    explainChoice(clone, candidate));
+                    staysPromoted(candidate) ? State.PROMOTED : State.BEING_PROMOTED,
+                    node,
+                    explainWithPast(clone, candidate));
               }
               Reason reason =
                   isChosen(candidate)
                       ? explainBlocked(candidate, new HashSet<>()).reason()
-                      : obstacles.find(clone, candidate).orElseGet(() -> explainLimit(clone));
+                      : obstacles().find(clone, candidate).orElseGet(() -> explainLimit(clone));
               return Answer.of(
                   primitive.id(),
-                  (primitive.role() == Role.PROMOTED
-                          ? "is being demoted on "
-                          : "runs unpromoted on ")
-                      + node,
+                  primitive.role() == Role.PROMOTED ? State.BEING_DEMOTED : State.UNPROMOTED,
+                  node,
                   reason);
             });
   }
@@ -192,24 +203,20 @@ final class PromotionExplainer {
   private Reason explainLimit(ResourceAssessment clone) {
     int max = promotedMax(clone);
     List<String> chosen =
-        candidates(clone).stream().filter(this::isChosen).map(this::nodeName).distinct().toList();
-    if (max > 0 && candidates(clone).stream().filter(this::isChosen).count() < max) {
-      return Reason.of("no more instances may be promoted on its node (`promoted-node-max`)");
+        candidates(clone).stream().filter(this::isChosen).map(this::nodeName).toList();
+    if (chosen.size() < max) {
+      return Condition.PROMOTIONS_PER_NODE;
     }
-    return new Reason(
-        "%s (promoted-max=%d)"
-            .formatted(
-                chosen.isEmpty()
-                    ? "no instance may be promoted"
-                    : "the promoted role goes to " + Reason.joinNames(chosen),
-                max),
-        List.of(),
-        max == 0
-            ? List.of(
-                new StateReference(
-                    Kind.RESOURCE_OPTION, context.outermost(clone).id(), "promoted-max"))
-            : List.of(),
-        List.of());
+    return (chosen.isEmpty()
+            ? Condition.NONE_PROMOTED
+            : new About(Topic.PROMOTED_ELSEWHERE, chosen.stream().distinct().toList()))
+        .by("promoted-max", max)
+        .referringTo(
+            max == 0
+                ? List.of(
+                    new StateReference(
+                        Kind.RESOURCE_OPTION, context.outermost(clone).id(), "promoted-max"))
+                : List.of());
   }
 
   /** Returns why a clone is promoted on a node; empty if it is not. */
@@ -224,26 +231,26 @@ final class PromotionExplainer {
     Optional<Reason> stay =
         instance(chosen)
             .primitives()
-            .flatMap(each -> new PlacementExplainer(context).findStay(each).stream())
+            .flatMap(each -> context.placements.findStay(each).stream())
             .findFirst();
     if (stay.isPresent()) {
       return stay.get();
     }
     Map<String, Reason> excluded = findObstacles(clone);
-    PastEventWording past = new PastEventWording(context);
+    PastEventFinder past = context.past;
     ResourceAssessment first = instance(chosen).primitives().findFirst().orElseThrow();
     Optional<Candidate> runnerUp =
         candidates(clone).stream()
             .filter(each -> !isChosen(each) && !excluded.containsKey(nodeName(each)))
             .findFirst();
     if (runnerUp.isEmpty()) {
-      return excluded.isEmpty()
-          ? Reason.of(
-              candidates(clone).size() == 1
-                  ? "it has no other instance"
-                  : "all instances may be promoted (promoted-max=%d)".formatted(promotedMax(clone)))
-          : past.addArrival(
-              Reason.ofNodes(excluded), first, Role.PROMOTED, nodeName(chosen), excluded.keySet());
+      if (excluded.isEmpty()) {
+        return candidates(clone).size() == 1
+            ? Condition.ONLY_INSTANCE
+            : Condition.ALL_PROMOTED.by("promoted-max", promotedMax(clone));
+      }
+      return past.addSince(
+          new Each(excluded), first, Role.PROMOTED, nodeName(chosen), excluded.keySet());
     }
     excluded
         .keySet()
@@ -251,32 +258,24 @@ final class PromotionExplainer {
             node ->
                 !mightHaveWon(clone, node, chosen)
                     || past.wasThereBeforeFencing(first, Role.PROMOTED, nodeName(chosen), node));
-    Reason comparison =
-        compare(
-            clone, chosen, runnerUp.get(), excluded.isEmpty() ? "there" : "on " + nodeName(chosen));
-    if (excluded.isEmpty()) {
-      return past.addMove(comparison, first, Role.PROMOTED, nodeName(chosen), source -> true);
-    }
-    Reason others = Reason.ofNodes(excluded);
-    return Reason.from(
-        "%s, and among the other nodes %s".formatted(others.text(), comparison.text()),
-        others,
-        comparison);
+    Reason comparison = compare(chosen, runnerUp.get());
+    return excluded.isEmpty()
+        ? comparison
+        : new Pair(new Each(excluded), Joint.AMONG_THE_REST, comparison);
   }
 
   /** Returns whether a node is unavailable, is promoted now, or has a good score from the agent. */
   private boolean mightHaveWon(ResourceAssessment clone, String name, Candidate chosen) {
     NodeAssessment node = context.decision.assessment().findNode(name).orElseThrow();
-    String attribute = scores.promotionAttribute(instance(chosen));
+    String attribute = context.scores.promotionAttribute(instance(chosen));
     Function<NodeAssessment, Score> agentScore =
         each ->
             Score.parse(
                 context.attributesOf(each).getOrDefault(attribute, ""), Score.MINUS_INFINITY);
     return !context.isUsable(node)
-        || findPromotedNodes(clone).contains(name)
-        || (context.wording.findLastFailure(instance(chosen).id(), node.id()).isPresent()
-            && !new NodeObstacleFinder(context)
-                .isBannedByConfiguration(instance(chosen).id(), node))
+        || findPromotedNodes(clone, context.onlineNodes).contains(name)
+        || (context.facts.findFailure(instance(chosen).id(), node.id()).isPresent()
+            && !context.obstacles.isBannedByConfiguration(instance(chosen).id(), node))
         || (!agentScore.apply(node).isNegative()
             && agentScore
                     .apply(node)
@@ -284,25 +283,24 @@ final class PromotionExplainer {
                 >= 0);
   }
 
-  private Reason compare(
-      ResourceAssessment clone, Candidate chosen, Candidate other, String place) {
+  private Reason compare(Candidate chosen, Candidate other) {
     if (chosen.score().compareTo(other.score()) > 0) {
-      return scores.compare(
-          "its promotion score %s is the highest, %s compared with %s on %s"
-              .formatted(place, chosen.score(), other.score(), nodeName(other)),
-          scores.promotionScore(chosen),
-          scores.promotionScore(other));
+      return context.scores.compare(
+          Contest.PROMOTION,
+          context.scores.promotionScore(chosen),
+          context.scores.promotionScore(other));
     }
     Role role = instance(chosen).role();
-    String tieBreak =
+    TieBreak tieBreak =
         role.compareTo(instance(other).role()) <= 0
-            ? "the instance on %s comes first"
-            : role == Role.PROMOTED
-                ? "%s has the promoted role already"
-                : "the instance on %s runs already";
-    return Reason.of(
-        "%s has the same promotion score of %s, and %s"
-            .formatted(nodeName(other), chosen.score(), tieBreak.formatted(nodeName(chosen))));
+            ? TieBreak.FIRST_INSTANCE
+            : role == Role.PROMOTED ? TieBreak.PROMOTED_INSTANCE : TieBreak.RUNNING_INSTANCE;
+    return new Tie(
+        Contest.PROMOTION,
+        nodeName(other),
+        chosen.score(),
+        false,
+        new Wins(tieBreak, nodeName(chosen)));
   }
 
   /** Returns what prevents a promotion on each node, first on those that run an instance. */
@@ -311,13 +309,13 @@ final class PromotionExplainer {
     List<Candidate> candidates =
         candidates(clone).stream().sorted(Comparator.comparing(this::nodeName)).toList();
     for (Candidate candidate : candidates) {
-      obstacles
+      obstacles()
           .find(clone, candidate)
           .ifPresent(reason -> byNode.putIfAbsent(nodeName(candidate), reason));
     }
     for (NodeAssessment node : context.nodesFor(clone)) {
       if (candidates.stream().noneMatch(each -> each.node().equals(node.id()))) {
-        obstacles
+        obstacles()
             .findWithoutInstance(clone, node)
             .ifPresent(reason -> byNode.put(node.name(), reason));
       }
@@ -332,15 +330,16 @@ final class PromotionExplainer {
    */
   private StopReason explainMissing(ResourceAssessment clone, Set<String> explained) {
     if (!explained.add(clone.id())) {
-      return StopReason.stopped(Reason.of("its dependencies form a cycle"));
+      return StopReason.stopped(Condition.CYCLE);
     }
     List<Candidate> chosen = candidates(clone).stream().filter(this::isChosen).toList();
     for (Candidate candidate : chosen) {
       Optional<Action> promotion = findAction(candidate, Task.PROMOTE);
       if (promotion.isPresent()) {
         return StopReason.starting(
-            new StartExplainer(context)
-                .explainFencingBefore(promotion.get())
+            context
+                .fencing
+                .findAwaited(promotion.get())
                 .orElseGet(() -> explainPlanned(clone, candidate)));
       }
     }
@@ -355,17 +354,15 @@ final class PromotionExplainer {
   }
 
   private Reason explainPlanned(ResourceAssessment clone, Candidate candidate) {
-    Optional<Reason> recovery =
+    Reason reason =
         instance(candidate)
             .primitives()
-            .filter(each -> each.failed() && each.role() == Role.PROMOTED)
-            .flatMap(each -> context.wording.findLastFailure(each.id(), candidate.node()).stream())
+            .filter(each -> each.roles().get(nodeName(candidate)) == Role.PROMOTED)
             .findFirst()
-            .map(Reason::of);
-    Reason choice = recovery.orElseGet(() -> explainChoice(clone, candidate));
-    return Reason.from(
-        "it is promoted on %s next, because %s".formatted(nodeName(candidate), choice.text()),
-        choice);
+            .map(promoted -> context.active.explainRestart(promoted, Role.PROMOTED))
+            .filter(restart -> restart.all().noneMatch(Condition.STOP_REQUIRED::equals))
+            .orElseGet(() -> explainChoice(clone, candidate));
+    return Link.PROMOTED_NEXT.to(nodeName(candidate), reason);
   }
 
   private Reason explainObstacles(ResourceAssessment clone, Set<String> explained) {
@@ -375,31 +372,20 @@ final class PromotionExplainer {
           .primitives()
           .filter(each -> !context.isRunningSoon(each))
           .findFirst()
-          .map(each -> stoppedResources.explain(each, explained).reason())
-          .orElse(Reason.of("no instance has a node on which it can be promoted"));
+          .map(each -> context.stopped.explain(each, explained).reason())
+          .orElse(Condition.NO_NODE_FOR_PROMOTION);
     }
-    Reason reason = Reason.ofNodes(byNode);
-    List<Candidate> candidates = candidates(clone);
     boolean lacksAllScores =
-        candidates.size() == byNode.size()
-            && byNode.values().stream()
-                .allMatch(
-                    each ->
-                        each.facts().isEmpty()
-                            && each.references().stream()
-                                .anyMatch(part -> part.kind() == Kind.PROMOTION_SCORE))
-            && candidates.stream()
-                .allMatch(
-                    each ->
-                        each.terms().stream()
-                            .anyMatch(change -> change.cause().equals(new AgentScore(false))));
+        byNode.values().stream()
+            .allMatch(
+                each ->
+                    each.bare() instanceof Between between
+                        && between.relation() == Relation.SCORE_NOT_SET);
+    Each each = new Each(byNode);
     return lacksAllScores
-        ? reason.reworded(
-            "no node has a promotion score, because its agent has not set `%s` on %s"
-                .formatted(
-                    scores.promotionAttribute(instance(candidates.get(0))),
-                    Reason.joinNames(List.copyOf(byNode.keySet()))))
-        : reason;
+        ? new NoPromotionScore(
+            context.scores.promotionAttribute(instance(candidates(clone).get(0))), each)
+        : each;
   }
 
   /** Returns the reason if the promoted role is colocated with that of a clone that has none. */
@@ -419,12 +405,8 @@ final class PromotionExplainer {
     return primitives.stream()
         .filter(each -> !context.isRunningSoon(each))
         .findFirst()
-        .map(stopped -> stoppedResources.explain(stopped, explained))
-        .orElseGet(
-            () ->
-                stoppedResources
-                    .blockedActions()
-                    .explain(primitives.get(0), Task.PROMOTE, explained));
+        .map(stopped -> context.stopped.explain(stopped, explained))
+        .orElseGet(() -> context.blocked.explain(primitives.get(0), Role.PROMOTED, explained));
   }
 
   /** Returns the reason if a colocation needs a promoted instance, and there will be none. */
@@ -440,13 +422,12 @@ final class PromotionExplainer {
         .findPromotableClone(name)
         .filter(clone -> !isPromotedSoon(clone))
         .map(
-            clone -> {
-              Reason further = explainMissing(clone, explained).reason();
-              return StopReason.stopped(
-                  Reason.from(
-                      "it needs %s, which is not promoted: %s".formatted(name, further.text()),
-                      further));
-            });
+            clone ->
+                StopReason.stopped(
+                    explained.contains(clone.id())
+                            || clone.primitives().anyMatch(each -> explained.contains(each.id()))
+                        ? Condition.CYCLE
+                        : Link.NOT_PROMOTED.to(name, explainMissing(clone, explained).reason())));
   }
 
   /** Adds to the suitability of a node whether the instance there can be promoted. */
@@ -462,8 +443,8 @@ final class PromotionExplainer {
                     node.score(),
                     node.parts(),
                     candidate.score(),
-                    scores.promotionScore(candidate).toScoreParts(),
-                    obstacles.find(clone, candidate).map(Reason::text).orElse(null)))
+                    Sentences.rows(context.scores.promotionScore(candidate), List.of()),
+                    obstacles().find(clone, candidate).map(Sentences::clause).orElse(null)))
         .orElse(node);
   }
 }

@@ -2,24 +2,35 @@ package dev.drover.scheduler.explanation;
 
 import dev.drover.model.NaturalOrder;
 import dev.drover.model.ResourceKind;
+import dev.drover.model.Role;
 import dev.drover.model.fact.CloneOptions;
+import dev.drover.model.fact.LocationPreference;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.SubjectExplanation;
 import dev.drover.model.plan.SubjectExplanation.Advice;
-import dev.drover.model.plan.SubjectExplanation.Effect;
 import dev.drover.model.plan.SubjectExplanation.NodeSuitability;
 import dev.drover.scheduler.explanation.RequiredChangeFinder.Goal;
-import dev.drover.scheduler.explanation.StoppedResourceExplainer.StopReason;
+import dev.drover.scheduler.explanation.reason.Answer;
+import dev.drover.scheduler.explanation.reason.Answer.State;
+import dev.drover.scheduler.explanation.reason.Reason;
+import dev.drover.scheduler.explanation.reason.Reason.Condition;
+import dev.drover.scheduler.explanation.reason.Reason.Each;
+import dev.drover.scheduler.explanation.reason.Reason.Outscored;
+import dev.drover.scheduler.explanation.reason.Reason.Tie;
+import dev.drover.scheduler.explanation.reason.Reason.Together;
+import dev.drover.scheduler.explanation.reason.Remedy;
+import dev.drover.scheduler.explanation.reason.Sentences;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Explains why a resource runs where it does, or why it does not run. */
@@ -27,37 +38,59 @@ final class ResourceExplainer {
   private static final int MAX_PARTS = 20;
 
   private final ExplanationContext context;
-  private final StoppedResourceExplainer stoppedResources;
-  private final PlacementExplainer placements;
-  private final ActiveResourceExplainer activeResources;
-  private final PromotionExplainer promotions;
+  private final String name;
+  private final List<ResourceAssessment> primitives;
 
-  ResourceExplainer(ExplanationContext context) {
+  /** The primitive that needs an explanation most. */
+  private final ResourceAssessment main;
+
+  /** Whether the subject is a whole clone or bundle, or a primitive or group, that has a node. */
+  private final boolean runsAsWhole;
+
+  /** The clone whose promoted role the answer is about. */
+  private final Optional<ResourceAssessment> promotable;
+
+  /** Creates an explainer for the name of a primitive, group, clone, bundle or instance. */
+  ResourceExplainer(ExplanationContext context, String name) {
     this.context = context;
-    this.stoppedResources = new StoppedResourceExplainer(context);
-    this.placements = new PlacementExplainer(context);
-    this.activeResources = new ActiveResourceExplainer(context, stoppedResources);
-    this.promotions = stoppedResources.promotions();
+    this.name = name;
+    this.primitives = withoutSurplusInstances(context.primitivesNamed(name));
+    List<ResourceAssessment> stopped = StoppedResourceExplainer.findStopped(context.decision);
+    this.main =
+        Collections.min(
+            primitives,
+            Comparator.comparing((ResourceAssessment each) -> !stopped.contains(each))
+                .thenComparing(each -> !each.failed())
+                .thenComparing(context.active::isSettled)
+                .thenComparing(
+                    each -> isSpare(each) && context.outermost(each).kind() == ResourceKind.CLONE));
+    this.runsAsWhole =
+        !stopped.contains(main)
+            && primitives.stream().anyMatch(each -> context.placedNode(each.id()).isPresent())
+            && primitives.stream()
+                .noneMatch(
+                    each ->
+                        context.withAncestors(each.id()).contains(name)
+                            && !name.equals(context.outermost(each).id()));
+    this.promotable =
+        context
+            .findPromotableClone(name)
+            .filter(clone -> runsAsWhole && !context.promotions.candidates(clone).isEmpty());
   }
 
   /** The goal that a clone has a promoted instance. */
   private record PromotedClone(String id) implements Goal {
     @Override
     public boolean isReached(ExplanationContext context) {
-      return context
-          .resource(id)
-          .filter(new StoppedResourceExplainer(context).promotions()::isPromotedSoon)
-          .isPresent();
+      return context.resource(id).filter(context.promotions::isPromotedSoon).isPresent();
     }
 
     @Override
     public Set<StateReference> findObstacles(ExplanationContext context) {
       return context
           .resource(id)
-          .map(
-              clone ->
-                  new StoppedResourceExplainer(context).promotions().explain(id, clone).reason())
-          .map(reason -> reason.allReferences(context.citations))
+          .map(clone -> context.promotions.explain(id, clone).reason())
+          .map(context.citations::referencesOf)
           .orElse(Set.of());
     }
   }
@@ -78,46 +111,34 @@ final class ResourceExplainer {
     public Set<StateReference> findObstacles(ExplanationContext context) {
       return context
           .resource(id)
-          .map(primitive -> new StoppedResourceExplainer(context).explain(primitive).reason())
-          .map(reason -> reason.allReferences(context.citations))
+          .map(primitive -> context.stopped.explain(primitive).reason())
+          .map(context.citations::referencesOf)
           .orElse(Set.of());
     }
   }
 
   /**
-   * Explains a resource. The first sentence is about what people most likely ask for: a primitive
-   * that runs nowhere, the promoted role, a primitive that changes, the nodes of a clone.
-   *
-   * @param named all primitives in the resource, or the resource itself
-   * @param withTrials whether to find changes and causes, which takes further decisions
+   * Returns the first sentence. It is about what people most likely ask for: a primitive that runs
+   * nowhere, the promoted role, a primitive that changes, the nodes of a clone.
    */
-  SubjectExplanation explain(String name, List<ResourceAssessment> named, boolean withTrials) {
-    List<ResourceAssessment> primitives = withoutSurplusInstances(named);
-    ResourceAssessment main = findMain(primitives);
-    boolean runsSomewhere =
-        !StoppedResourceExplainer.findStopped(context.decision).contains(main)
-            && primitives.stream().anyMatch(each -> context.placedNode(each.id()).isPresent());
-    boolean isInstance =
-        primitives.stream()
-            .anyMatch(
-                each ->
-                    context.withAncestors(each.id()).contains(name)
-                        && !name.equals(context.outermost(each).id()));
-    Optional<ResourceAssessment> promotable =
-        context
-            .findPromotableClone(name)
-            .filter(
-                clone -> runsSomewhere && !isInstance && !promotions.candidates(clone).isEmpty());
+  Answer answer() {
     boolean isSettledClone =
-        runsSomewhere
-            && !isInstance
+        runsAsWhole
             && context.outermost(main).kind() == ResourceKind.CLONE
             && primitives.stream()
-                .allMatch(each -> activeResources.isSettled(each) || isSpare(each));
-    Answer answer =
-        promotable
-            .map(clone -> promotions.explain(name, clone))
-            .orElseGet(() -> isSettledClone ? explainClone(name, primitives, main) : answer(main));
+                .allMatch(each -> context.active.isSettled(each) || isSpare(each));
+    return promotable
+        .map(clone -> context.promotions.explain(name, clone))
+        .orElseGet(() -> isSettledClone ? explainClone() : answer(main));
+  }
+
+  /**
+   * Explains the resource.
+   *
+   * @param withTrials whether to find changes and causes, which takes further decisions
+   */
+  SubjectExplanation explain(boolean withTrials) {
+    Answer answer = answer();
     Goal goal =
         promotable
             .<Goal>map(clone -> new PromotedClone(clone.id()))
@@ -126,14 +147,18 @@ final class ResourceExplainer {
         withTrials && answer.needsChange()
             ? new RequiredChangeFinder(context, goal).find()
             : List.of();
+    boolean isPromotable = promotable.isPresent();
     return new SubjectExplanation(
         name,
-        answer.sentence(),
-        promotable.isPresent() ? Effect.BE_PROMOTED : Effect.RUN,
+        Sentences.first(answer),
+        Sentences.inFull(answer).orElse(null),
+        isPromotable ? SubjectExplanation.Effect.BE_PROMOTED : SubjectExplanation.Effect.RUN,
         changes,
-        findAdvice(answer, changes),
+        Stream.concat(
+                answer.needsChange() ? findWarnings(answer, changes) : Stream.empty(),
+                Remedy.adviceFor(answer.reason()))
+            .toList(),
         assessNodes(
-            primitives,
             promotable
                 .flatMap(
                     clone ->
@@ -143,27 +168,78 @@ final class ResourceExplainer {
                             .min(Comparator.comparing(each -> !isSpare(each))))
                 .orElse(main)),
         withTrials
-            ? new CitationFilter(context).filter(answer.reason().toCauses(context.citations))
+            ? new CitationFilter(context).filter(context.citations.trace(answer.reason()))
             : List.of(),
         primitives.stream()
-            .filter(primitive -> primitive != main || promotable.isPresent())
+            .filter(primitive -> primitive != main || isPromotable)
             .limit(MAX_PARTS)
-            .map(primitive -> answer(primitive).sentence())
+            .map(primitive -> Sentences.first(answer(primitive)))
             .toList(),
-        withTrials ? new ScoreWording(context).findRules(main) : List.of());
+        withTrials ? findScoreRules() : List.of(),
+        context
+            .past
+            .findAll(main, isPromotable ? Role.PROMOTED : Role.STARTED)
+            .map(moved -> Sentences.past(answer.subject(), moved))
+            .toList());
   }
 
-  /** Begins with a warning if a change or an obstacle is a ban of the promoted role. */
-  private List<Advice> findAdvice(Answer answer, List<List<StateReference>> changes) {
-    if (!answer.needsChange()) {
-      return answer.reason().allAdvice();
-    }
-    Set<StateReference> obstacles = new HashSet<>(answer.reason().allReferences(context.citations));
-    changes.forEach(obstacles::addAll);
-    return Stream.concat(
-            new LocationWording(context).findPromotionWarnings(obstacles),
-            answer.reason().allAdvice().stream())
+  /** Returns why the resource leaves a node, or gives up its role there and takes it again. */
+  Reason explainDeparture(Role role, String node) {
+    Reason reason = (role == Role.PROMOTED ? answer() : answer(main)).reason();
+    return reason
+        .all()
+        .flatMap(
+            each ->
+                each instanceof Each obstacles
+                    ? Stream.ofNullable(obstacles.byName().get(node))
+                    : Stream.empty())
+        .findFirst()
+        .or(
+            () ->
+                reason
+                    .all()
+                    .filter(
+                        each ->
+                            each instanceof Together
+                                || each instanceof Outscored
+                                || each instanceof Tie)
+                    .findFirst())
+        .orElse(reason);
+  }
+
+  /** Returns the rules that have concluded the parts of the scores. */
+  private List<SubjectExplanation.Cause> findScoreRules() {
+    ResourceAssessment scored = context.placements.findChooser(main);
+    return context.decision.assessment().nodes().stream()
+        .flatMap(node -> context.scores.placementScore(scored, node).parts().stream())
+        .flatMap(part -> part.facts().stream())
+        .flatMap(fact -> context.conclusions.conclusionsOf(fact).stream())
+        .map(conclusion -> context.citations.cite(conclusion, List.of()))
+        .distinct()
         .toList();
+  }
+
+  /** Warns of each change or obstacle that is a ban of the promoted role. */
+  private Stream<Advice> findWarnings(Answer answer, List<List<StateReference>> changes) {
+    Set<String> constraints =
+        Stream.concat(
+                context.citations.referencesOf(answer.reason()).stream(),
+                changes.stream().flatMap(List::stream))
+            .filter(each -> each.kind() == StateReference.Kind.CONSTRAINT)
+            .map(StateReference::name)
+            .collect(Collectors.toSet());
+    return context.conclusions.facts(LocationPreference.class).stream()
+        .filter(each -> each.role() == Role.PROMOTED && each.score().isNegative())
+        .map(each -> AppliedLocation.of(each, context))
+        .filter(ban -> constraints.contains(ban.id()))
+        .map(
+            ban ->
+                new Remedy(
+                        ban.isMadeByDrbd() ? Remedy.Kind.AWAIT_DRBD : Remedy.Kind.CHECK_DATA,
+                        ban.id(),
+                        "")
+                    .toAdvice())
+        .distinct();
   }
 
   /** Leaves out inactive instances that exist only because a node has a history of the clone. */
@@ -174,27 +250,12 @@ final class ResourceExplainer {
     return wanted.isEmpty() ? primitives : wanted;
   }
 
-  /** Returns the primitive that needs an explanation most. */
-  private ResourceAssessment findMain(List<ResourceAssessment> primitives) {
-    List<ResourceAssessment> stoppedEverywhere =
-        StoppedResourceExplainer.findStopped(context.decision);
-    return primitives.stream()
-        .min(
-            Comparator.comparing((ResourceAssessment each) -> !stoppedEverywhere.contains(each))
-                .thenComparing(each -> !each.failed())
-                .thenComparing(activeResources::isSettled)
-                .thenComparing(
-                    each -> isSpare(each) && context.outermost(each).kind() == ResourceKind.CLONE))
-        .orElseThrow();
-  }
-
   private boolean isSpare(ResourceAssessment primitive) {
     return primitive.activeOn().isEmpty() && context.placedNode(primitive.id()).isEmpty();
   }
 
   /** Says where the instances of a clone run, and why a spare one runs on no further node. */
-  private Answer explainClone(
-      String name, List<ResourceAssessment> primitives, ResourceAssessment main) {
+  private Answer explainClone() {
     List<String> used =
         primitives.stream()
             .filter(each -> each.baseName().equals(main.baseName()))
@@ -214,53 +275,51 @@ final class ResourceExplainer {
     if (used.isEmpty()) {
       return answer(main);
     }
-    String state = "runs on " + Reason.joinNames(used);
     if (isSpare(main) && !obstacles.isEmpty()) {
       return new Answer(
           name,
-          "%s, but not on %s".formatted(state, Reason.joinNames(List.copyOf(obstacles.keySet()))),
-          Reason.ofNodes(obstacles),
+          State.RUNS_PARTLY,
+          List.of(used, List.copyOf(obstacles.keySet())),
+          new Each(obstacles),
           true);
     }
-    Optional<CloneOptions> options = stoppedResources.findOptions(clone);
-    String limit =
+    Optional<CloneOptions> options = context.optionsOf(clone);
+    Reason limit =
         isSpare(main)
-            ? "no node may run more instances (clone-node-max=%d)"
-                .formatted(options.map(CloneOptions::nodeMax).orElse(1))
-            : "all its instances run (clone-max=%d)"
-                .formatted(options.map(CloneOptions::max).orElse(used.size()));
-    return Answer.of(name, state, placements.findStay(main).orElse(Reason.of(limit)));
+            ? Condition.INSTANCES_PER_NODE.by(
+                "clone-node-max", options.map(CloneOptions::nodeMax).orElse(1))
+            : Condition.ALL_INSTANCES_RUN.by(
+                "clone-max", options.map(CloneOptions::max).orElse(used.size()));
+    return Answer.of(name, State.RUNS, used, context.placements.findStay(main).orElse(limit));
   }
 
   /** Assesses each node for the instance that is placed there, or else for the given one. */
-  private List<NodeSuitability> assessNodes(
-      List<ResourceAssessment> primitives, ResourceAssessment main) {
+  private List<NodeSuitability> assessNodes(ResourceAssessment primitive) {
     Map<String, ResourceAssessment> instancesByNode = new HashMap<>();
-    for (ResourceAssessment each : primitives) {
-      if (each.baseName().equals(main.baseName())) {
-        context.placedNode(each.id()).ifPresent(node -> instancesByNode.putIfAbsent(node, each));
-      }
-    }
-    Optional<ResourceAssessment> promotable = context.findPromotableClone(main.id());
-    return context.nodesFor(main).stream()
-        .map(node -> placements.assessNode(instancesByNode.getOrDefault(node.name(), main), node))
-        .map(node -> promotable.map(clone -> promotions.addPromotion(clone, node)).orElse(node))
+    primitives.stream()
+        .filter(each -> each.baseName().equals(primitive.baseName()))
+        .forEach(
+            each ->
+                context
+                    .placedNode(each.id())
+                    .ifPresent(node -> instancesByNode.putIfAbsent(node, each)));
+    Optional<ResourceAssessment> clone = context.findPromotableClone(primitive.id());
+    return context.nodesFor(primitive).stream()
+        .map(
+            node ->
+                context.placements.assessNode(
+                    instancesByNode.getOrDefault(node.name(), primitive), node))
+        .map(node -> clone.map(found -> context.promotions.addPromotion(found, node)).orElse(node))
         .toList();
   }
 
   private Answer answer(ResourceAssessment primitive) {
-    if (!stoppedResources.isActive(primitive)) {
-      StopReason stopped = stoppedResources.explain(primitive);
-      return new Answer(
-          stoppedResources.describe(primitive, stopped).name(),
-          stopped.isStarting() ? "does not run yet" : "does not run",
-          stopped.reason(),
-          !stopped.isStarting());
-    }
-    return context
-        .findPromotableClone(primitive.id())
-        .filter(clone -> activeResources.isSettled(primitive))
-        .flatMap(clone -> promotions.explainInstance(clone, primitive))
-        .orElseGet(() -> activeResources.explain(primitive));
+    return !context.isActive(primitive)
+        ? context.stopped.answer(primitive)
+        : context
+            .findPromotableClone(primitive.id())
+            .filter(clone -> context.active.isSettled(primitive))
+            .flatMap(clone -> context.promotions.explainInstance(clone, primitive))
+            .orElseGet(() -> context.active.explain(primitive));
   }
 }

@@ -3,7 +3,6 @@ package dev.drover.scheduler.explanation;
 import dev.drover.model.AgentId;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
-import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.HeldWithoutFencing;
 import dev.drover.model.fact.MustNotBePlaced;
@@ -21,18 +20,27 @@ import dev.drover.model.plan.ResourceAssessment.BundleAssessment.Replica;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
 import dev.drover.model.plan.StoppedResource;
+import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
+import dev.drover.scheduler.explanation.reason.Answer;
+import dev.drover.scheduler.explanation.reason.Answer.State;
+import dev.drover.scheduler.explanation.reason.Reason;
+import dev.drover.scheduler.explanation.reason.Reason.Condition;
+import dev.drover.scheduler.explanation.reason.Reason.Link;
+import dev.drover.scheduler.explanation.reason.Reason.Relation;
+import dev.drover.scheduler.explanation.reason.Reason.Topic;
+import dev.drover.scheduler.explanation.reason.Reason.Via;
+import dev.drover.scheduler.explanation.reason.Remedy;
+import dev.drover.scheduler.explanation.reason.Sentences;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,34 +50,7 @@ import java.util.stream.Stream;
  * <p>The questions follow the way of a decision: may the resource run at all, has it a node, and
  * can it start there? The first obstacle is the reason.
  */
-final class StoppedResourceExplainer {
-
-  private final ExplanationContext context;
-  private final Decision decision;
-  private final NodeObstacleFinder nodeObstacles;
-  private final StartExplainer starts;
-  private final PromotionExplainer promotions;
-  private final Set<String> onlineNodes;
-
-  /** The names without instance number of all primitives that certainly run. */
-  private final Set<String> activeNames;
-
-  StoppedResourceExplainer(ExplanationContext context) {
-    this.context = context;
-    this.decision = context.decision;
-    this.nodeObstacles = new NodeObstacleFinder(context);
-    this.starts = new StartExplainer(context);
-    this.promotions = new PromotionExplainer(context, this);
-    this.onlineNodes = findOnlineNodes(decision);
-    this.activeNames =
-        decision
-            .assessment()
-            .primitives()
-            .filter(this::isActive)
-            .map(ResourceAssessment::baseName)
-            .collect(Collectors.toSet());
-  }
-
+record StoppedResourceExplainer(ExplanationContext context) {
   /**
    * Returns the primitives that should run and do not. Of a clone, each configured primitive needs
    * only one active instance, since the others may have no node of their own. If none is active,
@@ -159,46 +140,49 @@ final class StoppedResourceExplainer {
       return new StopReason(reason, false, false);
     }
 
-    /** Returns the same reason with the former text of another one. */
-    StopReason withFormerText(Reason former) {
-      return new StopReason(reason.withFormerText(former.formerText()), isStarting, isDependent);
-    }
-
     static StopReason starting(Reason reason) {
       return new StopReason(reason, true, false);
     }
   }
 
-  BlockedActionExplainer blockedActions() {
-    return new BlockedActionExplainer(context, this);
-  }
-
-  PromotionExplainer promotions() {
-    return promotions;
-  }
-
-  /** Returns whether a primitive certainly runs. */
-  boolean isActive(ResourceAssessment primitive) {
-    return isActive(primitive, onlineNodes);
-  }
-
-  /** Puts the reason why a primitive does not run into a form that people can read. */
-  StoppedResource describe(ResourceAssessment primitive, StopReason stopped) {
-    return new StoppedResource(
-        primitive.id(),
-        activeNames.contains(primitive.baseName()) ? primitive.id() : primitive.baseName(),
-        stopped.reason().text(),
-        stopped.isStarting(),
-        false);
-  }
-
-  /** Returns why a primitive does not run, in today's words and in those of release 0.2.0. */
-  Stream<String> describeInBothWordings(ResourceAssessment primitive) {
+  /** Returns the first sentence about a primitive that does not run. */
+  Answer answer(ResourceAssessment primitive) {
     StopReason stopped = explain(primitive);
-    StopReason former =
-        new StopReason(
-            Reason.of(stopped.reason().formerText()), stopped.isStarting(), stopped.isDependent());
-    return Stream.of(stopped, former).map(each -> describe(primitive, each).sentence());
+    return new Answer(
+        context.hasActiveInstance(primitive) ? primitive.id() : primitive.baseName(),
+        stopped.isStarting() ? State.STARTING : State.STOPPED,
+        List.of(),
+        stopped.reason(),
+        !stopped.isStarting());
+  }
+
+  /** Returns the same for reports. */
+  StoppedResource describe(ResourceAssessment primitive) {
+    Answer answer = answer(primitive);
+    return new StoppedResource(
+        primitive.id(), answer.subject(), Sentences.reasonOf(answer), !answer.needsChange(), false);
+  }
+
+  /** Returns the reason why a primitive does not run, and other ones that are true as well. */
+  Stream<Reason> findAll(ResourceAssessment primitive, Reason first) {
+    boolean isPlaced = context.placedNode(primitive.id()).isPresent();
+    Stream<Reason> ofProvider =
+        first.bare() instanceof Via via
+                && (via.link() == Link.STARTS_FIRST || via.link() == Link.PRIMARY_STOPPED)
+            ? context.primitivesNamed(via.name()).stream()
+                .limit(1)
+                .flatMap(other -> findAll(other, via.reason()))
+                .map(each -> via.link().to(via.name(), each))
+            : Stream.empty();
+    return Stream.of(
+            Stream.of(first),
+            ofProvider,
+            findRule(primitive).stream(),
+            explainNodes(primitive, false).filter(reason -> !isPlaced).stream(),
+            context.findStart(primitive.id()).map(context.blocked::explainWaiting).stream(),
+            Stream.of(context.blocked.explainDirectly(primitive, Role.STARTED))
+                .filter(reason -> isPlaced && !context.isRunningSoon(primitive)))
+        .flatMap(reasons -> reasons);
   }
 
   /** Returns why a primitive does not run. */
@@ -213,22 +197,23 @@ final class StoppedResourceExplainer {
    */
   StopReason explain(ResourceAssessment primitive, Set<String> explained) {
     if (!explained.add(primitive.id())) {
-      return StopReason.stopped(Reason.of("its dependencies form a cycle"));
+      return StopReason.stopped(Condition.CYCLE);
     }
     return findLostNode(primitive)
-        .or(() -> findPendingStart(primitive))
-        .or(() -> findRule(primitive).map(StopReason::stopped))
+        .or(
+            () ->
+                Optional.ofNullable(primitive.pendingNode())
+                    .filter(node -> primitive.isStarting())
+                    .map(node -> StopReason.starting(Topic.START_PENDING.of(node))))
+        .or(
+            () ->
+                findRule(primitive)
+                    .map(
+                        rule ->
+                            StopReason.stopped(
+                                primitive.removed() ? explainRemoved(primitive) : rule)))
         .or(() -> findMissingNode(primitive, explained))
-        .orElseGet(() -> blockedActions().explainStart(primitive, explained));
-  }
-
-  private static Optional<StopReason> findPendingStart(ResourceAssessment primitive) {
-    return primitive.isStarting()
-        ? Optional.of(
-            StopReason.starting(
-                Reason.of(
-                    "its start on %s has not completed yet".formatted(primitive.pendingNode()))))
-        : Optional.empty();
+        .orElseGet(() -> context.blocked.explainStart(primitive, explained));
   }
 
   /**
@@ -236,7 +221,7 @@ final class StoppedResourceExplainer {
    * after the fencing of that node either, there is another reason.
    */
   private Optional<StopReason> findLostNode(ResourceAssessment primitive) {
-    return decision.assessment().nodes().stream()
+    return context.decision.assessment().nodes().stream()
         .filter(node -> !node.online() && primitive.activeOn().contains(node.name()))
         .filter(
             node -> !isRecovered(primitive, node) || context.placedNode(primitive.id()).isPresent())
@@ -251,106 +236,58 @@ final class StoppedResourceExplainer {
   }
 
   private StopReason explainLostNode(ResourceAssessment primitive, NodeAssessment node) {
-    StateReference reference = new StateReference(Kind.NODE, node.name(), "");
-    if (context.isFenced(node)) {
-      return StopReason.starting(new FencingExplainer(context).explainAwaited(node));
-    }
     if (isRecovered(primitive, node)) {
       return StopReason.starting(
-          Reason.of(
-              "the guest node %s is lost, so %s has to be stopped first"
-                  .formatted(node.name(), node.container())));
+          context.isFenced(node)
+              ? context.fencing.explain(node, true)
+              : Relation.GUEST_LOST.of(node.name(), String.valueOf(node.container())));
     }
-    if (node.leftRunningCondition() != RecoveryWaitCondition.NOTHING) {
-      return StopReason.stopped(
-          new Reason(
-                  "it was left running on %s, which has not returned".formatted(node.name()),
-                  List.of(),
-                  List.of(reference),
-                  List.of())
-              .withAdvice(List.of(FencingExplainer.confirmation(node))));
-    }
-    Optional<Object> obstacle = findFencingObstacle(primitive);
-    String why =
-        obstacle.map(fact -> ": " + context.wording.describe(fact)).orElse(" and is not fenced");
+    Stream<Object> obstacles =
+        Stream.concat(
+            context.conclusions.about(
+                primitive.id(), HeldWithoutFencing.class, HeldWithoutFencing::resource),
+            context.conclusions.facts(Quorum.class).stream().filter(quorum -> !quorum.held()));
+    Reason reason =
+        node.leftRunningCondition() != RecoveryWaitCondition.NOTHING
+            ? Topic.LEFT_RUNNING.of(node.name())
+            : Link.MAY_STILL_RUN
+                .to(node.name(), context.fencing.findObstacle(node))
+                .citing(obstacles.limit(1).toList());
     return StopReason.stopped(
-        new Reason(
-                "it may still run on %s, which is lost%s".formatted(node.name(), why),
-                obstacle.stream().toList(),
-                List.of(reference),
-                List.of())
-            .reworded(
-                "it may still run on %s, which is lost and is not fenced: %s"
-                    .formatted(node.name(), new FencingExplainer(context).findObstacle(node)))
-            .withAdvice(List.of(FencingExplainer.confirmation(node))));
-  }
-
-  private Optional<Object> findFencingObstacle(ResourceAssessment primitive) {
-    return Stream.concat(
-            rulesAbout(primitive, HeldWithoutFencing.class, HeldWithoutFencing::resource),
-            context.conclusions.facts(Quorum.class).stream().filter(quorum -> !quorum.held()))
-        .findFirst();
-  }
-
-  private <T> Stream<Object> rulesAbout(
-      ResourceAssessment resource, Class<T> type, Function<T, String> resourceOf) {
-    return context.conclusions.factsAbout(resource.id(), type, resourceOf).stream()
-        .map(fact -> fact);
+        reason
+            .referringTo(List.of(new StateReference(Kind.NODE, node.name(), "")))
+            .advising(Remedy.Kind.CONFIRM_FENCING, "", node.name()));
   }
 
   /** Returns the reason if a rule keeps the resource stopped on all nodes. */
   private Optional<Reason> findRule(ResourceAssessment primitive) {
-    Stream<Object> limits =
-        context
-            .conclusions
-            .factsAbout(primitive.id(), RoleLimit.class, RoleLimit::resource)
-            .stream()
-            .filter(limit -> limit.role() == Role.STOPPED)
-            .map(limit -> limit);
-    Stream<Object> bans =
-        context.withAncestors(primitive.id()).stream()
-            .flatMap(
-                id ->
-                    context
-                        .conclusions
-                        .factsAbout(id, ScoreOnAllNodes.class, ScoreOnAllNodes::resource)
-                        .stream())
-            .filter(score -> score.score().isMinusInfinity())
-            .map(score -> score);
-    Optional<Reason> rule =
-        Stream.of(
-                limits,
-                rulesAbout(primitive, MustNotBePlaced.class, MustNotBePlaced::resource),
-                rulesAbout(primitive, Stays.class, Stays::resource)
-                    .filter(stays -> primitive.activeOn().isEmpty()),
-                bans)
-            .flatMap(facts -> facts)
-            .map(context::explain)
-            .findFirst();
-    return primitive.removed()
-        ? rule.map(reason -> reason.reworded(describeRemoved(primitive)))
-        : rule;
+    String id = primitive.id();
+    return Stream.of(
+            context
+                .applyingTo(id, RoleLimit.class, RoleLimit::resource)
+                .filter(limit -> limit.role() == Role.STOPPED),
+            context.applyingTo(id, MustNotBePlaced.class, MustNotBePlaced::resource),
+            context
+                .conclusions
+                .about(id, Stays.class, Stays::resource)
+                .filter(stays -> primitive.activeOn().isEmpty()),
+            context
+                .applyingTo(id, ScoreOnAllNodes.class, ScoreOnAllNodes::resource)
+                .filter(score -> score.score().isMinusInfinity()))
+        .<Object>flatMap(found -> found)
+        .findFirst()
+        .map(context.facts::explain);
   }
 
-  private String describeRemoved(ResourceAssessment primitive) {
+  private Reason explainRemoved(ResourceAssessment primitive) {
     ResourceAssessment outermost = context.outermost(primitive);
+    Reason surplus = Topic.NO_SUCH_INSTANCE.of(outermost.id());
     return outermost.removed()
-        ? "it is no longer configured"
-        : "%s has no such instance%s"
-            .formatted(
-                outermost.id(),
-                findOptions(outermost)
-                    .map(options -> " (clone-max=%d)".formatted(options.max()))
-                    .orElse(""));
-  }
-
-  /** Returns the limits of a clone. */
-  Optional<CloneOptions> findOptions(ResourceAssessment clone) {
-    return context
-        .conclusions
-        .factsAbout(clone.id(), CloneOptions.class, CloneOptions::resource)
-        .stream()
-        .findFirst();
+        ? Condition.REMOVED
+        : context
+            .optionsOf(outermost)
+            .map(options -> surplus.by("clone-max", options.max()))
+            .orElse(surplus);
   }
 
   /** Returns the reason if no node can run the resource. */
@@ -359,50 +296,41 @@ final class StoppedResourceExplainer {
     if (context.placedNode(primitive.id()).isPresent()) {
       return Optional.empty();
     }
-    List<NodeAssessment> usable =
-        decision.assessment().nodes().stream().filter(context::isUsable).toList();
-    Set<Colocation> colocations = new LinkedHashSet<>();
-    usable.forEach(
-        node -> nodeObstacles.findColocation(primitive.id(), node).ifPresent(colocations::add));
-    for (Colocation colocation : colocations) {
-      Optional<ResourceAssessment> stopped =
-          colocation.score().isPositive()
-              ? findStoppedPart(colocation.primary(), primitive)
-              : Optional.empty();
-      if (stopped.isPresent()) {
-        return Optional.of(
-            explainDependency(
-                "%s, which must be on the same node, does not run",
-                stopped.get(), NodeObstacleFinder.referencesTo(colocation), explained));
-      }
-    }
-    Optional<Reason> onNodes = explainNodes(primitive);
-    for (Colocation colocation : colocations) {
-      Optional<StopReason> unpromoted =
-          context.namesInConstraints(primitive.id()).contains(colocation.dependent())
-              ? promotions.findMissingPrimary(colocation, explained)
-              : Optional.empty();
-      if (unpromoted.isPresent()) {
-        return Optional.of(
-            unpromoted.get().withFormerText(onNodes.orElse(unpromoted.get().reason())));
-      }
-    }
-    return Optional.of(
-        onNodes.map(StopReason::stopped).orElseGet(() -> explainUnplaced(primitive, explained)));
-  }
-
-  /** Explains a primitive that got no node, although no single node has an obstacle. */
-  private StopReason explainUnplaced(ResourceAssessment primitive, Set<String> explained) {
-    Reason unknown = starts.explainBlocked(primitive, Task.START);
-    return blockedActions()
-        .findBlocker(primitive, Task.START, explained)
-        .orElseGet(
+    Set<String> names = context.namesInConstraints(primitive.id());
+    List<Colocation> needs =
+        context.decision.assessment().nodes().stream()
+            .filter(context::isUsable)
+            .flatMap(node -> context.obstacles.findColocation(primitive.id(), node).stream())
+            .filter(
+                colocation ->
+                    colocation.score().isPositive() && names.contains(colocation.dependent()))
+            .distinct()
+            .toList();
+    return needs.stream()
+        .flatMap(
+            need ->
+                findStoppedPart(need.primary(), primitive).stream()
+                    .map(
+                        part ->
+                            explainDependency(
+                                Link.PRIMARY_STOPPED,
+                                part,
+                                NodeObstacleFinder.referencesTo(need),
+                                explained)))
+        .findFirst()
+        .or(
             () ->
-                StopReason.stopped(
-                    Optional.ofNullable(decision.placements().get(primitive.id()))
-                        .map(ResourcePlacement::reason)
-                        .map(unknown::reworded)
-                        .orElse(unknown)));
+                needs.stream()
+                    .flatMap(
+                        need -> context.promotions.findMissingPrimary(need, explained).stream())
+                    .findFirst())
+        .or(() -> explainNodes(primitive, true).map(StopReason::stopped))
+        .or(() -> context.blocked.findBlocker(primitive, Role.STARTED, explained))
+        .or(
+            () ->
+                Optional.ofNullable(context.decision.placements().get(primitive.id()))
+                    .map(ResourcePlacement::reason)
+                    .map(reason -> StopReason.stopped(Topic.QUOTED.of(reason))));
   }
 
   private Optional<ResourceAssessment> findStoppedPart(String name, ResourceAssessment other) {
@@ -412,37 +340,40 @@ final class StoppedResourceExplainer {
         : parts.stream().filter(part -> !part.id().equals(other.id())).findFirst();
   }
 
-  /**
-   * Explains a resource by another one that does not run.
-   *
-   * @param text a clause in which {@code %s} stands for the other resource
-   */
+  /** Explains a resource by another one that does not run. */
   StopReason explainDependency(
-      String text,
-      ResourceAssessment other,
-      List<StateReference> references,
-      Set<String> explained) {
-    StopReason further = explain(other, explained);
-    String prefix = further.isDependent() ? "" : text.formatted(other.baseName()) + ": ";
-    return new StopReason(
-        new Reason(
-                prefix + further.reason().text(), List.of(), references, List.of(further.reason()))
-            .withFormerText(prefix + further.reason().formerText()),
-        further.isStarting(),
-        true);
+      Link link, ResourceAssessment other, List<StateReference> references, Set<String> explained) {
+    if (explained.stream()
+        .anyMatch(id -> ResourceHistory.withoutInstanceNumber(id).equals(other.baseName()))) {
+      return StopReason.stopped(Condition.CYCLE.referringTo(references));
+    }
+    Optional<ResourceAssessment> next =
+        context.nextInChain(other, explained.size(), member -> !context.isRunningSoon(member));
+    StopReason further =
+        next.map(found -> explain(found, explained))
+            .orElse(StopReason.stopped(Condition.LONG_CHAIN));
+    Reason reason =
+        further.isDependent()
+            ? further.reason()
+            : link.to(next.orElse(other).baseName(), further.reason());
+    return new StopReason(reason.referringTo(references), further.isStarting(), true);
   }
 
-  /** Returns what keeps a primitive away from the nodes; empty if it could run on all of them. */
-  Optional<Reason> explainNodes(ResourceAssessment primitive) {
+  /**
+   * Returns what keeps a primitive away from the nodes; empty if it could run on all of them.
+   *
+   * @param keepsEvents whether users' rules and fencing count even if they cite nothing
+   */
+  Optional<Reason> explainNodes(ResourceAssessment primitive, boolean keepsEvents) {
     Map<String, Reason> reasons = new LinkedHashMap<>();
-    for (NodeAssessment node : decision.assessment().nodes()) {
-      nodeObstacles
+    for (NodeAssessment node : context.decision.assessment().nodes()) {
+      context
+          .obstacles
           .find(primitive.id(), node)
           .ifPresent(reason -> reasons.put(node.name(), reason));
     }
-    if (reasons.isEmpty()) {
-      return Optional.empty();
-    }
-    return Optional.of(Reason.ofNodes(reasons, context));
+    return reasons.isEmpty()
+        ? Optional.empty()
+        : Optional.of(context.obstacles.combine(reasons, keepsEvents));
   }
 }

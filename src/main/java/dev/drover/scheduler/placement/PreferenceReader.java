@@ -59,7 +59,10 @@ final class PreferenceReader {
     for (ScoreOnNode fact : locations) {
       apply(fact.resource(), fact.node(), (each, node) -> prefer(each, node, fact.score(), fact));
     }
-    for (Ban fact : session.facts(Ban.class)) {
+    // An explanation names the first ban, which must not depend on the order in which rules fire.
+    List<Ban> bans = session.facts(Ban.class);
+    bans.sort(Comparator.comparing(Ban::reason));
+    for (Ban fact : bans) {
       apply(
           fact.resource(), fact.node(), (each, node) -> addToAll(each, node, NodeScores.BAN, fact));
     }

@@ -67,7 +67,7 @@ export function prose(text) {
 /** Shows the JSON of `drover why`. */
 export function showWhy(explanation, nodeName) {
   const shown = box('div', '', explain(explanation, nodeName));
-  for (const parent of shown.querySelectorAll('p, li, span')) {
+  for (const parent of shown.querySelectorAll('p, li, span, td')) {
     [...parent.childNodes].filter((child) => child instanceof Text).forEach((text) => text.replaceWith(...prose(text.data)));
   }
   return shown;

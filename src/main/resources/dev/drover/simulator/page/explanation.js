@@ -34,15 +34,14 @@ function duration(milliseconds) {
   return units.filter(([, count]) => count > 0).map(([unit, count]) => `${count} ${unit}`).join(' ');
 }
 
-function scoreSum(node) {
-  const parts = (node.parts ?? []).map((part, index) => {
-    const isSubtracted = index > 0 && part.score.startsWith('-');
-    const sign = index === 0 ? ' = ' : isSubtracted ? ' − ' : ' + ';
-    return `${sign}${part.description} ${isSubtracted ? part.score.slice(1) : part.score}`;
-  });
-  const sum = (node.score === undefined ? '' : `; score ${node.score}${parts.join('')}`)
-    + (node.promotionScore === undefined ? '' : `; promotion score ${node.promotionScore}`);
-  return sum.replaceAll(' -', ' -\u2060'); // keeps the sign in the line of its number
+/** Returns the rows of a score: its total, and then its obstacle and parts. A ban needs no parts. */
+function scoreRows(label, score, parts, obstacle, properties) {
+  const reasons = [
+    ...(obstacle === undefined ? [] : [['', `not possible, because ${obstacle}`]]),
+    ...(obstacle !== undefined && score === '-INFINITY' ? [] : parts ?? [])
+      .map((part) => [part.score.startsWith('-') ? part.score : `+${part.score}`, part.description])];
+  return (reasons.length > 0 ? reasons : [['', '']]).map((reason, index) => element('tr', properties,
+    ...[...(index === 0 ? [label, score ?? ''] : ['', '']), ...reason].map((cell) => element('td', {}, cell))));
 }
 
 function withPosition(part) {
@@ -66,11 +65,15 @@ const MAX_LISTED_NODES = 4;
 
 /** Lists the nodes. Of many, only the best ones are unfolded. */
 function nodeScores(nodes, nodeName) {
-  const show = (some) => list(some.map((node) => element(
-    'span',
-    node.node === nodeName ? {class: 'current'} : {},
-    `${node.node}: ${node.possible ? 'possible' : `not possible, because ${node.obstacle}`}`,
-    scoreSum(node))));
+  const rows = (node) => {
+    const properties = node.node === nodeName ? {class: 'current'} : {};
+    return [...scoreRows(node.node, node.score, node.parts, node.obstacle, properties),
+      ...(node.promotionScore === undefined ? []
+        : scoreRows('promotion', node.promotionScore, node.promotionParts, node.promotionObstacle, properties))];
+  };
+  const show = (some) => element('table', {class: 'scores'},
+    element('thead', {}, element('tr', {}, ...['Node', 'Score', 'Part', 'Reason'].map((name) => element('th', {}, name)))),
+    element('tbody', {}, ...some.flatMap(rows)));
   if (nodes.length <= MAX_LISTED_NODES) {
     return [nodes.length > 0 && show(nodes)];
   }
@@ -87,6 +90,7 @@ function explain(explanation, nodeName) {
   const {goal: effect, advice} = explanation;
   return [
     element('p', {class: 'sentence'}, explanation.sentence),
+    explanation.detail !== undefined && element('p', {class: 'muted'}, `In full: ${explanation.detail}`),
     advice.length > 0 && element('h3', {}, 'What to do'),
     advice.length > 0 && list(advice.map((step) => [
       step.command === undefined ? step.text : `${step.text}: ${step.command}`])),
@@ -96,6 +100,8 @@ function explain(explanation, nodeName) {
       change.parts.map(withPosition).join(', and '),
       ...new Set(change.parts.map((part) => part.command).filter((command) => command)),
     ].map((line, index) => (index === 0 ? line : element('div', {}, element('code', {}, line)))))),
+    explanation.history?.length > 0 && element('h3', {}, 'History'),
+    explanation.history?.length > 0 && list(explanation.history),
     nodes.length > 0 && element('h3', {}, 'Nodes'),
     ...nodeScores(nodes, nodeName),
     explanation.causes.length > 0 && element('h3', {}, 'Because'),

@@ -63,8 +63,9 @@ class WhyCommandTest {
             $ drover resource enable web
 
         Nodes:
-          * n1: possible; score 0
-          * n2: possible; score 0
+          NODE  SCORE  PART  REASON
+          n1        0
+          n2        0
 
         Because:
           * With target-role stopped, a resource stays stopped
@@ -114,7 +115,7 @@ class WhyCommandTest {
     assertTrue(
         out.toString()
             .startsWith(
-                "VIP2 does not run: pcmk1 was fenced at 2026-01-01 00:00:21Z, because peer is no longer part of the cluster, and it cannot share a node with Peer, which runs on pcmk2."),
+                "VIP2 does not run: pcmk1 was fenced at 2026-01-01 00:00:21Z, and it cannot share a node with Peer, which runs on pcmk2 (colocation `Ctz-with-Peer`)."),
         out::toString);
     assertTrue(out.toString().contains("(scenarios/validator-pair/cluster.yaml:"), out::toString);
     assertEquals(64, why("Ctz", scenario, "--at", "99"));

@@ -63,6 +63,16 @@ class MemoryPatchTest {
   }
 
   @Test
+  void locationOfAnOlderLeaderHasNoReasons() throws IOException {
+    String stored =
+        """
+        {"role":"STARTED","node":"b","since":2,"departure":null,
+         "moves":[{"time":2,"source":"a","target":"b","cause":"STANDBY"}]}""";
+    assertThat(MessageCodec.decodeRecorded(stored.getBytes(StandardCharsets.UTF_8), Location.class))
+        .isEqualTo(AFTER.memory().locations().get("web"));
+  }
+
+  @Test
   void wholeMemoryCorrectsAMemberThatMissedChanges() throws IOException {
     apply(StatusPatch.between(EMPTY, BEFORE));
     apply(StatusPatch.between(AFTER, AFTER).withWholeMemory(AFTER.memory()));

@@ -2,7 +2,9 @@ package dev.drover.daemon.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.policy.RecipePolicies;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -49,6 +51,28 @@ class RecipePoliciesInClusterTest {
       cluster.awaitLog(" leads, epoch", elections + 1);
 
       assertStartsAfter(cluster, fenced, 120);
+    }
+  }
+
+  @Test
+  void nextLeaderKnowsWhichRuleMovedAResource() {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(3, 0, Setup.Feature.SNAPSHOTS))) {
+      cluster.simulation.scheduler =
+          SchedulerLoader.create(Path.of("src/test/resources/explanations/attributes"));
+      cluster.start(cluster.configuration().replace("priority: 10", "resource-stickiness: 100"));
+      for (String value : new String[] {"95", "40"}) {
+        cluster.succeed(
+            "attribute-set", Map.of("node", "n1", "name", "temperature", "value", value));
+        cluster.runFor(Duration.ofSeconds(20));
+      }
+      long elections = cluster.countLogLines(" leads, epoch");
+      cluster.machine(cluster.awaitLeader()).killDaemon();
+      cluster.awaitLog(" leads, epoch", elections + 1);
+      cluster.runFor(Duration.ofSeconds(5));
+
+      assertThat(cluster.succeed("why", Map.of("subject", "web")))
+          .containsPattern(
+              "web moved from n1 to .*, because of the rule \"Services leave a node above 80");
     }
   }
 

@@ -235,7 +235,9 @@ class DecisionExplanationTest {
   void failureThatEndsAllAttempts() {
     new Story()
         .then(failsForever("web"))
-        .assertWhy("web", "web does not run: its start on n1 and n2 failed (error occurred).");
+        .assertWhy(
+            "web",
+            "web does not run: its start on n1 and n2 failed (error occurred; start-failure-is-fatal=true).");
   }
 
   @Test
@@ -272,7 +274,9 @@ class DecisionExplanationTest {
     assertEquals(List.of(), story.stoppedResources());
     story.then(failsForever("inside"));
     assertEquals(List.of("inside"), story.stoppedResources());
-    story.assertWhy("inside:0", "inside does not run: its start on box-0 failed (error occurred).");
+    story.assertWhy(
+        "inside:0",
+        "inside does not run: its start on box-0 failed (error occurred; start-failure-is-fatal=true).");
     assertEquals(
         List.of("web", "box-podman-0", "inside"),
         new Story().resource(BUNDLE).then("standby: n1", "standby: n2").stoppedResources());
@@ -405,7 +409,7 @@ class DecisionExplanationTest {
             .constraint("{id: near, locate: web, on: n2, score: 50}");
     story.assertWhy(
         "web",
-        "web runs on n2: its score there is the highest, 150 compared with 0 on n1, because of its `resource-stickiness` (+100 on n2) and the constraint `near` (+50 on n2).");
+        "web runs on n2: its score there is the highest, because of its `resource-stickiness` and the constraint `near`.");
     NodeSuitability node = story.explain("web").nodes().get(1);
     assertEquals(null, node.obstacle());
     assertEquals(
@@ -434,7 +438,7 @@ class DecisionExplanationTest {
   @Test
   void nodes() {
     new Story().assertWhy("n1", "n1 runs web.");
-    new Story().assertWhy("n2", "n2 is ready and runs nothing: web is on n1.");
+    new Story().assertWhy("n2", "n2 runs nothing: web is on n1.");
     new Story()
         .nodes("{n1: , n2: {state: pending}}")
         .options("")

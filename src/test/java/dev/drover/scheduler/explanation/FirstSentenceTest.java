@@ -12,6 +12,11 @@ import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
 import dev.drover.model.plan.StoppedResource;
 import dev.drover.scheduler.Scheduler;
+import dev.drover.scheduler.explanation.reason.Reason;
+import dev.drover.scheduler.explanation.reason.Reason.Condition;
+import dev.drover.scheduler.explanation.reason.Reason.Each;
+import dev.drover.scheduler.explanation.reason.Reason.NeedsFencing;
+import dev.drover.scheduler.explanation.reason.Sentences;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.TestPlanners;
@@ -25,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,6 +43,7 @@ class FirstSentenceTest {
   private static final Path SCENARIOS =
       Path.of("src/test/resources/explanations/first-sentences.yaml");
   private static final Pattern EXPECTED = Pattern.compile("(?m)^# why (\\S+): (.*)$");
+  private static final Pattern FORMER = Pattern.compile("(?m)^# formerly (\\S+): (.*)$");
   private static final Pattern NAME = Pattern.compile("(?m)^scenario: (.*)$");
 
   private static final Map<String, String> TEXTS = new LinkedHashMap<>();
@@ -94,6 +101,19 @@ class FirstSentenceTest {
   }
 
   @Test
+  void expectationsStillFindTheSentencesOfTheLastRelease() {
+    TEXTS.forEach(
+        (name, text) ->
+            FORMER
+                .matcher(text)
+                .results()
+                .forEach(
+                    former ->
+                        assertThat(explanationOf(name).sentencesAbout(former.group(1)))
+                            .contains(former.group(2))));
+  }
+
+  @Test
   void adviceForDependentLetsAnInstanceBePromoted() {
     assertThat(explanationOf("no-promotion-score").explain("vip").orElseThrow().changes())
         .containsExactly(
@@ -115,18 +135,16 @@ class FirstSentenceTest {
 
   @Test
   void severalNodesAreDescribedInThePlural() {
-    String text = "%s has to be fenced, because it has never joined the cluster, but is not fenced";
+    Function<String, Reason> unfenced =
+        node ->
+            new NeedsFencing(
+                node, false, Condition.NEVER_JOINED, "", 0, Condition.CONNECTION_RESTORED);
     assertThat(
-            Reason.ofNodes(
-                    new TreeMap<>(
-                        Map.of(
-                            "a",
-                            Reason.of(text.formatted("a")),
-                            "b",
-                            Reason.of(text.formatted("b")))))
-                .text())
+            Sentences.clause(
+                new Each(
+                    new TreeMap<>(Map.of("a", unfenced.apply("a"), "b", unfenced.apply("b"))))))
         .isEqualTo(
-            "a and b have to be fenced, because they have never joined the cluster, but are not fenced");
+            "a and b have to be fenced, because they have never joined the cluster, but are not fenced: their connections are restored instead");
   }
 
   @Test
@@ -164,11 +182,11 @@ class FirstSentenceTest {
   void nodesShowThePartsOfPromotionScores() {
     assertThat(report(explanationOf("promoted-by-constraint"), "db"))
         .contains(
-            "    * promotion score 60\n      * +10 from the agent's `master-pg`\n      * +50 from the constraint `main-site`\n");
+            "  n2       60   +10  the agent's `master-pg`\n                +50  the constraint `main-site`\n");
     assertThat(report(explanationOf("replica-is-too-far-behind"), "db"))
         .contains(
             "It would be promoted in any of these cases:",
-            "* no promotion, because the constraint `stale` bans its promotion on n2");
+            "not possible, because the constraint `stale` bans its promotion on n2");
   }
 
   @Test

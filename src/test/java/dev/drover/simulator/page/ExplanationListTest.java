@@ -41,12 +41,15 @@ class ExplanationListTest {
                 new SubjectExplanation(
                     "VIP2",
                     whole.sentence(),
+                    whole.detail(),
                     whole.goal(),
                     List.of(),
                     whole.advice(),
                     whole.nodes(),
                     List.of(),
-                    whole.parts()),
+                    whole.parts(),
+                    List.of(),
+                    whole.history()),
                 true),
             new ListedExplanation(
                 decision.explanation().explainBriefly("pcmk1").orElseThrow(), true)),

@@ -1,0 +1,109 @@
+package dev.drover.controller;
+
+import dev.drover.model.Role;
+import dev.drover.model.fact.MoveCause;
+import dev.drover.model.plan.Action;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.status.ClusterMemory.Location;
+import dev.drover.model.task.Task;
+import dev.drover.scheduler.explanation.reason.Sentences;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Asks a decision why it moves or restarts healthy resources, so that {@code drover why} can still
+ * tell when the rule or score that decided is gone.
+ *
+ * <p>The answer takes a second decision. It is asked for once for each departure, never while a
+ * failover waits, and not in very large clusters.
+ */
+final class DepartureReasons {
+  private static final int MAX_PRIMITIVES = 500;
+
+  private final Decision decision;
+  private final Map<String, Location> unexplained = new TreeMap<>();
+  private final Set<String> stopped = new HashSet<>();
+  private final Set<String> demoted = new HashSet<>();
+  private boolean isFailover;
+  private boolean hasFailedToExplain;
+
+  DepartureReasons(Decision decision) {
+    this.decision = decision;
+    for (Action action : decision.transition().executedActions()) {
+      isFailover |= action.kind() == Action.ExecutorKind.FENCE;
+      if (action.task() == Task.STOP || action.task() == Task.DEMOTE) {
+        (action.task() == Task.STOP ? stopped : demoted).add(String.valueOf(action.resource()));
+      }
+    }
+  }
+
+  /**
+   * Notes whether a location needs a reason, and returns it without one that no longer applies.
+   *
+   * @param stays whether the resource has its role there, and is to have it there next
+   * @param hasNextNode whether it is to have its role on any node
+   */
+  Location note(
+      String name,
+      Location location,
+      List<ResourceAssessment> instances,
+      boolean stays,
+      boolean hasNextNode) {
+    Set<String> leaving = location.role() == Role.PROMOTED ? demoted : stopped;
+    boolean restarts = false;
+    boolean hasFailed = false;
+    boolean isBusy = false;
+    for (ResourceAssessment instance : instances) {
+      restarts |= stays && leaving.contains(instance.id());
+      hasFailed |=
+          instance.failed() && (stopped.contains(instance.id()) || demoted.contains(instance.id()));
+      isBusy |= instance.pending() != null && instance.pending().task() != Task.MONITOR;
+    }
+    MoveCause departure = location.departure();
+    isFailover |=
+        hasFailed
+            || (hasNextNode
+                && (departure == MoveCause.NODE_LOST || departure == MoveCause.FAILURE));
+    boolean lacksReason =
+        location.reason() == null || Sentences.DURING_RECOVERY.equals(location.reason());
+    if (lacksReason && (restarts || departure == MoveCause.PLACEMENT)) {
+      unexplained.put(name, location);
+    }
+    return location.reason() != null && stays && (hasFailed || !(restarts || isBusy))
+        ? location.withReason(null)
+        : location;
+  }
+
+  /** Returns the noted locations with their reasons, by name. */
+  Map<String, Location> explain() {
+    Map<String, Location> explained = new TreeMap<>();
+    unexplained.forEach(
+        (name, location) ->
+            findReason(name, location)
+                .filter(reason -> !reason.equals(location.reason()))
+                .ifPresent(reason -> explained.put(name, location.withReason(reason))));
+    return explained;
+  }
+
+  private Optional<String> findReason(String name, Location location) {
+    if (isFailover) {
+      return Optional.of(Sentences.DURING_RECOVERY)
+          .filter(reason -> location.departure() == MoveCause.PLACEMENT);
+    }
+    if (hasFailedToExplain || decision.placements().size() > MAX_PRIMITIVES) {
+      return Optional.empty();
+    }
+    try {
+      return decision.explanation().explainDeparture(name, location.role(), location.node());
+    } catch (RuntimeException | StackOverflowError unexplainable) {
+      // The decision must be carried out all the same.
+      hasFailedToExplain = true;
+      return Optional.empty();
+    }
+  }
+}

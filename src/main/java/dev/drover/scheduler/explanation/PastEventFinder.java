@@ -1,0 +1,208 @@
+package dev.drover.scheduler.explanation;
+
+import dev.drover.model.Role;
+import dev.drover.model.fact.MoveCause;
+import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.model.status.ClusterMemory;
+import dev.drover.model.status.ClusterMemory.Location;
+import dev.drover.model.status.ClusterMemory.Move;
+import dev.drover.model.status.OperationRecord;
+import dev.drover.model.task.Task;
+import dev.drover.scheduler.explanation.reason.Reason;
+import dev.drover.scheduler.explanation.reason.Reason.Arrived;
+import dev.drover.scheduler.explanation.reason.Reason.Each;
+import dev.drover.scheduler.explanation.reason.Reason.Moved;
+import dev.drover.scheduler.explanation.reason.Reason.Outscored;
+import dev.drover.scheduler.explanation.reason.Reason.ThereSince;
+import dev.drover.scheduler.explanation.reason.Reason.Tie;
+import dev.drover.scheduler.explanation.reason.Reason.Topic;
+import dev.drover.scheduler.explanation.reason.Reason.WasFenced;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds remembered fencings, moves and restarts. A CIB of Pacemaker has no such memory. */
+record PastEventFinder(ExplanationContext context) {
+  /** For this long, a first sentence mentions a restart, or the fencing of a node that is back. */
+  private static final Duration RECENT = Duration.ofDays(1);
+
+  private static final int MAX_LISTED_MOVES = 3;
+
+  private ClusterMemory memory() {
+    return context.trace.state().status().memory();
+  }
+
+  boolean isRecent(long time) {
+    return time > context.trace.now().minus(RECENT).toEpochMilli();
+  }
+
+  /** Returns the last fencing of a node, even if the node has returned since. */
+  Optional<WasFenced> findFencing(String node) {
+    return Optional.ofNullable(memory().fencings().get(node))
+        .map(fencing -> new WasFenced(node, fencing));
+  }
+
+  /** Returns the fencing or shutdown since which a node is offline. */
+  Optional<Reason> findAbsence(String node) {
+    boolean wasShutDown =
+        memory().locations().values().stream()
+            .anyMatch(
+                location ->
+                    (location.node().equals(node) && location.departure() == MoveCause.SHUTDOWN)
+                        || lastMove(location)
+                            .filter(
+                                move ->
+                                    move.source().equals(node)
+                                        && move.cause() == MoveCause.SHUTDOWN)
+                            .isPresent());
+    return findFencing(node)
+        .filter(fenced -> fenced.fencing().returnedAt() == null)
+        .map(Reason.class::cast)
+        .or(() -> wasShutDown ? Optional.of(Topic.WAS_SHUT_DOWN.of(node)) : Optional.empty());
+  }
+
+  private static Optional<Move> lastMove(Location location) {
+    return location.moves().stream().reduce((earlier, later) -> later);
+  }
+
+  private Optional<Location> findLocation(ResourceAssessment primitive, Role role) {
+    return Optional.ofNullable(
+            memory().locations().get(role == Role.PROMOTED ? primitive.baseName() : primitive.id()))
+        .filter(location -> location.role() == role);
+  }
+
+  /**
+   * Adds a recent restart of a primitive, or else the move that brought it or its promoted role to
+   * a node. A failover is left out as long as the present reason is an obstacle, which names its
+   * cause.
+   */
+  Reason addArrival(Reason present, ResourceAssessment primitive, Role role, String node) {
+    boolean isByScore =
+        present.find(Each.class).isEmpty()
+            && present.all().anyMatch(each -> each instanceof Outscored || each instanceof Tie);
+    return findLocation(primitive, role)
+        .filter(location -> location.node().equals(node))
+        .flatMap(
+            location ->
+                findRestart(primitive, location)
+                    .filter(restart -> isRecent(restart.move().time()))
+                    .or(
+                        () ->
+                            lastMove(location)
+                                .filter(
+                                    move ->
+                                        move.reason() != null
+                                            || (isByScore && move.cause() != MoveCause.PLACEMENT))
+                                .map(move -> explain(move, primitive))))
+        .<Reason>map(moved -> new Arrived(moved, present))
+        .orElse(present);
+  }
+
+  /** Returns the last moves of a primitive or its promoted role, and a later restart. */
+  Stream<Moved> findAll(ResourceAssessment primitive, Role role) {
+    return findLocation(primitive, role).stream()
+        .flatMap(
+            location ->
+                Stream.concat(
+                    location.moves().stream()
+                        .skip(Math.max(0, location.moves().size() - MAX_LISTED_MOVES))
+                        .map(move -> explain(move, primitive)),
+                    findRestart(primitive, location).stream()));
+  }
+
+  /** A restart after a failure needs no memory, because the history has both. */
+  private Optional<Moved> findRestart(ResourceAssessment primitive, Location location) {
+    String name = location.node();
+    String node = context.decision.assessment().findNode(name).map(NodeAssessment::id).orElse(name);
+    Optional<Moved> recovery =
+        context
+            .findLastOperation(primitive.id(), node, OperationRecord::hasFailed)
+            .filter(
+                failed -> failed.lastChange() >= location.since() / 1000 && failed.intervalMs() > 0)
+            .flatMap(
+                failed ->
+                    context.findLastOperation(
+                        primitive.id(),
+                        node,
+                        start ->
+                            start.operation()
+                                    == (location.role() == Role.PROMOTED
+                                        ? Task.PROMOTE
+                                        : Task.START)
+                                && !start.hasFailed()
+                                && start.callId() > failed.callId()))
+            .map(
+                start ->
+                    new Moved(
+                        new Move(start.lastChange() * 1000, name, name, MoveCause.FAILURE),
+                        context.facts.findFailure(primitive.id(), node).orElseThrow()));
+    return Stream.concat(
+            recovery.stream(),
+            Stream.ofNullable(location.restart()).map(restart -> new Moved(restart, null)))
+        .max(Comparator.comparingLong(restart -> restart.move().time()));
+  }
+
+  /** Returns whether a primitive already had its role on a node when another node was fenced. */
+  boolean wasThereBeforeFencing(
+      ResourceAssessment primitive, Role role, String node, String other) {
+    return findLocation(primitive, role)
+        .filter(location -> location.node().equals(node))
+        .flatMap(
+            location ->
+                findFencing(other)
+                    .map(WasFenced::fencing)
+                    .filter(
+                        fencing ->
+                            fencing.returnedAt() == null && fencing.time() > location.since()))
+        .isPresent();
+  }
+
+  /**
+   * Keeps a later fencing from reading as the cause of a placement.
+   *
+   * @param obstacles why the other nodes are not possible
+   */
+  Reason addSince(
+      Reason obstacles, ResourceAssessment primitive, Role role, String node, Set<String> others) {
+    return findLocation(primitive, role)
+        .filter(
+            location ->
+                others.stream()
+                    .anyMatch(other -> wasThereBeforeFencing(primitive, role, node, other)))
+        .<Reason>map(location -> new ThereSince(location.since(), obstacles))
+        .orElse(obstacles);
+  }
+
+  private Moved explain(Move move, ResourceAssessment primitive) {
+    String source = move.source();
+    Optional<WasFenced> fenced =
+        findFencing(source).filter(each -> each.fencing().time() <= move.time());
+    return new Moved(
+        move,
+        switch (move.cause()) {
+          case NODE_LOST -> fenced.map(Reason.class::cast).orElse(Topic.WAS_LOST.of(source));
+          case FAILURE ->
+              context
+                  .decision
+                  .assessment()
+                  .findNode(source)
+                  .<Reason>flatMap(node -> context.facts.findFailure(primitive.id(), node.id()))
+                  .or(
+                      () ->
+                          fenced.filter(
+                              each ->
+                                  Objects.requireNonNullElse(
+                                          each.fencing().returnedAt(), Long.MAX_VALUE)
+                                      >= move.time()))
+                  .orElse(Topic.UNIT_FAILED.of(source));
+          case STANDBY -> Topic.WAS_PUT_INTO_STANDBY.of(source);
+          case SHUTDOWN -> Topic.WAS_SHUT_DOWN.of(source);
+          case OPERATOR -> Topic.MOVED_BY_OPERATOR.of(source);
+          case PLACEMENT -> null;
+        });
+  }
+}

@@ -1,0 +1,294 @@
+package dev.drover.scheduler.explanation;
+
+import dev.drover.model.Score;
+import dev.drover.model.fact.Colocation;
+import dev.drover.model.fact.NodeScoreForAllResources;
+import dev.drover.model.fact.StickinessOnNode;
+import dev.drover.model.plan.NodeAssessment;
+import dev.drover.model.plan.ResourceAssessment;
+import dev.drover.rules.Conclusion;
+import dev.drover.scheduler.explanation.reason.NodeScore;
+import dev.drover.scheduler.explanation.reason.NodeScore.Factor;
+import dev.drover.scheduler.explanation.reason.NodeScore.Origin;
+import dev.drover.scheduler.explanation.reason.NodeScore.Part;
+import dev.drover.scheduler.explanation.reason.Reason;
+import dev.drover.scheduler.explanation.reason.Reason.Cited;
+import dev.drover.scheduler.explanation.reason.Reason.Condition;
+import dev.drover.scheduler.explanation.reason.Reason.Contest;
+import dev.drover.scheduler.explanation.reason.Reason.NegativeScore;
+import dev.drover.scheduler.explanation.reason.Reason.Outscored;
+import dev.drover.scheduler.explanation.reason.Remedy;
+import dev.drover.scheduler.explanation.reason.Sentences;
+import dev.drover.scheduler.placement.ScoreHistory;
+import dev.drover.scheduler.placement.ScoreHistory.AgentScore;
+import dev.drover.scheduler.placement.ScoreHistory.Candidate;
+import dev.drover.scheduler.placement.ScoreHistory.CapacityShortage;
+import dev.drover.scheduler.placement.ScoreHistory.InstanceLimit;
+import dev.drover.scheduler.placement.ScoreHistory.ScoreTerm;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reads the parts of scores from their history, and finds those that decide between two nodes. */
+record ScoreReader(ExplanationContext context) {
+  private static final int MAX_DECISIVE_PARTS = 3;
+
+  /** Returns the score with which a primitive was placed. */
+  NodeScore placementScore(ResourceAssessment primitive, NodeAssessment node) {
+    ScoreHistory.NodeResult result = context.scoreOf(primitive.id(), node);
+    return score(
+        primitive,
+        node.name(),
+        Objects.requireNonNullElse(result.total(), Score.MINUS_INFINITY),
+        result.terms());
+  }
+
+  /** Returns the score with which an instance of a clone was considered for promotion. */
+  NodeScore promotionScore(Candidate candidate) {
+    return score(
+        context.resource(candidate.instance()).orElseThrow(),
+        context.nodeName(candidate.node()),
+        candidate.score(),
+        candidate.terms());
+  }
+
+  private NodeScore score(
+      ResourceAssessment resource, String node, Score total, List<ScoreTerm> terms) {
+    Map<Object, Part> parts = new LinkedHashMap<>();
+    for (ScoreTerm term : terms) {
+      for (Part part :
+          term.cause() instanceof Colocation colocation
+              ? passedOn(resource, colocation, term)
+              : List.of(own(resource, term))) {
+        Factor factor = part.factor();
+        // The dependents of one group that are all sticky share a row.
+        Object row =
+            factor.isStickiness() && !factor.owners().isEmpty()
+                ? List.of(factor.origin(), factor.unit(), part.key())
+                : factor;
+        parts.merge(row, part, ScoreReader::add);
+      }
+    }
+    return new NodeScore(
+        context.outermost(resource).id(), node, total, List.copyOf(parts.values()));
+  }
+
+  private static Part add(Part one, Part other) {
+    Factor factor = one.factor();
+    List<String> owners =
+        Stream.concat(factor.owners().stream(), other.factor().owners().stream())
+            .distinct()
+            .toList();
+    return new Part(
+        new Factor(factor.origin(), factor.name(), factor.other(), owners, factor.unit()),
+        one.key(),
+        one.notes(),
+        one.score().plus(other.score()),
+        Stream.concat(one.facts().stream(), other.facts().stream()).distinct().toList());
+  }
+
+  private Part own(ResourceAssessment resource, ScoreTerm term) {
+    Object cause = term.cause();
+    Optional<AppliedLocation> location = AppliedLocation.behind(cause, context);
+    String given = FactExplainer.givenReason(cause);
+    String name = "";
+    Origin origin;
+    if (location.isPresent()) {
+      origin =
+          !location.get().isMadeByCommand()
+              ? Origin.CONSTRAINT
+              : term.score().isPositive() ? Origin.MOVE_COMMAND : Origin.BAN_COMMAND;
+      name = origin == Origin.CONSTRAINT ? location.get().id() : "";
+    } else if (cause instanceof StickinessOnNode) {
+      origin =
+          context.citations.findReferences(cause).isEmpty()
+              ? Origin.DEFAULT_STICKINESS
+              : Origin.STICKINESS;
+    } else if (cause instanceof AgentScore) {
+      origin = Origin.AGENT;
+      name = promotionAttribute(resource);
+    } else {
+      origin =
+          cause instanceof NodeScoreForAllResources
+              ? Origin.NODE
+              : cause instanceof CapacityShortage
+                  ? Origin.CAPACITY
+                  : cause instanceof InstanceLimit
+                      ? Origin.INSTANCE_LIMIT
+                      : given == null ? Origin.SEPARATION : Origin.BUILT_IN_RULE;
+      name = Objects.requireNonNullElse(given, "");
+    }
+    String key = given != null ? given : Sentences.keyOf(origin);
+    Optional<Conclusion> rule =
+        location.isPresent() ? Optional.empty() : context.facts.findOwnRule(cause);
+    if (rule.isPresent() && (given != null || context.citations.isFromPolicy(rule.get().rule()))) {
+      origin = Origin.OWN_RULE;
+      name = rule.get().rule();
+    }
+    List<Reason> notes =
+        cause instanceof AgentScore agent && !agent.isSet()
+            ? List.of(Condition.NOT_SET)
+            : location
+                .map(AppliedLocation::condition)
+                .orElseGet(() -> context.facts.findHealth(cause));
+    return new Part(
+        new Factor(origin, name, "", List.of(), context.outermost(resource).id()),
+        key,
+        notes,
+        term.score(),
+        List.of(cause));
+  }
+
+  /**
+   * Returns the parts of a term that a colocation has passed on. They are the terms of the
+   * dependents, with the opposite sign if these must stay apart. If they were scaled, the part is
+   * the colocation that did so, which need not be the nearest one.
+   */
+  private List<Part> passedOn(ResourceAssessment resource, Colocation nearest, ScoreTerm term) {
+    List<ScoreTerm> origins = origins(term).toList();
+    Score sum = origins.stream().map(ScoreTerm::score).reduce(Score.ZERO, Score::plus);
+    int sign =
+        sum.equals(term.score())
+            ? 1
+            : sum.value() == -term.score().value() && !sum.isMandatory() ? -1 : 0;
+    Colocation colocation =
+        term.sources().stream()
+            .findFirst()
+            .flatMap(source -> findColocation(source, nearest, sign))
+            .orElse(nearest);
+    boolean follows =
+        term.sources().isEmpty()
+            && context.namesInConstraints(resource.id()).contains(colocation.dependent());
+    String other = follows ? colocation.primary() : colocation.dependent();
+    String key = Sentences.keyOf(colocation.score(), other);
+    if (sign == 0 || origins.stream().anyMatch(origin -> origin.cause() instanceof Colocation)) {
+      Factor factor =
+          new Factor(
+              Origin.COLOCATION,
+              colocation.id().startsWith("#") ? "" : colocation.id(),
+              other,
+              List.of(),
+              context.outermost(resource).id());
+      return List.of(new Part(factor, key, List.of(), term.score(), List.of(colocation)));
+    }
+    return origins.stream()
+        .map(
+            origin -> {
+              ResourceAssessment dependent = context.resource(origin.resource()).orElseThrow();
+              Part own = own(dependent, origin);
+              Factor factor = own.factor();
+              return new Part(
+                  new Factor(
+                      factor.origin(),
+                      factor.name(),
+                      "",
+                      List.of(dependent.baseName()),
+                      factor.unit()),
+                  key,
+                  own.notes(),
+                  new Score(sign * origin.score().value()),
+                  own.facts());
+            })
+        .toList();
+  }
+
+  /** Returns the colocation by which the term of a dependent enters the unit of its primary. */
+  private Optional<Colocation> findColocation(ScoreTerm source, Colocation nearest, int sign) {
+    Set<String> names = context.namesInConstraints(source.resource());
+    return sign > 0 || names.contains(nearest.dependent())
+        ? Optional.empty()
+        : names.stream()
+            .sorted()
+            .flatMap(
+                name -> context.conclusions.about(name, Colocation.class, Colocation::dependent))
+            .filter(each -> !each.score().isInfinity())
+            .findFirst();
+  }
+
+  /** Returns the terms that a term was passed on from, through any number of colocations. */
+  private static Stream<ScoreTerm> origins(ScoreTerm term) {
+    return term.sources().stream()
+        .flatMap(source -> source.sources().isEmpty() ? Stream.of(source) : origins(source));
+  }
+
+  /** Returns the node attribute in which the agent of an instance stores its promotion score. */
+  String promotionAttribute(ResourceAssessment instance) {
+    List<String> names =
+        instance
+            .primitives()
+            .map(each -> "master-" + (each.unique() ? each.id() : each.baseName()))
+            .toList();
+    return names.stream()
+        .filter(
+            name ->
+                context.trace.nodes().entries().stream()
+                    .anyMatch(node -> node.attributes().containsKey(name)))
+        .findFirst()
+        .orElse(names.get(0));
+  }
+
+  /** Finds the parts that make one score higher than another, and the largest part against it. */
+  Reason compare(Contest contest, NodeScore higher, NodeScore lower) {
+    Map<Factor, Long> advantages = new LinkedHashMap<>();
+    higher.parts().forEach(part -> advantages.merge(part.factor(), part.score().wide(), Long::sum));
+    lower.parts().forEach(part -> advantages.merge(part.factor(), -part.score().wide(), Long::sum));
+    List<Map.Entry<Factor, Long>> sorted =
+        advantages.entrySet().stream()
+            .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+            .toList();
+    // Beside an infinite advantage, finite ones make no difference.
+    long minimum =
+        advantages.values().stream().anyMatch(advantage -> advantage > 2L * Score.LIMIT)
+            ? 2L * Score.LIMIT
+            : 0;
+    List<Factor> decisive =
+        sorted.stream()
+            .filter(each -> each.getValue() > minimum)
+            .limit(MAX_DECISIVE_PARTS)
+            .map(Map.Entry::getKey)
+            .toList();
+    Factor against =
+        sorted.stream()
+            .filter(each -> each.getValue() < 0)
+            .reduce((one, other) -> other)
+            .map(Map.Entry::getKey)
+            .orElse(null);
+    return cite(
+        new Outscored(contest, higher, lower, decisive, against),
+        Stream.concat(higher.parts().stream(), lower.parts().stream())
+            .filter(part -> decisive.contains(part.factor())));
+  }
+
+  /** Explains a negative score by its negative parts. */
+  Reason explainNegative(Contest contest, NodeScore score) {
+    return cite(
+        new NegativeScore(contest, score),
+        score.parts().stream().filter(part -> part.score().isNegative()));
+  }
+
+  private Reason cite(Reason reason, Stream<Part> parts) {
+    List<Object> facts = parts.flatMap(part -> part.facts().stream()).toList();
+    return new Cited(
+        reason,
+        facts,
+        facts.stream()
+            .flatMap(
+                fact ->
+                    fact instanceof Colocation colocation
+                        ? NodeObstacleFinder.referencesTo(colocation).stream()
+                        : Stream.empty())
+            .toList(),
+        facts.stream()
+            .flatMap(fact -> AppliedLocation.behind(fact, context).stream())
+            .filter(AppliedLocation::isMadeByCommand)
+            .map(
+                location ->
+                    new Remedy(Remedy.Kind.CLEAR_MOVES, location.preference().resource(), ""))
+            .toList());
+  }
+}

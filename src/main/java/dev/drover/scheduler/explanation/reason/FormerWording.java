@@ -1,0 +1,257 @@
+package dev.drover.scheduler.explanation.reason;
+
+import static java.util.Map.entry;
+
+import dev.drover.scheduler.explanation.reason.NodeScore.Factor;
+import dev.drover.scheduler.explanation.reason.Reason.About;
+import dev.drover.scheduler.explanation.reason.Reason.Arrived;
+import dev.drover.scheduler.explanation.reason.Reason.Colocated;
+import dev.drover.scheduler.explanation.reason.Reason.Condition;
+import dev.drover.scheduler.explanation.reason.Reason.Contest;
+import dev.drover.scheduler.explanation.reason.Reason.Each;
+import dev.drover.scheduler.explanation.reason.Reason.Effect;
+import dev.drover.scheduler.explanation.reason.Reason.FatalFailure;
+import dev.drover.scheduler.explanation.reason.Reason.Joint;
+import dev.drover.scheduler.explanation.reason.Reason.Link;
+import dev.drover.scheduler.explanation.reason.Reason.LocationBan;
+import dev.drover.scheduler.explanation.reason.Reason.NeedsFencing;
+import dev.drover.scheduler.explanation.reason.Reason.NegativeScore;
+import dev.drover.scheduler.explanation.reason.Reason.Noted;
+import dev.drover.scheduler.explanation.reason.Reason.Outscored;
+import dev.drover.scheduler.explanation.reason.Reason.OwnRule;
+import dev.drover.scheduler.explanation.reason.Reason.Pair;
+import dev.drover.scheduler.explanation.reason.Reason.Together;
+import dev.drover.scheduler.explanation.reason.Reason.Topic;
+import dev.drover.scheduler.explanation.reason.Reason.Via;
+import dev.drover.scheduler.explanation.reason.Reason.WasFenced;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Holds the words of earlier releases, which the expectations in users' scenarios quote. */
+public enum FormerWording {
+  RELEASE_0_3,
+  RELEASE_0_2;
+
+  /** The former words for one type of reason. They are null where today's apply. */
+  private record Row<T>(
+      FormerWording until, Class<T> type, BiFunction<T, Wording, @Nullable String> words) {
+    @Nullable String apply(Reason reason, Wording wording) {
+      return type.isInstance(reason) ? words.apply(type.cast(reason), wording) : null;
+    }
+  }
+
+  /** The first row that has words for a reason counts. */
+  private static final List<Row<?>> CLAUSES =
+      List.of(
+          new Row<>(
+              RELEASE_0_2,
+              NeedsFencing.class,
+              (it, words) ->
+                  words.say("%s {has|have} to be fenced", it.node())
+                      + (!it.isAwaited()
+                          ? ", because " + it.reported()
+                          : " first"
+                              + (it.failures() == 0
+                                  ? ""
+                                  : ", which has failed "
+                                      + (it.failures() == 1 ? "once" : it.failures() + " times")))),
+          new Row<>(
+              RELEASE_0_2, WasFenced.class, (it, words) -> words.of(Topic.OFFLINE.of(it.node()))),
+          new Row<>(
+              RELEASE_0_2,
+              About.class,
+              (it, words) ->
+                  it.topic() == Topic.WAS_SHUT_DOWN
+                      ? words.of(new About(Topic.OFFLINE, it.names()))
+                      : null),
+          new Row<>(RELEASE_0_2, Via.class, FormerWording::describeNode),
+          new Row<>(
+              RELEASE_0_2,
+              Noted.class,
+              (it, words) ->
+                  it.reason() instanceof About about && about.topic() == Topic.NOT_OPTED_IN
+                      ? null
+                      : words.of(it.reason())),
+          new Row<>(RELEASE_0_2, OwnRule.class, (it, words) -> words.of(it.conclusion())),
+          new Row<>(
+              RELEASE_0_2, LocationBan.class, (it, words) -> words.locationBan(it, it.ruleId())),
+          new Row<>(RELEASE_0_2, Colocated.class, (it, words) -> words.byNode(it)),
+          new Row<>(
+              RELEASE_0_2, NegativeScore.class, (it, words) -> new ScoreWording(words).claim(it)),
+          new Row<>(RELEASE_0_3, FatalFailure.class, (it, words) -> words.of(it.consequence())),
+          new Row<>(
+              RELEASE_0_3,
+              OwnRule.class,
+              (it, words) -> it.effect() == Effect.REPELS ? words.ownRule(it, Effect.BANS) : null),
+          new Row<>(
+              RELEASE_0_3,
+              Colocated.class,
+              (it, words) ->
+                  it.further() == null || it.further().link() == Link.PRIMARY_HELD
+                      ? words.colocation(it)
+                      : null),
+          new Row<>(RELEASE_0_3, Outscored.class, (it, words) -> compare(it, "there", words)),
+          new Row<>(
+              RELEASE_0_3,
+              Pair.class,
+              (it, words) ->
+                  it.joint() == Joint.AMONG_THE_REST
+                          && it.second().bare() instanceof Outscored scores
+                      ? words.of(it.first())
+                          + Phrases.of(it.joint())
+                          + compare(scores, "on " + scores.higher().node(), words)
+                      : null),
+          new Row<>(RELEASE_0_3, Together.class, (it, words) -> words.of(it.reason())),
+          new Row<>(RELEASE_0_3, Arrived.class, FormerWording::describeArrival),
+          new Row<>(
+              RELEASE_0_3,
+              Via.class,
+              (it, words) ->
+                  switch (it.link()) {
+                    case EMPTY_NODE ->
+                        it.name()
+                            + " is ready and runs nothing: "
+                            + (it.reason() instanceof Each each
+                                ? Wording.join(
+                                    each.causes().stream().map(words::of).toList(), ", and ")
+                                : words.of(it.reason()));
+                    case STOPPED -> it.name() + " does not run";
+                    default -> null;
+                  }));
+
+  /** Former words in any reason, also in those of actions and rules, by a pattern of today's. */
+  private static final Map<String, String> PHRASES =
+      Map.ofEntries(
+          entry(
+              "it cannot share a node with (.+?), which runs on", "$1, which must be apart, is on"),
+          entry("its daemon should be running but does not answer", "peer is unexpectedly down"),
+          entry("its join state is not recognized", "peer was in an unknown state"),
+          entry("the connection is due for another attempt", "reconnect interval is set"),
+          entry("it failed with other parameters", "resource parameters have changed"),
+          entry("bans it from", "keeps it away from"),
+          entry("by a command", "by hand"),
+          entry("(is|are) unhealthy", "$1 in bad health"),
+          entry("most recently because", "last because"),
+          entry(
+              "insufficient capacity \\(service limit\\)",
+              "too little room under its limit of services"),
+          entry("changed for its monitor", "changed (reschedule)"),
+          entry("changed without a restart", "changed (reload)"),
+          entry("unrunnable (\\S+ (start|running|promote|promoted))", "required $1"),
+          entry("has not completed yet", "has not ended yet"),
+          entry("its dependencies form a cycle", "it waits for itself"),
+          entry(
+              "an action that must come first cannot run",
+              "something that must happen first is not possible"),
+          entry("must come first, but cannot run", "must come first, and is not possible"),
+          entry("(\\d) similar reasons", "$1 more reasons like these"));
+
+  /** Returns the sentence of an answer as it is today, in full, and in each earlier release. */
+  public static Stream<String> sentences(Answer answer) {
+    return Stream.concat(
+            Stream.of(Sentences.first(answer)),
+            Stream.concat(
+                    Stream.of(Wording.FULL),
+                    Stream.of(values()).map(release -> Wording.of(Wording.Length.FULL, release)))
+                .map(wording -> wording.sentence(answer) + "."))
+        .distinct();
+  }
+
+  /** Returns a text as it is, and with the phrases of earlier releases. */
+  public static Stream<String> variants(String text) {
+    String former = text;
+    for (Map.Entry<String, String> words : PHRASES.entrySet()) {
+      former = former.replaceAll(words.getKey(), words.getValue());
+    }
+    return Stream.of(text, former);
+  }
+
+  /** Returns the words of this release for a reason; null if they are today's. */
+  @Nullable String find(Reason reason, Wording wording) {
+    return CLAUSES.stream()
+        .filter(row -> row.until.compareTo(this) <= 0)
+        .flatMap(row -> Stream.ofNullable(row.apply(reason, wording)))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static @Nullable String describeNode(Via via, Wording words) {
+    return switch (via.link()) {
+      case FAILED_INTO_STANDBY -> words.of(Topic.STANDBY_AFTER_FAILURE.of(via.name()));
+      case LOST_UNFENCED -> words.of(Topic.OFFLINE.of(via.name()));
+      case MAY_STILL_RUN ->
+          "it may still run on %s, which is lost".formatted(via.name())
+              + (via.reason() == Condition.NO_FENCING_DEVICE
+                  ? ": " + words.of(Condition.HELD_WITHOUT_FENCING)
+                  : via.all().anyMatch(Condition.NO_QUORUM::equals)
+                      ? ": " + words.of(Condition.NO_QUORUM)
+                      : " and is not fenced");
+      default -> null;
+    };
+  }
+
+  /** The move was that of the primary, if there is one. */
+  private static String describeArrival(Arrived arrived, Wording words) {
+    Reason present = arrived.reason().bare();
+    return (present instanceof Together together ? together.reason() : present)
+            instanceof Via primary
+        ? words.of(
+            primary.link().to(primary.name(), new Arrived(arrived.moved(), primary.reason())))
+        : words.of(arrived.moved()) + "; it stays, because " + words.of(present);
+  }
+
+  private static String compare(Outscored scores, String place, Wording words) {
+    NodeScore higher = scores.higher();
+    String claim =
+        scores.contest() == Contest.WAITING
+            ? "it waits for other resources to move first, although its score on %s is higher"
+                .formatted(higher.node())
+            : "its %sscore %s is the highest, %s compared with %s on %s"
+                .formatted(
+                    scores.contest() == Contest.PROMOTION ? "promotion " : "",
+                    place,
+                    higher.total(),
+                    scores.lower().total(),
+                    scores.lower().node());
+    Factor against = scores.against();
+    return scores.decisive().isEmpty()
+        ? claim
+        : claim
+            + ", because of "
+            + words.list(
+                scores.decisive().stream()
+                    .map(factor -> withAmounts(factor, scores, words))
+                    .toList())
+            + (against == null ? "" : ", despite " + withAmounts(against, scores, words));
+  }
+
+  private static String withAmounts(Factor factor, Outscored scores, Wording words) {
+    return Stream.of(scores.higher(), scores.lower())
+        .flatMap(
+            score ->
+                score.parts().stream()
+                    .filter(part -> part.factor().equals(factor))
+                    .map(
+                        part ->
+                            "%s%s on %s%s"
+                                .formatted(
+                                    part.score().isPositive() ? "+" : "",
+                                    part.score(),
+                                    score.node(),
+                                    part.notes().isEmpty()
+                                        ? ""
+                                        : ": " + words.notes(part.notes()))))
+        .collect(
+            Collectors.joining(
+                "; ",
+                (factor.isStickiness() && !factor.owners().isEmpty()
+                        ? "the `resource-stickiness` of " + words.list(factor.owners())
+                        : new ScoreWording(words).describe(factor, factor.owners()))
+                    + " (",
+                ")"));
+  }
+}

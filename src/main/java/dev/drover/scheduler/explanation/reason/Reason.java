@@ -1,0 +1,504 @@
+package dev.drover.scheduler.explanation.reason;
+
+import dev.drover.model.Score;
+import dev.drover.model.config.ConditionExpression;
+import dev.drover.model.fact.Colocation;
+import dev.drover.model.plan.StateReference;
+import dev.drover.model.status.ClusterMemory.Fencing;
+import dev.drover.model.status.ClusterMemory.Move;
+import dev.drover.scheduler.explanation.reason.NodeScore.Factor;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * States why something is as it is. A reason contains no words of its own: {@link Wording} has
+ * them. Nodes are given by name, and times in milliseconds since 1970.
+ */
+public sealed interface Reason {
+  /** Returns the reasons that this one consists of or follows from. */
+  default List<Reason> causes() {
+    return List.of();
+  }
+
+  /** Returns this reason and all behind it. */
+  default Stream<Reason> all() {
+    return Stream.concat(Stream.of(this), causes().stream().flatMap(Reason::all));
+  }
+
+  /** Returns the first reason of a type among this one and all behind it. */
+  default <T> Optional<T> find(Class<T> type) {
+    return all().filter(type::isInstance).map(type::cast).findFirst();
+  }
+
+  /** Returns whether the chain of causes leads to a resource with one of the names. */
+  default boolean leadsTo(Set<String> names) {
+    return causes().stream().anyMatch(cause -> cause.leadsTo(names));
+  }
+
+  /** Returns this reason without its evidence. */
+  default Reason bare() {
+    return this instanceof Cited cited ? cited.reason.bare() : this;
+  }
+
+  /** Adds the conclusions of rules that this reason is based on. */
+  default Reason citing(Collection<?> facts) {
+    return new Cited(this, List.copyOf(facts), List.of(), List.of());
+  }
+
+  /** Adds parts of the cluster state that no rule has judged, such as a colocation. */
+  default Reason referringTo(List<StateReference> references) {
+    return new Cited(this, List.of(), references, List.of());
+  }
+
+  /** Adds what an operator can do about it. */
+  default Reason advising(Remedy.Kind kind, String name, String node) {
+    return new Cited(this, List.of(), List.of(), List.of(new Remedy(kind, name, node)));
+  }
+
+  /** Adds the option that decided, with its value. */
+  default Reason by(String option, Object value) {
+    return new Configured(this, List.of(option + "=" + value));
+  }
+
+  /** A reason that wraps another one. */
+  sealed interface Derived extends Reason {
+    Reason reason();
+
+    @Override
+    default List<Reason> causes() {
+      return List.of(reason());
+    }
+  }
+
+  /** A reason with its evidence. */
+  record Cited(
+      Reason reason, List<Object> facts, List<StateReference> references, List<Remedy> remedies)
+      implements Derived {}
+
+  /** A reason with the options behind it, each as {@code name=value}. */
+  record Configured(Reason reason, List<String> options) implements Derived {}
+
+  /** A reason with details, such as the values that meet a condition. */
+  record Noted(Reason reason, List<Reason> notes) implements Derived {}
+
+  /** A reason that needs no names. */
+  enum Condition implements Reason {
+    DISABLED,
+    PROMOTION_DISABLED,
+    IN_MAINTENANCE,
+    UNMANAGED,
+    REMOVED,
+    HELD_WITHOUT_FENCING,
+    NO_QUORUM,
+    GIVEN,
+    CYCLE,
+    LONG_CHAIN,
+    PROBED_FIRST,
+    IMPOSSIBLE_ACTION,
+    DEMOTED,
+    BLOCKED_WITHOUT_FENCING,
+    AGENT_REPLACED,
+    PARAMETERS_CHANGED,
+    MIGRATION_CYCLE,
+    STOP_REQUIRED,
+    ONLY_NODE,
+    ONLY_INSTANCE,
+    ALL_INSTANCES_RUN,
+    INSTANCES_PER_NODE,
+    NO_RESOURCES,
+    ALL_PROMOTED,
+    NONE_PROMOTED,
+    PROMOTIONS_PER_NODE,
+    NO_NODE_FOR_PROMOTION,
+    OUTDATED_DATA,
+    NOT_SET,
+    NEVER_JOINED,
+    FENCING_DISABLED,
+    NO_FENCING_DEVICE,
+    DEVICES_MISSING,
+    LEFT_TO_PACEMAKER,
+    CLUSTER_IN_MAINTENANCE,
+    NOTHING_MANAGED,
+    CONNECTION_RESTORED,
+    NOTHING_WAS_ACTIVE,
+    NO_FENCING_RULE,
+    LEFT_WITH_SERVICES,
+    SHUT_DOWN_OR_FENCED,
+    NOT_STOPPED,
+    MOVE_OUTWEIGHED,
+    PROMOTION_OUTWEIGHED
+  }
+
+  /** A statement about nodes, resources or tickets, or a text that a rule has given. */
+  record About(Topic topic, List<String> names) implements Reason {}
+
+  /** Lists what an {@link About} can state. */
+  enum Topic {
+    PENDING,
+    OFFLINE,
+    STANDBY,
+    STANDBY_AFTER_FAILURE,
+    MAINTENANCE,
+    SHUTTING_DOWN,
+    DISCONNECTED,
+    UNHEALTHY,
+    WAS_SHUT_DOWN,
+    WAS_LOST,
+    WAS_PUT_INTO_STANDBY,
+    UNIT_FAILED,
+    MOVED_BY_OPERATOR,
+    RESERVED_FOR,
+    NOT_OPTED_IN,
+    STARTS_ON,
+    START_PENDING,
+    UNFENCED_FIRST,
+    UNFENCED,
+    LEFT_RUNNING,
+    REFUSED_BY_GATE,
+    MULTIPLY_ACTIVE,
+    GUEST_RECOVERY,
+    FAILURE_INSIDE,
+    IN_CONTAINER,
+    NO_SUCH_INSTANCE,
+    NO_PEER,
+    PRIMARY_BLOCKED,
+    PROMOTED_ELSEWHERE,
+    TICKET_REVOKED,
+    TICKET_IN_STANDBY,
+    DEVICE_DISABLED,
+    DEVICE_BANNED,
+    BLOCKED_AFTER,
+    KEPT_STOPPED_BY,
+    RULE,
+    RULE_APPLIES,
+    QUOTED;
+
+    /** States this about a name. */
+    public Reason of(String name) {
+      return new About(this, List.of(name));
+    }
+  }
+
+  /** A relation of nodes or resources to something else that has a name. */
+  record Between(Relation relation, List<String> names, String other) implements Reason {}
+
+  /** Lists what a {@link Between} can state. */
+  enum Relation {
+    RUN_BY,
+    PLACED_ON,
+    INSTANCE_LIMIT,
+    SEPARATED,
+    GUEST_LOST,
+    RAN_WITHOUT_TICKET,
+    SCORE_NOT_SET,
+    HOST_LIST,
+    HOST_MAP;
+
+    /** States this about two names. */
+    public Reason of(String name, String other) {
+      return new Between(this, List.of(name), other);
+    }
+  }
+
+  /** A reason that lies with another resource or a node, and why that is as it is. */
+  record Via(Link link, String name, Reason reason) implements Derived {
+    @Override
+    public boolean leadsTo(Set<String> names) {
+      return (link.isToResource() && names.contains(name)) || reason.leadsTo(names);
+    }
+
+    /** Skips a primary that only follows a promoted instance. */
+    Via end() {
+      return link == Link.PRIMARY_THERE
+              && reason instanceof Via next
+              && next.link == Link.PROMOTED_THERE
+          ? next
+          : this;
+    }
+  }
+
+  /** Lists how a {@link Via} leads to the other resource or node. */
+  enum Link {
+    STARTS_FIRST,
+    STOPS_FIRST,
+    PRIMARY_STOPPED,
+    PRIMARY_HELD,
+    PRIMARY_THERE,
+    PROMOTED_THERE,
+    NOT_PROMOTED,
+    DEPENDENT_BANNED,
+    CANNOT_RUN,
+    STOPPED,
+    // These lead to a node.
+    FAILED_INTO_STANDBY,
+    LOST_UNFENCED,
+    MAY_STILL_RUN,
+    PROMOTED_NEXT,
+    EMPTY_NODE,
+    RETURNED;
+
+    boolean isToResource() {
+      return compareTo(FAILED_INTO_STANDBY) < 0;
+    }
+
+    /** Leads to a name. */
+    public Reason to(String name, Reason reason) {
+      return new Via(this, name, reason);
+    }
+  }
+
+  /** Two reasons in one clause. */
+  record Pair(Reason first, Joint joint, Reason second) implements Reason {
+    @Override
+    public List<Reason> causes() {
+      return List.of(first, second);
+    }
+  }
+
+  /** Lists how the second reason of a {@link Pair} relates to the first. */
+  enum Joint {
+    AND,
+    BUT,
+    AMONG_THE_REST,
+    ASIDE,
+    EXPLAINED_BY
+  }
+
+  /** A reason for each of several nodes or resources. Equal ones share a clause. */
+  record Each(Map<String, Reason> byName) implements Reason {
+    @Override
+    public List<Reason> causes() {
+      return List.copyOf(byName.values());
+    }
+  }
+
+  /**
+   * A failed operation.
+   *
+   * @param resource null for the resource that is being explained
+   */
+  record Failure(@Nullable String resource, String task, String node, String error)
+      implements Reason {}
+
+  /** The failures on a node. The last one is null if the history lacks it. */
+  record FailureCount(String node, int count, @Nullable Failure last) implements Reason {}
+
+  /**
+   * A single failure that decides by itself, whatever the threshold.
+   *
+   * @param consequence the ban or block that follows from it
+   */
+  record FatalFailure(Reason reason, Reason consequence) implements Derived {}
+
+  /** Lists what a conclusion does to a resource. */
+  enum Effect {
+    STOPS,
+    HOLDS_BACK,
+    LEAVES,
+    RESTARTS,
+    PREVENTS_PROMOTION,
+    BANS,
+    REPELS,
+    BANS_PROMOTION
+  }
+
+  /** A reason that does not name the node from which it bans a resource or its promotion. */
+  record Banned(Reason reason, Effect effect, String node) implements Derived {}
+
+  /**
+   * A conclusion of a user's rule.
+   *
+   * @param node empty if it applies on all nodes
+   * @param note the reason that the rule gives; may be empty
+   * @param until the end of a wait; null for other conclusions
+   * @param event the failure or other event that the rule has read
+   * @param conclusion what the conclusion says without its rule
+   */
+  record OwnRule(
+      String rule,
+      Effect effect,
+      String node,
+      String note,
+      @Nullable Long until,
+      @Nullable Reason event,
+      Reason conclusion)
+      implements Reason {}
+
+  /**
+   * A location constraint that bans a resource or its promotion from a node.
+   *
+   * @param ruleId the id of the constraint's rule that holds, or else of the constraint
+   */
+  record LocationBan(String id, String ruleId, Effect effect, String node) implements Reason {}
+
+  /** A command or constraint that contradicts a move. */
+  record Contradiction(String id, String resource, String node, boolean isBan) implements Reason {}
+
+  /** A part of a constraint's condition that holds. The value is that of the node's attribute. */
+  record ConditionMet(ConditionExpression test, @Nullable String value) implements Reason {}
+
+  /** A node lacks these amounts of capacity. */
+  record Shortage(String node, Map<String, Integer> missing) implements Reason {}
+
+  /**
+   * A mandatory colocation rules out a node.
+   *
+   * @param otherNodes where the other resource, or its promoted instance, is placed
+   * @param further why the other resource cannot come to this node; null if nothing says more
+   */
+  record Colocated(
+      Colocation colocation,
+      String other,
+      boolean isPromoted,
+      String node,
+      List<String> otherNodes,
+      @Nullable Via further)
+      implements Reason {
+    @Override
+    public List<Reason> causes() {
+      return further == null ? List.of() : List.of(further);
+    }
+
+    @Override
+    public boolean leadsTo(Set<String> names) {
+      return further == null ? names.contains(other) : further.leadsTo(names);
+    }
+  }
+
+  /** A member of a cloned group cannot run on a node, so the group is not promoted there. */
+  record MemberBanned(String member, String node, Reason reason) implements Derived {}
+
+  /** An optional colocation with a promoted instance that is not met. */
+  record MissedPromotion(Colocation colocation, boolean hasInstance) implements Reason {}
+
+  /** A clone has fewer instances than an order requires. */
+  record TooFewInstances(String name, int minimum, long running, List<Reason> causes)
+      implements Reason {}
+
+  /** The action of another resource that comes first. The node is null if it has none. */
+  record OtherAction(Progress progress, String task, String resource, @Nullable String node)
+      implements Reason {}
+
+  /** Lists how far an {@link OtherAction} is. */
+  enum Progress {
+    PLANNED,
+    PENDING,
+    IMPOSSIBLE,
+    RESTARTING
+  }
+
+  /**
+   * One score is higher than another.
+   *
+   * @param decisive what makes it higher, the most important first
+   * @param against what counts most for the other node; null if nothing does
+   */
+  record Outscored(
+      Contest contest,
+      NodeScore higher,
+      NodeScore lower,
+      List<Factor> decisive,
+      @Nullable Factor against)
+      implements Reason {
+    @Override
+    public boolean leadsTo(Set<String> names) {
+      return decisive.stream()
+          .flatMap(factor -> factor.owners().stream())
+          .anyMatch(names::contains);
+    }
+  }
+
+  /** Lists what scores compete for. A resource that is waiting stays on the lower one. */
+  enum Contest {
+    PLACEMENT,
+    PROMOTION,
+    WAITING
+  }
+
+  /**
+   * A resource follows a primary, whose score includes its own.
+   *
+   * @param unit the outermost resource around the one that is being explained
+   */
+  record Together(String unit, Via reason) implements Derived {
+    @Override
+    public boolean leadsTo(Set<String> names) {
+      return names.contains(reason.end().name);
+    }
+  }
+
+  /** The agent has set no promotion score on any of the nodes. */
+  record NoPromotionScore(String attribute, Each reason) implements Derived {}
+
+  /** A score is negative. */
+  record NegativeScore(Contest contest, NodeScore score) implements Reason {}
+
+  /** The agent has set a negative promotion score. */
+  record NegativeAgentScore(String node, String attribute, Score score) implements Reason {}
+
+  /**
+   * Two nodes have the same score.
+   *
+   * @param reason what decided for the chosen one
+   * @param lacksStickiness whether the resource leaves the other node for that reason
+   */
+  record Tie(Contest contest, String other, Score score, boolean lacksStickiness, Reason reason)
+      implements Derived {}
+
+  /** A node wins a tie. */
+  record Wins(TieBreak tieBreak, String node) implements Reason {}
+
+  /** Lists what breaks ties. */
+  enum TieBreak {
+    NAME,
+    CURRENT_NODE,
+    FREE_CAPACITY,
+    FEWER_RESOURCES,
+    FIRST_INSTANCE,
+    PROMOTED_INSTANCE,
+    RUNNING_INSTANCE
+  }
+
+  /**
+   * A node has to be fenced.
+   *
+   * @param isAwaited whether an action waits for that
+   * @param reported the reason as the decision reports it
+   * @param obstacle why the fencing is not tried or does not succeed; null if nothing is known
+   */
+  record NeedsFencing(
+      String node,
+      boolean isAwaited,
+      Reason reason,
+      String reported,
+      int failures,
+      @Nullable Reason obstacle)
+      implements Derived {}
+
+  /** Fencing fails. Without devices, it relies on the watchdog. The error may be empty. */
+  record FailedAttempts(List<String> devices, String error) implements Reason {}
+
+  /** No device can fence a node, for these reasons. */
+  record NoUsableDevice(List<Reason> causes) implements Reason {}
+
+  /** A node was fenced. */
+  record WasFenced(String node, Fencing fencing) implements Reason {}
+
+  /**
+   * A past move or restart.
+   *
+   * @param event what preceded it; null if the move has its own reason, or if none is known
+   */
+  record Moved(Move move, @Nullable Reason event) implements Reason {}
+
+  /** A resource has moved or restarted, and stays for a reason of the present. */
+  record Arrived(Moved moved, Reason reason) implements Derived {}
+
+  /** A resource had its node before the others became unavailable. */
+  record ThereSince(long time, Reason reason) implements Derived {}
+}

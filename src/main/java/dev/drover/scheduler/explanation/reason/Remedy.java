@@ -1,0 +1,80 @@
+package dev.drover.scheduler.explanation.reason;
+
+import dev.drover.model.plan.SubjectExplanation.Advice;
+import dev.drover.scheduler.explanation.reason.Reason.Cited;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A step that an operator can take.
+ *
+ * @param name the resource, device or constraint that it concerns; may be empty
+ * @param node the node, or for an agent its attribute; may be empty
+ */
+public record Remedy(Kind kind, String name, String node) {
+  /** Lists the steps. */
+  public enum Kind {
+    CLEAN_UP,
+    CLEAR_MOVES,
+    CONFIRM_FENCING,
+    CONFIGURE_DEVICE,
+    REPAIR_DEVICE,
+    CHECK_AGENT,
+    AWAIT_CONDITION,
+    CHECK_DATA,
+    AWAIT_DRBD
+  }
+
+  /** Returns the advice of a reason and of all that it follows from. */
+  public static Stream<Advice> adviceFor(Reason reason) {
+    return reason
+        .all()
+        .flatMap(each -> each instanceof Cited cited ? cited.remedies().stream() : Stream.empty())
+        .distinct()
+        .map(Remedy::toAdvice);
+  }
+
+  /** Puts this step into words, with its command. */
+  public Advice toAdvice() {
+    return switch (kind) {
+      case CLEAN_UP ->
+          advise(
+              "make sure that %s has stopped, fix the cause, and clean up its failures",
+              "resource", "cleanup", name);
+      case CLEAR_MOVES ->
+          advise(
+              "clear the moves and bans of %s when they are no longer needed",
+              "resource", "clear", name);
+      case CONFIRM_FENCING ->
+          advise(
+              "if you have checked that %2$s is powered off, confirm it; otherwise its services could run twice",
+              "fence", "confirm", "--it-is-off", node);
+      case CONFIGURE_DEVICE ->
+          advise(
+              "configure a device that can fence %2$s: it must be enabled, and list this name in `pcmk_host_list` or `pcmk_host_map`",
+              "stonith", "config");
+      case REPAIR_DEVICE ->
+          advise(
+              "repair the fencing device or the network path to it; the cluster keeps trying",
+              "stonith",
+              "test",
+              name);
+      case CHECK_AGENT ->
+          advise(
+              "check the replication and the log of the agent of %s: it sets `%s` where an instance is fit for promotion");
+      case AWAIT_CONDITION ->
+          advise(
+              "wait until the condition of `%s` no longer holds on %s, or fix its cause; the ban may protect data");
+      case CHECK_DATA ->
+          advise(
+              "before you remove `%s`, check that the data on the banned node is current: promoting outdated data loses writes");
+      case AWAIT_DRBD ->
+          advise(
+              "do not remove `%s` unless you have checked that the data on the banned node is current: DRBD's handler removes it after the resynchronization, and promoting outdated data loses writes");
+    };
+  }
+
+  private Advice advise(String text, String... command) {
+    return new Advice(text.formatted(name, node), List.of(command));
+  }
+}

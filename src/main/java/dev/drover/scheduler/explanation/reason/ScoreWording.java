@@ -1,0 +1,158 @@
+package dev.drover.scheduler.explanation.reason;
+
+import dev.drover.scheduler.explanation.reason.NodeScore.Factor;
+import dev.drover.scheduler.explanation.reason.NodeScore.Origin;
+import dev.drover.scheduler.explanation.reason.NodeScore.Part;
+import dev.drover.scheduler.explanation.reason.Reason.Contest;
+import dev.drover.scheduler.explanation.reason.Reason.Link;
+import dev.drover.scheduler.explanation.reason.Reason.NegativeAgentScore;
+import dev.drover.scheduler.explanation.reason.Reason.NegativeScore;
+import dev.drover.scheduler.explanation.reason.Reason.NoPromotionScore;
+import dev.drover.scheduler.explanation.reason.Reason.Outscored;
+import dev.drover.scheduler.explanation.reason.Reason.Tie;
+import dev.drover.scheduler.explanation.reason.Reason.Together;
+import dev.drover.scheduler.explanation.reason.Reason.Via;
+import dev.drover.scheduler.explanation.reason.Reason.Wins;
+import java.util.List;
+import java.util.Optional;
+
+/** Puts the reasons about scores into words. Amounts are left to the table of scores. */
+record ScoreWording(Wording wording) {
+  String of(Reason reason) {
+    if (reason instanceof Outscored scores) {
+      String claim =
+          switch (scores.contest()) {
+            case PLACEMENT -> "its score there is the highest";
+            case PROMOTION -> "its promotion score there is the highest";
+            case WAITING ->
+                "it waits for other resources to move first, although its score on %s is higher"
+                    .formatted(scores.higher().node());
+          };
+      return claim + factors(scores, scores.higher().unit());
+    } else if (reason instanceof Together together) {
+      Outscored scores = together.find(Outscored.class).orElseThrow();
+      Via primary = together.reason().end();
+      String claim =
+          scores.higher().unit().equals(together.unit())
+              ? together.unit() + " as a whole scores highest there"
+              : "it scores highest there together with "
+                  + (primary.link() == Link.PROMOTED_THERE ? "the promoted instance of " : "")
+                  + primary.name();
+      return claim + factors(scores, together.unit());
+    } else if (reason instanceof NegativeScore negative) {
+      NodeScore score = negative.score();
+      List<String> parts =
+          score.parts().stream()
+              .filter(part -> part.score().isNegative())
+              .map(part -> describe(part, score.unit(), List.of()))
+              .distinct()
+              .limit(wording.length().maxClauses)
+              .toList();
+      return claim(negative) + (parts.isEmpty() ? "" : ", because of " + wording.list(parts));
+    } else if (reason instanceof NegativeAgentScore agent) {
+      return wording.say(
+          "its agent has set a negative promotion score on %s (%s=%s)",
+          agent.node(), agent.attribute(), agent.score());
+    } else if (reason instanceof NoPromotionScore missing) {
+      return "no node has a promotion score, because its agent has not set `%s` on %s"
+          .formatted(
+              missing.attribute(), wording.list(List.copyOf(missing.reason().byName().keySet())));
+    } else if (reason instanceof Tie tie) {
+      return "%s has the same %sscore of %s, %sand %s"
+          .formatted(
+              tie.other(),
+              tie.contest() == Contest.PROMOTION ? "promotion " : "",
+              tie.score(),
+              tie.lacksStickiness() ? "no `resource-stickiness` keeps it there, " : "",
+              wording.of(tie.reason()));
+    } else if (reason instanceof Wins wins) {
+      return Phrases.of(wins.tieBreak()).formatted(wins.node());
+    }
+    throw new IllegalArgumentException("no words for " + reason);
+  }
+
+  String claim(NegativeScore negative) {
+    return wording.say(
+        negative.contest() == Contest.PROMOTION
+            ? "its promotion score on %s is %s"
+            : "its score for %s is %s",
+        negative.score().node(),
+        negative.score().total());
+  }
+
+  /** Returns a noun phrase for what makes a score the highest. */
+  Optional<String> decider(Reason reason) {
+    return reason
+        .find(Outscored.class)
+        .filter(scores -> !scores.decisive().isEmpty())
+        .map(
+            scores ->
+                list(
+                    scores.decisive(),
+                    reason instanceof Together together
+                        ? together.unit()
+                        : scores.higher().unit()));
+  }
+
+  private String factors(Outscored scores, String unit) {
+    Factor against = scores.against();
+    return scores.decisive().isEmpty()
+        ? ""
+        : ", because of "
+            + list(scores.decisive(), unit)
+            + (against == null || wording.is(Wording.Length.SHORTER)
+                ? ""
+                : ", despite " + list(List.of(against), unit));
+  }
+
+  /** Lists factors. The members of a group count as one, and so does the stickiness of all. */
+  private String list(List<Factor> factors, String unit) {
+    List<String> sticky =
+        factors.stream().filter(Factor::isStickiness).map(Factor::unit).distinct().toList();
+    List<String> others = sticky.stream().filter(each -> !each.equals(unit)).toList();
+    Factor first = factors.stream().filter(Factor::isStickiness).findFirst().orElse(factors.get(0));
+    String stickiness =
+        !sticky.contains(unit)
+            ? stickinessOf(first, wording.list(others))
+            : Phrases.of(first) + (others.isEmpty() ? "" : " and that of " + wording.list(others));
+    return Wording.join(
+        factors.stream()
+            .map(
+                factor ->
+                    factor.isStickiness()
+                        ? stickiness
+                        : Phrases.of(factor)
+                            + (factor.unit().equals(unit) || factor.origin() == Origin.AGENT
+                                ? ""
+                                : " for " + factor.unit()))
+            .distinct()
+            .limit(wording.length().maxClauses)
+            .toList(),
+        " and ");
+  }
+
+  /** Returns a row of the table of a unit's scores. Its own members are named one by one. */
+  String describe(Part part, String unit, List<String> scored) {
+    Factor factor = part.factor();
+    List<String> owners =
+        factor.owners().isEmpty()
+            ? scored
+            : factor.unit().equals(unit) ? factor.owners() : List.of(factor.unit());
+    return Wording.note(describe(factor, owners), wording.notes(part.notes()));
+  }
+
+  String describe(Factor factor, List<String> owners) {
+    return owners.isEmpty()
+        ? Phrases.of(factor)
+        : factor.isStickiness()
+            ? stickinessOf(factor, wording.list(owners))
+            : Phrases.of(factor) + " for " + wording.list(owners);
+  }
+
+  private static String stickinessOf(Factor factor, String owners) {
+    return (factor.origin() == Origin.STICKINESS
+            ? "the `resource-stickiness` of "
+            : "the default stickiness of ")
+        + owners;
+  }
+}

@@ -1,0 +1,135 @@
+package dev.drover.scheduler.explanation.reason;
+
+import dev.drover.model.Score;
+import dev.drover.model.plan.StateReference;
+import dev.drover.model.plan.SubjectExplanation.ScorePart;
+import dev.drover.scheduler.explanation.reason.NodeScore.Factor;
+import dev.drover.scheduler.explanation.reason.NodeScore.Origin;
+import dev.drover.scheduler.explanation.reason.Reason.Moved;
+import dev.drover.scheduler.explanation.reason.Reason.WasFenced;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Builds the sentences of explanations from reasons. */
+public final class Sentences {
+  /** The number of words that a first sentence has at most. */
+  public static final int MAX_WORDS = 30;
+
+  /** What is remembered of a move for whose reason there was no time. */
+  public static final String DURING_RECOVERY = "during the recovery from a failure";
+
+  /** The number of words that are remembered of why a resource has moved. */
+  private static final int MAX_REMEMBERED_WORDS = 21;
+
+  private Sentences() {}
+
+  /** Returns the first sentence of an answer, with as much detail as fits. */
+  public static String first(Answer answer) {
+    return fit(wording -> wording.sentence(answer), MAX_WORDS) + ".";
+  }
+
+  /** Returns the same sentence without a limit; empty if the first sentence lacks nothing. */
+  public static Optional<String> inFull(Answer answer) {
+    return Optional.of(Wording.FULL.sentence(answer) + ".")
+        .filter(full -> !full.equals(first(answer)));
+  }
+
+  /** Returns the part of the first sentence that gives the reason. */
+  public static String reasonOf(Answer answer) {
+    return fit(
+        wording -> wording.of(answer.reason()),
+        MAX_WORDS - countWords(Wording.FULL.opening(answer)));
+  }
+
+  /** Returns a clause with all details. */
+  public static String clause(Reason reason) {
+    return Wording.FULL.of(reason);
+  }
+
+  /** Returns a line with the reason for a resource's place. */
+  public static String about(String resource, Reason reason) {
+    return "%s: %s.".formatted(resource, fit(wording -> wording.of(reason), MAX_WORDS));
+  }
+
+  /** Returns a sentence about a past move or restart. */
+  public static String past(String subject, Moved moved) {
+    return Wording.FULL.past(subject, moved);
+  }
+
+  /** Returns a sentence about the last fencing of a node, with its result. */
+  public static String result(WasFenced fenced) {
+    return "%s; result: %s.".formatted(clause(fenced), fenced.fencing().result());
+  }
+
+  /** Returns why a move or ban has no effect. */
+  public static String ineffectiveMove(
+      String resource, String node, boolean hasRole, boolean isPlaced, Reason reason) {
+    String verb = hasRole ? "stays on" : isPlaced ? "is not promoted on" : "does not move to";
+    return "`%s` %s `%s` for now: %s".formatted(resource, verb, node, clause(reason));
+  }
+
+  /**
+   * Returns words such as {@code because of the rule "…"}, which stay true when the reason is gone.
+   */
+  public static String toRemember(Reason reason) {
+    return fit(wording -> wording.toRemember(reason), MAX_REMEMBERED_WORDS);
+  }
+
+  /**
+   * Returns the rows of a score's table.
+   *
+   * @param owners the member that has this score for its group; empty if it is the subject's own
+   */
+  public static List<ScorePart> rows(NodeScore score, List<String> owners) {
+    return score.parts().stream()
+        .map(
+            part ->
+                new ScorePart(
+                    part.key(),
+                    new ScoreWording(Wording.FULL).describe(part, score.unit(), owners),
+                    part.score()))
+        .toList();
+  }
+
+  /** Returns the name by which programs know a part of a score whose rule gives no reason. */
+  public static String keyOf(Origin origin) {
+    return switch (origin) {
+      case STICKINESS, DEFAULT_STICKINESS -> "stickiness";
+      case NODE -> "score of the node";
+      case AGENT -> "promotion score of the agent";
+      default -> Phrases.of(new Factor(origin, "", "", List.of(), ""));
+    };
+  }
+
+  /** Returns the name by which programs know a part that a colocation passes on. */
+  public static String keyOf(Score colocation, String other) {
+    return (colocation.isNegative() ? "apart from " : "together with ") + other;
+  }
+
+  /** Returns the words for a part of the cluster state. The value may be empty. */
+  public static String citation(StateReference reference, String value) {
+    return Phrases.of(reference, value);
+  }
+
+  /** Leaves out ever more details. Only very long names of rules and errors are cut off. */
+  private static String fit(Function<Wording, String> words, int maximum) {
+    String text = "";
+    for (Wording.Length length : Wording.Length.values()) {
+      text = words.apply(Wording.of(length, null));
+      if (countWords(text) <= maximum) {
+        return text;
+      }
+    }
+    return Stream.of(text.split("\\s+", -1))
+            .limit(Math.max(1, maximum))
+            .collect(Collectors.joining(" "))
+        + "…";
+  }
+
+  private static int countWords(String text) {
+    return text.strip().split("\\s+", -1).length;
+  }
+}

@@ -1,0 +1,1 @@
+# Adds rules to the built-in ones, and disables none.
