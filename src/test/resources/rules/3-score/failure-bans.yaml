@@ -29,7 +29,7 @@
     - changed: {FailureBanTarget: {target: "web:0"}}
     - with: {FailuresMaskedByNodeFailure: [n1, -1]}
 
-"A failure that cannot be mended on a node keeps the resource away from it":
+"A failure that is unrecoverable on a node bans the resource from it":
   fires:
     given:
       - ClassifiedResult: [&h {historyId: web@n1, resource: web, node: n1, operation: start, rc: 5}, HARD_FAILURE]
@@ -57,7 +57,7 @@
     - changed: {HistoryWithFailureOrMigration: {historyId: web@n2}}
     - changed: {FailureBanTarget: {resource: other}}
 
-"A failure that cannot be mended anywhere keeps the resource stopped":
+"A failure that is unrecoverable on all nodes keeps the resource stopped":
   fires:
     given:
       - ClassifiedResult: [&h {historyId: web@n1, resource: web, node: n1, operation: start, rc: 6}, FATAL_FAILURE]

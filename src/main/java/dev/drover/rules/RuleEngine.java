@@ -5,7 +5,6 @@ import dev.drover.rules.compiler.RuleCompiler;
 import dev.drover.rules.compiler.RuleCompiler.Strictness;
 import dev.drover.rules.compiler.RuleParts;
 import dev.drover.rules.source.BuiltInRules;
-import dev.drover.rules.source.EarlierPlacementRules;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleCatalogue;
@@ -93,7 +92,7 @@ public final class RuleEngine {
 
   private static RuleEngine load(
       Path rulesDir, @Nullable RuleCache cache, @Nullable RuleCoverage coverage) {
-    RuleFolder folder = EarlierPlacementRules.complete(RuleFolder.read(rulesDir));
+    RuleFolder folder = RuleFolder.read(rulesDir);
     PrecompiledRules packaged = PrecompiledRules.find();
     if (packaged != null
         && packaged.rulesHash().equals(folder.hash(packaged.compatibilityHash()))) {
@@ -119,7 +118,7 @@ public final class RuleEngine {
     try {
       return load(rulesDir, cache);
     } catch (InvalidRulesException rejected) {
-      RuleFolder folder = EarlierPlacementRules.complete(RuleFolder.readAccepted(rulesDir));
+      RuleFolder folder = RuleFolder.readAccepted(rulesDir);
       IncrementalCompiler.Result compiled =
           IncrementalCompiler.load(
               folder, Strictness.ACCEPTED_RULES, PrecompiledRules.find(), cache);

@@ -157,8 +157,7 @@ final class DecisionReasons {
   /** Returns whether a reason for the subject contains the words, in upper or lower case. */
   boolean containReason(String subject, String words) {
     FormerNameFormatter former = new FormerNameFormatter();
-    Stream<String> reasons =
-        reasonsFor(subject).stream().flatMap(each -> Stream.of(each, former.withFormerNames(each)));
+    Stream<String> reasons = reasonsFor(subject).stream().flatMap(former::inAllForms);
     return anyContains(reasons, words) || anyContains(sentencesFor(subject), words);
   }
 

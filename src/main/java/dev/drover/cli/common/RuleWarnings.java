@@ -5,38 +5,25 @@ import dev.drover.rules.compiler.SuspiciousRuleFinder;
 import dev.drover.rules.source.BuiltInRules;
 import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.PolicyManifest;
-import dev.drover.rules.source.RuleCatalogue;
-import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.SafetyRules;
 import dev.drover.rules.source.StageNames;
+import dev.drover.rules.upgrade.CompatibilityNotices;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Warns of rules that compile, but are probably wrong. */
 public final class RuleWarnings {
-  private static final Pattern FORMER_ORDER =
-      Pattern.compile("\\b(?:DependencyType|Bond)\\.([A-Z_]+)");
-
   private RuleWarnings() {}
 
-  /** Names today's form of each type of dependency that rules still use. */
-  public static void printFormerOrders(RuleCatalogue rules, PrintWriter err) {
-    for (RuleDescription rule : rules.rules()) {
-      Matcher type = FORMER_ORDER.matcher(rule.text());
-      if (type.find()) {
-        Diagnostics.warning(
-            err,
-            "%s:%d: `%s` is a former way to order actions; it still works%nhint: conclude `Precedes`, `DependsOn`, `RestartsWith` or `RunsWithout`; `drover rules facts` gives the form for each name"
-                .formatted(rule.file(), rule.line(), type.group()));
-      }
-    }
+  /** Names today's form of what a directory has from an earlier release. */
+  public static void printCompatibilityNotices(Path folder, PrintWriter err) {
+    CompatibilityNotices.describe(RuleFolder.readAccepted(folder))
+        .forEach(notice -> Diagnostics.warning(err, notice));
   }
 
   /** Prints a warning for each such rule in a directory, and returns their number. */
@@ -50,6 +37,7 @@ public final class RuleWarnings {
     Optional<Policy> policy = Policy.read(folder);
     if (policy.isPresent()) {
       warnings.addAll(new SafetyRules(builtIn).describeRisks(policy.get().manifest()));
+      warnings.addAll(CompatibilityNotices.describe(policy.get().manifest()));
     } else if (rules.hasAllStages()) {
       new SafetyRules(builtIn)
           .findGaps(rules)

@@ -99,7 +99,7 @@ final class PolicyUpgradeCommand implements Callable<Integer> {
       return ExitCode.OK.number();
     }
     CopyConversion.Result result =
-        CopyConversion.convert(RuleFolder.read(source), BuiltInRules.read());
+        CopyConversion.convert(RuleFolder.readWholeCopy(source), BuiltInRules.read());
     Path folder = target != null ? target : defaultTarget(source);
     if (folder.toAbsolutePath().normalize().startsWith(source.toAbsolutePath().normalize())) {
       throw new ParameterException(

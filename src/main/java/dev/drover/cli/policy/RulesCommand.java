@@ -6,8 +6,10 @@ import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.RuleWarnings;
 import dev.drover.cli.common.UnknownWordErrors;
 import dev.drover.rules.RuleEngine;
+import dev.drover.rules.source.FormerRuleNames;
 import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.PolicyManifest;
+import dev.drover.rules.source.RetiredRules;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFolder;
@@ -180,9 +182,14 @@ public final class RulesCommand implements Callable<Integer> {
     }
 
     private List<RuleDescription> containingName(RuleCatalogue catalogue) {
+      String current = FormerRuleNames.currentName(name);
       String part = name.toLowerCase(Locale.ROOT);
       return catalogue.rules().stream()
-          .filter(rule -> rule.name().toLowerCase(Locale.ROOT).contains(part))
+          .filter(
+              rule ->
+                  rule.name().toLowerCase(Locale.ROOT).contains(part)
+                      || rule.name().equals(current)
+                      || RetiredRules.predecessorsOf(rule.name()).contains(current))
           .toList();
     }
   }
@@ -217,7 +224,7 @@ public final class RulesCommand implements Callable<Integer> {
       engine.openSession().close();
       PrintWriter err = spec.commandLine().getErr();
       engine.renamingNotices().forEach(notice -> Diagnostics.warning(err, notice));
-      RuleWarnings.printFormerOrders(engine.catalogue(), err);
+      RuleWarnings.printCompatibilityNotices(checkedFolder, err);
       int warnings = RuleWarnings.print(checkedFolder, err);
       PrintWriter out = spec.commandLine().getOut();
       out.println(

@@ -32,7 +32,12 @@ public record Cause(Kind kind, String subject, String task) {
 
   /** A provider takes its role. */
   public static Cause restartWith(String provider, Role role) {
-    return new Cause(Kind.PROVIDER_STARTS, provider, taskFor(role));
+    return follows(provider, taskFor(role));
+  }
+
+  /** Another resource performs a task that interrupts this one. */
+  public static Cause follows(String resource, String task) {
+    return new Cause(Kind.PROVIDER_STARTS, resource, task);
   }
 
   /** A task that must come first is impossible. */

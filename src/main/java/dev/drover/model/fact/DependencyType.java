@@ -1,99 +1,119 @@
 package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
+import java.util.Set;
 
 /** The names by which rules of releases up to 0.3.0 say what an order means. Each is an alias. */
 @FormerName("Bond")
 public enum DependencyType {
   /** Stands for {@code Precedes.ifPossible}. */
-  ORDERED(Effect.ORDER),
+  ORDERED,
   /** Stands for {@code Precedes.ifPossible}. */
-  UNLESS_FIRST_MIGRATES(Effect.ORDER),
-  /** Stands for {@code Precedes.always}. */
-  THEN_REQUIRES_FIRST(Effect.MANDATORY_ORDER),
+  UNLESS_FIRST_MIGRATES(Effect.HELD_STOP_PREVENTS),
+  /** Stands for {@code Precedes.always}; the first does not migrate live unless the next does. */
+  THEN_REQUIRES_FIRST(Effect.MANDATORY, Effect.FIRST_NOT_LIVE),
   /** Stands for {@code Precedes.always} and {@code RestartsWith}. */
-  FIRST_REQUIRES_THEN(Effect.RESTART),
+  FIRST_REQUIRES_THEN(Effect.MANDATORY, Effect.RESTARTS_NEXT),
   /** Stands for {@code Precedes.ifPossible}. */
-  PROMOTED_THEN_REQUIRES_FIRST(Effect.ORDER),
-  /** Stands for nothing. */
-  UNMIGRATABLE_THEN_BLOCKS_FIRST(Effect.NONE),
+  PROMOTED_THEN_REQUIRES_FIRST(Effect.HELD_STOP_PREVENTS),
+  /** Stands for {@code Precedes.ifPossible}; it no longer prevents the first task. */
+  UNMIGRATABLE_THEN_BLOCKS_FIRST,
   /** Stands for {@code Precedes.always} and {@code DependsOn.toKeep}. */
-  FIRST_MUST_RUN(Effect.NEED_TO_KEEP),
-  /** Stands for {@code Precedes.ifPossible}. */
+  FIRST_MUST_RUN(Effect.MANDATORY, Effect.NEED_TO_KEEP),
+  /** Stands for {@code Precedes.ifPossible}; without the first, the next does not migrate live. */
   @FormerName("FIRST_ELSE_THEN")
-  BLOCKED_FIRST_STARTS_THEN(Effect.ORDER),
+  BLOCKED_FIRST_STARTS_THEN(Effect.HELD_STOP_PREVENTS, Effect.NEXT_NOT_LIVE),
   /** Stands for {@code Precedes.always} and {@code RestartsWith}. */
-  FIRST_REQUIRES_THEN_ON_SAME_NODE(Effect.RESTART),
-  /** Stands for {@code Precedes.always} and {@code DependsOn.toKeep}. */
+  FIRST_REQUIRES_THEN_ON_SAME_NODE(Effect.MANDATORY, Effect.RESTARTS_NEXT),
+  /** Stands for {@code Precedes.ifPossible} and {@code DependsOn.toKeep}. */
   NESTED_REMOTE_PROBE(Effect.NEED_TO_KEEP),
-  /** Stands for {@code Precedes.always} and {@code DependsOn.toTake}. */
-  INTERMEDIATE_STOP(Effect.NEED_TO_TAKE),
+  /**
+   * Stands for {@code Precedes.always}, {@code DependsOn.toTake}, and {@code RestartsWith} in
+   * reverse.
+   */
+  INTERMEDIATE_STOP(
+      Effect.MANDATORY, Effect.NEED_TO_TAKE, Effect.RESTARTS_FIRST, Effect.FIRST_NOT_LIVE),
   /** Stands for {@code Precedes.ifPossible}. */
-  SERIALIZE(Effect.ORDER),
+  SERIALIZE(Effect.HELD_STOP_PREVENTS),
   /** Stands for {@code Precedes.ifPossible} within {@code #uname}. */
-  SAME_NODE(Effect.ORDER_ON_SAME_NODE),
-  /** Stands for {@code Precedes.ifPossible}. */
+  SAME_NODE(Effect.HELD_STOP_PREVENTS, Effect.ON_SAME_NODE),
+  /** Stands for {@code Precedes.ifPossible}; a first stop that is not due becomes a restart. */
   @FormerName("THEN_GRAPHS_FIRST")
-  THEN_INCLUDES_FIRST(Effect.ORDER),
-  /** Stands for {@code Precedes.ifPossible}. */
+  THEN_INCLUDES_FIRST(Effect.ADDS_FIRST_STOP),
+  /** Stands for {@code Precedes.ifPossible}; a next stop that is not due becomes a restart. */
   @FormerName("FIRST_GRAPHS_THEN")
-  FIRST_INCLUDES_THEN(Effect.ORDER),
+  FIRST_INCLUDES_THEN(Effect.ADDS_NEXT_STOP),
   /** Stands for {@code Precedes.always} and {@code DependsOn.toTake}. */
   @FormerName("ASYMMETRIC")
-  FIRST_MUST_RUN_UNLESS_DONE(Effect.NEED_TO_TAKE),
+  FIRST_MUST_RUN_UNLESS_DONE(Effect.MANDATORY, Effect.NEED_TO_TAKE),
   /** Stands for {@code Precedes.ifPossible} within {@code #uname}. */
-  SAME_NODE_OR_TARGET(Effect.ORDER_ON_SAME_NODE),
+  SAME_NODE_OR_TARGET(Effect.HELD_STOP_PREVENTS, Effect.ON_SAME_NODE),
   /** Stands for {@code Precedes.ifPossible}. */
   @FormerName("MIN_RUNNABLE")
-  ANY_N_OF(Effect.ORDER),
+  ANY_N_OF,
   /** Stands for {@code Precedes.ifPossible} within {@code #uname}. */
-  REQUIRED_ON_SAME_NODE(Effect.ORDER_ON_SAME_NODE),
+  REQUIRED_ON_SAME_NODE(Effect.HELD_STOP_PREVENTS, Effect.ON_SAME_NODE),
   /** Stands for {@code Precedes.ifPossible}. */
-  GUEST_ALLOWED(Effect.ORDER),
-  /** Stands for nothing. */
+  GUEST_ALLOWED(Effect.HELD_STOP_PREVENTS),
+  /** Stands for {@code RoleBlocked} of the first while the next acts. */
   @FormerName("THEN_CANCELS_FIRST")
-  REQUIRED_THEN_CANCELS_FIRST(Effect.NONE),
+  REQUIRED_THEN_CANCELS_FIRST(Effect.DEFERS_FIRST),
   /** Stands for {@code Precedes.ifPossible}. */
-  NOT_FOR_PROBES(Effect.ORDER),
+  NOT_FOR_PROBES,
   /** Stands for {@code Precedes.ifPossible}. */
   @FormerName("UNLESS_FIRST_WAITS_FOR_THEN")
-  UNLESS_CYCLE(Effect.ORDER),
-  /** Stands for {@code Precedes.always}. */
-  REQUIRED_FIRST_MUST_RUN(Effect.MANDATORY_ORDER),
+  UNLESS_CYCLE,
+  /** Stands for {@code Precedes.always}; a blocked first start also prevents the next task. */
+  REQUIRED_FIRST_MUST_RUN(Effect.MANDATORY, Effect.BLOCKED_START_PREVENTS),
   /** Stands for {@code Precedes.ifPossible}. */
   @FormerName("NOT_LIVE_IN_LOOP")
-  NO_MIGRATION_IN_CYCLE(Effect.ORDER),
+  NO_MIGRATION_IN_CYCLE,
   /** Stands for {@code Precedes.ifPossible} and {@code RunsWithout}. */
   UNLESS_FIRST_BLOCKED(Effect.NO_NEED);
 
-  private final Effect effect;
+  @SuppressWarnings("ImmutableEnumChecker") // the set is unmodifiable
+  private final Set<Effect> effects;
 
-  DependencyType(Effect effect) {
-    this.effect = effect;
+  DependencyType(Effect... effects) {
+    this.effects = Set.of(effects);
   }
 
-  /** Returns what the name stands for. */
-  public Effect effect() {
-    return effect;
+  /** Returns what the name means besides the order of the two tasks. */
+  public Set<Effect> effects() {
+    return effects;
   }
 
-  /** Lists what the names stand for. */
+  /** Lists what a name can mean besides the order of the two tasks. */
   public enum Effect {
-    /** Nothing. */
-    NONE,
-    /** An order that never prevents a task. */
-    ORDER,
-    /** The same for tasks on one node. */
-    ORDER_ON_SAME_NODE,
-    /** An order, and no dependency even if a constraint implies one. */
-    NO_NEED,
-    /** An order that is always kept. */
-    MANDATORY_ORDER,
-    /** The same, and the next resource needs the first to take its role. */
+    /** Only tasks on the same node are ordered. */
+    ON_SAME_NODE,
+    /**
+     * The order is always kept, and an impossible first stop or demotion prevents the next task.
+     */
+    MANDATORY,
+    /** A first stop or demotion that waits for an impossible task prevents the next task. */
+    HELD_STOP_PREVENTS,
+    /** A first start or promotion that is due but blocked prevents the next task. */
+    BLOCKED_START_PREVENTS,
+    /** The next task is prevented if the first resource cannot perform its own. */
     NEED_TO_TAKE,
-    /** The same, and the next resource needs the first to keep its role. */
+    /** The same, and the next resource gives up its role without the first. */
     NEED_TO_KEEP,
-    /** An order that is always kept, and the next resource restarts with the first. */
-    RESTART
+    /** The first task never prevents the next, whatever the other names say. */
+    NO_NEED,
+    /** The first task restarts the next resource. */
+    RESTARTS_NEXT,
+    /** The next task restarts the first resource. */
+    RESTARTS_FIRST,
+    /** The first task restarts the next resource if the next task is a stop or demotion. */
+    ADDS_NEXT_STOP,
+    /** The next task restarts the first resource if the first task is a stop or demotion. */
+    ADDS_FIRST_STOP,
+    /** The first resource does not migrate live if the next task is an ordinary one. */
+    FIRST_NOT_LIVE,
+    /** The next resource does not migrate live if the first cannot perform its task. */
+    NEXT_NOT_LIVE,
+    /** A first start or promotion is left to a later transition if the next task is performed. */
+    DEFERS_FIRST
   }
 }

@@ -18,7 +18,7 @@ public enum InstanceCriterion {
   NOT_FAILED,
   /** A former name of {@link #ON_ALLOWED_NODE}. */
   NOT_BANNED_FROM_CURRENT_NODE,
-  /** A former name of {@link #NOT_FAILED}. */
+  /** A former name for a part of {@link #NOT_FAILED}: an instance on several nodes comes last. */
   ACTIVE_ON_FEWER_NODES,
   /** A former name without an effect: the scores of colocated resources always count. */
   COLOCATION_SCORE

@@ -1,13 +1,13 @@
 package dev.drover.model.fact;
 
-import dev.drover.model.contract.ConcludedFact;
+import dev.drover.model.contract.InternalFact;
 import dev.drover.model.contract.Stage;
 
 /**
- * A transition has an action that marks when capacity on a node is free, even if no resource waits
- * for it.
+ * Has no effect, and remains for rules of earlier releases. {@link StartsAfterCapacityFreed}
+ * suffices.
  *
  * @param node the node's id
  */
-@ConcludedFact(from = Stage.ORDER, until = Stage.EXECUTE)
+@InternalFact(from = Stage.ORDER)
 public record MarksFreedCapacity(String node) {}

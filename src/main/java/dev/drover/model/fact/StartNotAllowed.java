@@ -13,5 +13,5 @@ import dev.drover.model.contract.Stage;
  */
 @FormerName("Withheld")
 @InputFact(from = Stage.ORDER)
-@ConcludedFact(from = Stage.ACT, until = Stage.ORDER)
+@ConcludedFact(from = Stage.ACT, until = Stage.EXECUTE)
 public record StartNotAllowed(String resource, String reason) implements HasReason {}

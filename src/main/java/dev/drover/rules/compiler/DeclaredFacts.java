@@ -59,7 +59,7 @@ final class DeclaredFacts {
       return Map.of();
     }
     DeclaredFacts facts = new DeclaredFacts(FactVocabulary.ofModel(), problems);
-    for (RuleFile file : folder.files()) {
+    for (RuleFile file : ShadowedFacts.rename(folder).files()) {
       declarations(file).forEach(declaration -> facts.add(file, declaration));
     }
     return facts.classes;
@@ -67,10 +67,12 @@ final class DeclaredFacts {
 
   /**
    * Returns the directory with spaces in place of the declarations, so that only rules are left.
+   * They use the names that {@link #compile} gives to the facts.
    */
   static RuleFolder removeFrom(RuleFolder folder) {
     return new RuleFolder(
-        folder.path(), folder.files().stream().map(DeclaredFacts::removeFrom).toList());
+        folder.path(),
+        ShadowedFacts.rename(folder).files().stream().map(DeclaredFacts::removeFrom).toList());
   }
 
   private static RuleFile removeFrom(RuleFile file) {
@@ -86,7 +88,8 @@ final class DeclaredFacts {
     return new RuleFile(file.stage(), file.name(), file.displayPath(), text.toString());
   }
 
-  private static Stream<MatchResult> declarations(RuleFile file) {
+  /** Finds the declarations of a file; the first group is the name. */
+  static Stream<MatchResult> declarations(RuleFile file) {
     return file.text().contains("declare")
         ? DECLARATION.matcher(new RuleSourceText(file.text()).code()).results()
         : Stream.empty();

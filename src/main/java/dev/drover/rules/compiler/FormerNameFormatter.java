@@ -1,6 +1,7 @@
 package dev.drover.rules.compiler;
 
 import dev.drover.rules.source.FormerRuleNames;
+import dev.drover.rules.source.RetiredRules;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Rewrites the explanation of a fact with the names that facts and rules had in an earlier release.
@@ -32,6 +34,21 @@ public final class FormerNameFormatter {
     return NAME_OR_END
         .matcher(withFormerRuleName(explanation))
         .replaceAll(found -> Matcher.quoteReplacement(formerText(found.group(), facts)));
+  }
+
+  /**
+   * Returns an explanation as it is, and as earlier releases may have given it. There is a form for
+   * each retired rule whose work its rule does.
+   */
+  public Stream<String> inAllForms(String explanation) {
+    int start = explanation.lastIndexOf(": ") + ": ".length();
+    Stream<String> withRetiredRules =
+        start < ": ".length()
+            ? Stream.empty()
+            : RetiredRules.predecessorsOf(explanation.substring(start)).stream()
+                .map(retired -> explanation.substring(0, start) + retired);
+    return Stream.concat(Stream.of(explanation), withRetiredRules)
+        .flatMap(each -> Stream.of(each, withFormerNames(each)));
   }
 
   private String withFormerRuleName(String explanation) {

@@ -1,17 +1,12 @@
 package dev.drover.rules.source;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** Knows the names that built-in rules had in earlier releases. */
 public final class FormerRuleNames {
   /** Lists each renamed rule on a line: its former name, a tab, its current name. */
-  private static final String RESOURCE = "/dev/drover/rules/former-rule-names.tsv";
+  private static final String RESOURCE = "former-rule-names.tsv";
 
   private static final Map<String, String> CURRENT_BY_FORMER = read();
 
@@ -29,15 +24,10 @@ public final class FormerRuleNames {
   }
 
   private static Map<String, String> read() {
-    try (InputStream names =
-        Objects.requireNonNull(FormerRuleNames.class.getResourceAsStream(RESOURCE))) {
-      return new String(names.readAllBytes(), StandardCharsets.UTF_8)
-          .lines()
-          .map(line -> line.split("\t", -1))
-          .filter(columns -> columns.length == 2)
-          .collect(Collectors.toUnmodifiableMap(columns -> columns[0], columns -> columns[1]));
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    return RuleResources.read(RESOURCE)
+        .lines()
+        .map(line -> line.split("\t", -1))
+        .filter(columns -> columns.length == 2)
+        .collect(Collectors.toUnmodifiableMap(columns -> columns[0], columns -> columns[1]));
   }
 }

@@ -69,6 +69,14 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
     for (RuleFile file : builtIn.files()) {
       files.add(changes.isEmpty() ? file : file.withoutRules(changes::containsKey));
     }
+    files.addAll(
+        RetiredRules.remaindersOf(
+            manifest.entries().stream()
+                .map(Entry::currentName)
+                .filter(
+                    name ->
+                        RetiredRules.ownSuccessorsOf(name).stream().anyMatch(changes::containsKey))
+                .toList()));
     for (RuleFile file : ownRules.files()) {
       String text =
           file.withEditedRules(
@@ -96,7 +104,12 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
     problems.forEach(warnings);
     RuleCatalogue known = RuleCatalogue.of(builtIn);
     List<Entry> entries =
-        manifest.entries().stream().filter(entry -> !findRules(entry, known).isEmpty()).toList();
+        manifest.entries().stream()
+            .filter(
+                entry ->
+                    RetiredRules.contains(entry.currentName())
+                        || !findRules(entry, known).isEmpty())
+            .toList();
     List<RuleFile> files =
         merged.files().stream()
             .filter(file -> file.name().startsWith(FILE_PREFIX))
@@ -121,7 +134,7 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
     for (Entry entry : manifest.entries()) {
       String name = entry.currentName();
       List<String> names = findRules(entry, builtIn);
-      if (names.isEmpty() && RetiredRules.successorsOf(name).isEmpty()) {
+      if (names.isEmpty() && !RetiredRules.contains(name)) {
         problems.accept(
             manifest.problemAt(entry, "the name of a built-in rule", suggestName(name, builtIn)));
       } else if (names.stream().anyMatch(changes::containsKey)) {
@@ -142,15 +155,16 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
 
   /**
    * Returns the built-in rules of an entry: one by its name, the successors of a retired one, or
-   * all of a disabled check.
+   * all of a disabled check. The built-in rules of a recording may be those of an earlier release.
    */
   private static List<String> findRules(Entry entry, RuleCatalogue builtIn) {
     String name = entry.currentName();
-    List<String> names = RetiredRules.successorsOf(name).orElse(List.of(name));
+    List<String> successors = RetiredRules.ownSuccessorsOf(name);
     return builtIn.rules().stream()
         .filter(
             rule ->
-                names.contains(rule.name())
+                rule.currentName().equals(name)
+                    || successors.contains(rule.name())
                     || (entry.change() == Change.DISABLE && rule.checkIds().contains(name)))
         .map(RuleDescription::name)
         .toList();

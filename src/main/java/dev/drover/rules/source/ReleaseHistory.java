@@ -1,15 +1,10 @@
 package dev.drover.rules.source;
 
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -24,13 +19,14 @@ public record ReleaseHistory(List<Release> releases, Map<String, String> success
    * A table with tabs that {@code src/test/releases/fingerprint-rules} generates. Its columns are a
    * rule's name, its successor, and its fingerprints in each release.
    */
-  private static final String RESOURCE = "/dev/drover/rules/released-rules.tsv";
+  private static final String RESOURCE = "released-rules.tsv";
 
   private static final int FIRST_RELEASE_COLUMN = 2;
 
   /** Reads the earlier releases, and adds the current one. */
   public static ReleaseHistory endingWith(List<RuleDescription> builtIn) {
-    List<String[]> rows = readTable().lines().map(line -> line.split("\t", -1)).toList();
+    List<String[]> rows =
+        RuleResources.read(RESOURCE).lines().map(line -> line.split("\t", -1)).toList();
     String[] header = rows.get(0);
     List<String[]> rules = rows.subList(1, rows.size());
     List<Release> releases = new ArrayList<>();
@@ -78,14 +74,5 @@ public record ReleaseHistory(List<Release> releases, Map<String, String> success
   /** Returns the name of the built-in rule that does the work of a rule today. */
   public String successorOf(String currentName) {
     return successors.getOrDefault(currentName, currentName);
-  }
-
-  private static String readTable() {
-    try (InputStream table =
-        Objects.requireNonNull(ReleaseHistory.class.getResourceAsStream(RESOURCE))) {
-      return new String(table.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
   }
 }

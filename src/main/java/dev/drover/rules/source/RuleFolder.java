@@ -63,11 +63,11 @@ public record RuleFolder(Path path, List<RuleFile> files) {
   private static RuleFolder read(Path folder, Consumer<RuleProblem> problems) {
     return Policy.read(folder)
         .map(policy -> policy.extend(BuiltInRules.read(), problems))
-        .orElseGet(() -> RetiredRules.replaceIn(readWholeCopy(folder), BuiltInRules::read));
+        .orElseGet(() -> EarlierCopy.complete(readWholeCopy(folder), BuiltInRules::read));
   }
 
-  /** Reads a directory that has no manifest, and therefore contains all rules. */
-  static RuleFolder readWholeCopy(Path folder) {
+  /** Reads a directory without a manifest, which contains all rules, as it is written. */
+  public static RuleFolder readWholeCopy(Path folder) {
     RuleFolder rules = readFiles(folder);
     if (!rules.hasAllStages()) {
       for (String name : MISSPELT_MANIFESTS) {

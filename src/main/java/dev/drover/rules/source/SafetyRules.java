@@ -68,7 +68,7 @@ public final class SafetyRules {
   /** Finds the safety rules that a whole copy lacks; empty if it has all. */
   public Optional<Gaps> findGaps(RuleFolder copy) {
     List<RuleDescription> rules =
-        RuleCatalogue.of(RetiredRules.replaceIn(copy, () -> folder)).rules();
+        RuleCatalogue.of(EarlierCopy.complete(copy, () -> folder)).rules();
     Map<String, RuleDescription> byName =
         rules.stream()
             .collect(
@@ -105,10 +105,9 @@ public final class SafetyRules {
     return manifest.entries().stream()
         .filter(
             entry ->
-                !Collections.disjoint(
-                    names,
-                    RetiredRules.successorsOf(entry.currentName())
-                        .orElse(List.of(entry.currentName()))))
+                names.contains(entry.currentName())
+                    || !Collections.disjoint(
+                        names, RetiredRules.ownSuccessorsOf(entry.currentName())))
         .map(
             entry ->
                 "%s:%d: the safety rule `%s` is %s%nhint: to use the built-in rule, remove this entry%s"

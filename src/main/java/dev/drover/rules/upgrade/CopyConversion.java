@@ -65,12 +65,11 @@ public final class CopyConversion {
   }
 
   /**
-   * Converts a copy.
+   * Converts a copy as it is written.
    *
    * @throws InvalidRulesException if it is no copy of the built-in rules of any release
    */
-  public static Result convert(RuleFolder written, RuleFolder builtIn) {
-    RuleFolder copy = RetiredRules.replaceIn(written, () -> builtIn);
+  public static Result convert(RuleFolder copy, RuleFolder builtIn) {
     List<RuleDescription> builtInRules = RuleCatalogue.of(builtIn).rules();
     RuleFolder translated = CurrentFactNames.applyTo(copy);
     CopyConversion conversion = new CopyConversion(copy, translated, builtInRules);
@@ -111,10 +110,20 @@ public final class CopyConversion {
             .collect(Collectors.groupingBy(history::successorOf));
     for (RuleDescription rule : builtIn) {
       compare(
-          rule,
+          rule.name(),
+          !origin.contains(rule),
           bySuccessor.getOrDefault(rule.name(), List.of()),
           originalNames.getOrDefault(rule.name(), List.of()));
       bySuccessor.remove(rule.name());
+    }
+    // The manifest names the retired rule, which members of earlier releases know, too.
+    for (String name : RetiredRules.names()) {
+      compare(
+          name,
+          true,
+          bySuccessor.getOrDefault(name, List.of()),
+          originalNames.getOrDefault(name, List.of()));
+      bySuccessor.remove(name);
     }
     List<RuleDescription> added = bySuccessor.values().stream().flatMap(List::stream).toList();
     keptRules.addAll(added);
@@ -122,31 +131,31 @@ public final class CopyConversion {
   }
 
   /**
-   * Compares one built-in rule with the copy.
+   * Compares one built-in or retired rule with the copy.
    *
+   * @param hasChanged whether a release after the copied one has changed the rule
    * @param copied the rules that do its work in the copy
    * @param originalNames the rules that did its work in the release that was copied
    */
   private void compare(
-      RuleDescription builtIn, List<RuleDescription> copied, List<String> originalNames) {
+      String name, boolean hasChanged, List<RuleDescription> copied, List<String> originalNames) {
     List<String> names = copied.stream().map(RuleDescription::currentName).toList();
     boolean isEdited =
         copied.stream()
             .anyMatch(rule -> history.releases().stream().noneMatch(each -> isIn(each, rule)));
     boolean isDeleted =
-        (!names.containsAll(originalNames) && copied.stream().allMatch(rule -> isIn(origin, rule)))
-            || (copied.isEmpty() && RetiredRules.isNew(builtIn));
+        !names.containsAll(originalNames) && copied.stream().allMatch(rule -> isIn(origin, rule));
     if (!isEdited && !isDeleted) {
       return;
     }
     keptRules.addAll(copied);
-    Change change = names.contains(builtIn.name()) ? Change.REPLACE : Change.DISABLE;
+    Change change = names.contains(name) ? Change.REPLACE : Change.DISABLE;
     String reason = (copied.isEmpty() ? "deleted" : "edited") + " in a copy of " + origin.version();
-    if (!copied.isEmpty() && !origin.contains(builtIn)) {
-      changedSince.add(builtIn.name());
+    if (!copied.isEmpty() && hasChanged) {
+      changedSince.add(name);
       reason += "; the built-in rule has changed since";
     }
-    entries.add(new Entry(change, builtIn.name(), reason, TextPosition.START));
+    entries.add(new Entry(change, name, reason, TextPosition.START));
   }
 
   private boolean isIn(Release release, RuleDescription rule) {

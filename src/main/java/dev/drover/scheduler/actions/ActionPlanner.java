@@ -50,6 +50,7 @@ public final class ActionPlanner {
   private final List<ScheduledResource> resources;
   private final List<ScheduledResource> primitives;
   private final ProbeSteps probes;
+  private final FormerOrders formerOrders;
   private final Set<Object> reported = new HashSet<>();
 
   /**
@@ -64,11 +65,12 @@ public final class ActionPlanner {
     resources = input.decisionInput().resources().all();
     primitives = resources.stream().filter(ScheduledResource::isPrimitive).toList();
     probes = new ProbeSteps(input, session);
+    formerOrders = new FormerOrders(input, session);
   }
 
   /** Plans the transition. The session is no longer needed for the result. */
   public Supplier<Plan> plan() {
-    session.insertAll(FormerOrders.translate(session, input));
+    session.insertAll(formerOrders.translate());
     fireRules.run();
     // Consequences pass from one resource to another only through these facts. They come last, so
     // that nothing follows from a relation that is withdrawn later.
@@ -142,7 +144,8 @@ public final class ActionPlanner {
     CollectiveSteps collectives = new CollectiveSteps(input, outcomes, steps);
     input.roots().forEach(root -> addSteps(root, steps, roles, recurring, collectives));
     HistorySteps.add(input, steps, session);
-    if (report(new OrderEdges(input, steps, session).add(resources))) {
+    if (report(new OrderEdges(input, steps, session).add(resources))
+        || report(formerOrders.findEffects(steps, outcomes, reported))) {
       return null;
     }
     primitives.forEach(primitive -> probes.order(primitive, steps));

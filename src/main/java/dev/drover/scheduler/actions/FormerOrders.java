@@ -17,6 +17,7 @@ import dev.drover.model.fact.RemoteActionOrder.RemoteActionKind;
 import dev.drover.model.fact.RestartsWith;
 import dev.drover.model.fact.RoleDue;
 import dev.drover.model.fact.RunsWithout;
+import dev.drover.model.fact.StartNotAllowed;
 import dev.drover.model.fact.StartStopOrder;
 import dev.drover.model.fact.TaskOrder;
 import dev.drover.model.fact.TaskOrderInSamePlace;
@@ -25,45 +26,75 @@ import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import dev.drover.rules.RuleSession;
 import dev.drover.scheduler.resources.ScheduledResource;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Translates the orders that rules of releases up to 0.3.0 conclude into today's facts. */
 final class FormerOrders {
-  private final PlanningInput input;
-  private final Set<Object> facts = new HashSet<>();
-
-  private FormerOrders(PlanningInput input) {
-    this.input = input;
+  /** One of the two tasks of an order. */
+  record Side(ScheduledResource resource, TaskName task) {
+    Role role() {
+      return task == Task.PROMOTE || task == Task.DEMOTE ? Role.PROMOTED : Role.STARTED;
+    }
   }
 
-  /** Returns the facts for all former orders of a session, in a fixed order. */
-  static List<Object> translate(RuleSession session, PlanningInput input) {
-    FormerOrders orders = new FormerOrders(input);
+  /** An order with those of its effects that today's relations do not express. */
+  record Order(Side first, Side next, Set<Effect> effects) {
+    boolean has(Effect effect) {
+      return effects.contains(effect);
+    }
+
+    boolean appliesTo(@Nullable String node, @Nullable String otherNode) {
+      return !has(Effect.ON_SAME_NODE) || Objects.equals(node, otherNode);
+    }
+  }
+
+  private static final Set<Effect> PREVENTING =
+      Set.of(
+          Effect.MANDATORY,
+          Effect.HELD_STOP_PREVENTS,
+          Effect.BLOCKED_START_PREVENTS,
+          Effect.NEED_TO_TAKE,
+          Effect.NEED_TO_KEEP);
+
+  private final PlanningInput input;
+  private final RuleSession session;
+  private final Set<Object> facts = new HashSet<>();
+  private final List<Order> orders = new ArrayList<>();
+
+  FormerOrders(PlanningInput input, RuleSession session) {
+    this.input = input;
+    this.session = session;
+  }
+
+  /** Returns the facts for all former orders of the session, in a fixed order. */
+  List<Object> translate() {
     for (TaskOrder fact : session.facts(TaskOrder.class)) {
-      orders.add(
+      add(
           Precedes.always(fact.first(), fact.firstTask(), fact.next(), fact.nextTask()),
           fact.dependencyTypes(),
-          true);
+          null);
     }
     for (TaskOrderInSamePlace fact : session.facts(TaskOrderInSamePlace.class)) {
-      orders.add(
+      add(
           Precedes.always(fact.first(), fact.firstTask(), fact.next(), fact.nextTask())
               .within(fact.nodeAttribute()),
           fact.dependencyTypes(),
-          false);
+          null);
     }
     for (StartStopOrder fact : session.facts(StartStopOrder.class)) {
       String start = Task.START.text();
       String stop = Task.STOP.text();
-      orders.add(
-          Precedes.always(fact.first(), start, fact.second(), start), fact.startDependency(), true);
-      orders.add(
-          Precedes.always(fact.second(), stop, fact.first(), stop), fact.stopDependency(), true);
+      add(Precedes.always(fact.first(), start, fact.second(), start), fact.startDependency(), null);
+      add(Precedes.always(fact.second(), stop, fact.first(), stop), fact.stopDependency(), null);
     }
     Map<OrderPair, OrderPairDependency> configured =
         session.index(
@@ -71,74 +102,143 @@ final class FormerOrders {
             OrderPairDependency::pair,
             fact -> fact,
             OrderPairDependency::combineWith);
-    Set<OrderPair> byInstance = session.values(InstanceScope.class, InstanceScope::order);
+    Map<OrderPair, InstanceScope> scopes =
+        session.index(
+            InstanceScope.class,
+            InstanceScope::order,
+            scope -> scope,
+            (one, other) -> one.sameNode() ? other : one);
     for (OrderPairDependency fact : configured.values()) {
       OrderPair pair = fact.pair();
       if (pair.first() != null
           && pair.firstAction() != null
           && pair.next() != null
           && pair.nextAction() != null) {
-
-        orders.add(
+        add(
             Precedes.always(pair.first(), pair.firstAction(), pair.next(), pair.nextAction()),
             fact.dependencyTypes(),
-            !byInstance.contains(pair));
+            scopes.get(pair));
+        if (pair.isDependency() && effectsOf(fact.dependencyTypes()).contains(Effect.NO_NEED)) {
+          facts.add(new RunsWithout(pair.next(), pair.first()));
+        }
       }
     }
-    session.facts(RemoteActionOrder.class).forEach(orders::add);
+    session.facts(RemoteActionOrder.class).forEach(this::add);
     session
         .facts(PromoteAgain.class)
-        .forEach(fact -> orders.facts.add(new RoleDue(fact.resource(), Role.PROMOTED)));
-    return orders.facts.stream().sorted(Comparator.comparing(Object::toString)).toList();
+        .forEach(fact -> facts.add(new RoleDue(fact.resource(), Role.PROMOTED)));
+    return sorted(facts.stream());
   }
 
-  private void add(Precedes order, Set<DependencyType> types, boolean mayRestart) {
-    ScheduledResource first = input.find(order.first());
-    ScheduledResource next = input.find(order.next());
-    Set<Effect> effects = types.stream().map(DependencyType::effect).collect(Collectors.toSet());
-    if (first == null
-        || next == null
-        || contains(first, next)
-        || contains(next, first)
-        || effects.equals(Set.of(Effect.NONE))) {
+  /**
+   * Returns the facts that follow from the former orders for the steps of a graph. Stops are added
+   * only when nothing is left to prevent, because a prevented task causes nothing.
+   */
+  List<Object> findEffects(Steps steps, Outcomes outcomes, Set<Object> known) {
+    if (orders.isEmpty()) {
+      return List.of();
+    }
+    FormerOrderEffects effects =
+        new FormerOrderEffects(
+            input,
+            steps,
+            outcomes,
+            session.values(StartNotAllowed.class, StartNotAllowed::resource));
+    List<Object> prevented =
+        sorted(orders.stream().flatMap(order -> effects.findPrevented(order).stream()));
+    return known.containsAll(prevented)
+        ? sorted(orders.stream().flatMap(order -> effects.findCaused(order).stream()))
+        : prevented;
+  }
+
+  private static List<Object> sorted(Stream<Object> facts) {
+    return facts.sorted(Comparator.comparing(Object::toString)).toList();
+  }
+
+  private static Set<Effect> effectsOf(Set<DependencyType> types) {
+    Set<Effect> effects = EnumSet.noneOf(Effect.class);
+    types.forEach(type -> effects.addAll(type.effects()));
+    if (effects.contains(Effect.NO_NEED)) {
+      effects.removeAll(PREVENTING);
+    }
+    return effects;
+  }
+
+  /**
+   * Translates one order.
+   *
+   * @param scope null if the order concerns its resources as a whole
+   */
+  private void add(Precedes order, Set<DependencyType> types, @Nullable InstanceScope scope) {
+    ScheduledResource firstResource = input.find(order.first());
+    ScheduledResource nextResource = input.find(order.next());
+    if (firstResource == null
+        || nextResource == null
+        || contains(firstResource, nextResource)
+        || contains(nextResource, firstResource)) {
       return;
     }
     // A rule could name the end of a task, such as `running`, which an order now implies.
-    TaskName firstTask =
-        Notification.TASKS.stream()
-            .filter(task -> task.end().text().equals(order.firstTask()))
-            .findFirst()
-            .orElse(TaskName.of(order.firstTask()));
-    TaskName nextTask = TaskName.of(order.nextTask());
+    Side first =
+        new Side(
+            firstResource,
+            Notification.TASKS.stream()
+                .filter(task -> task.end().text().equals(order.firstTask()))
+                .findFirst()
+                .orElse(TaskName.of(order.firstTask())));
+    Side next = new Side(nextResource, TaskName.of(order.nextTask()));
+    Set<Effect> effects = effectsOf(types);
+    boolean isInPlace = !order.nodeAttribute().isEmpty();
+    // A mandatory stop after a start waits for a first resource that is unavailable.
     boolean isMandatory =
-        effects.stream().anyMatch(effect -> effect.compareTo(Effect.MANDATORY_ORDER) >= 0);
-    boolean isOnSameNode =
-        order.nodeAttribute().isEmpty() && effects.contains(Effect.ORDER_ON_SAME_NODE);
+        first.task().isStartOrPromote() && next.task().isStopOrDemote()
+            ? effects.contains(Effect.NEED_TO_TAKE) || effects.contains(Effect.NEED_TO_KEEP)
+            : effects.contains(Effect.MANDATORY);
     facts.add(
         new Precedes(
-            first.id(),
-            firstTask.text(),
-            next.id(),
-            nextTask.text(),
+            order.first(),
+            first.task().text(),
+            order.next(),
+            next.task().text(),
             isMandatory,
-            isOnSameNode ? Colocation.NODE : order.nodeAttribute()));
-    if (first == next
-        || !firstTask.isStartOrPromote()
-        || !nextTask.isStartOrPromote()
-        || !order.nodeAttribute().isEmpty()) {
+            !isInPlace && effects.contains(Effect.ON_SAME_NODE)
+                ? Colocation.NODE
+                : order.nodeAttribute()));
+    if (firstResource == nextResource
+        || (isInPlace && !order.nodeAttribute().equals(Colocation.NODE))) {
       return;
     }
-    Role provided = firstTask == Task.PROMOTE ? Role.PROMOTED : Role.STARTED;
-    Role role = nextTask == Task.PROMOTE ? Role.PROMOTED : Role.STARTED;
-    if (effects.contains(Effect.NO_NEED)) {
-      facts.add(new RunsWithout(next.id(), first.id()));
-    } else if (effects.contains(Effect.NEED_TO_KEEP)) {
-      facts.add(DependsOn.toKeep(next.id(), role, first.id(), provided));
-    } else if (effects.contains(Effect.NEED_TO_TAKE)) {
-      facts.add(DependsOn.toTake(next.id(), role, first.id(), provided));
+    if (isInPlace) {
+      effects.retainAll(Set.of(Effect.HELD_STOP_PREVENTS, Effect.RESTARTS_NEXT));
+      effects.add(Effect.ON_SAME_NODE);
     }
-    if (mayRestart && effects.contains(Effect.RESTART)) {
-      facts.add(RestartsWith.inRoles(next.id(), role, first.id(), provided));
+    if (first.task().isStartOrPromote() && next.task().isStartOrPromote()) {
+      addRelations(first, next, effects, scope);
+    }
+    if (scope == null) {
+      orders.add(new Order(first, next, effects));
+    }
+  }
+
+  /** Adds the relations between two roles, and removes a restart that they express. */
+  private void addRelations(
+      Side first, Side next, Set<Effect> effects, @Nullable InstanceScope scope) {
+    String provider = first.resource().id();
+    String dependent = next.resource().id();
+    if (effects.contains(Effect.NEED_TO_KEEP)) {
+      facts.add(DependsOn.toKeep(dependent, next.role(), provider, first.role()));
+    } else if (effects.contains(Effect.NEED_TO_TAKE)) {
+      facts.add(DependsOn.toTake(dependent, next.role(), provider, first.role()));
+    }
+    // Between primitives, the steps show more exactly when a restart was due.
+    boolean hasCollective = !first.resource().isPrimitive() || !next.resource().isPrimitive();
+    if (hasCollective
+        && !effects.contains(Effect.ON_SAME_NODE)
+        && effects.remove(Effect.RESTARTS_NEXT)) {
+      RestartsWith restart = RestartsWith.inRoles(dependent, next.role(), provider, first.role());
+      if (scope == null || scope.sameNode()) {
+        facts.add(scope == null ? restart : restart.forEachNode());
+      }
     }
   }
 

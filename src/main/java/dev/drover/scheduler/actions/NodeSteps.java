@@ -2,7 +2,6 @@ package dev.drover.scheduler.actions;
 
 import dev.drover.model.fact.ConnectionOrder;
 import dev.drover.model.fact.FreesCapacity;
-import dev.drover.model.fact.MarksFreedCapacity;
 import dev.drover.model.fact.NeverUnfenced;
 import dev.drover.model.fact.NodeActions;
 import dev.drover.model.fact.NotifyMaintenance;
@@ -51,7 +50,8 @@ final class NodeSteps {
   void add() {
     Map<String, List<Unfence>> unfenced = Steps.group(session, Unfence.class, Unfence::node);
     Set<String> neverUnfenced = session.values(NeverUnfenced.class, NeverUnfenced::node);
-    Set<String> withCapacity = session.values(MarksFreedCapacity.class, MarksFreedCapacity::node);
+    Set<String> withCapacity =
+        session.values(StartsAfterCapacityFreed.class, StartsAfterCapacityFreed::node);
     Map<String, List<ConnectionOrder>> orders =
         Steps.group(session, ConnectionOrder.class, ConnectionOrder::node);
     Map<String, List<Step>> byNode = new HashMap<>();

@@ -85,8 +85,8 @@ final class InstanceDistribution {
       case HIGHER_PRIORITY -> instance.priority;
       case ACTIVE -> node == null ? 0 : 1;
       case ON_USABLE_NODE -> node == null || node.isGone ? 0 : node.canRunResources() ? 2 : 1;
-      case NOT_FAILED, ACTIVE_ON_FEWER_NODES ->
-          instance.state.failed() || instance.state.activeNodes().size() > 1 ? 0 : 1;
+      case NOT_FAILED -> instance.state.failed() || instance.state.activeNodes().size() > 1 ? 0 : 1;
+      case ACTIVE_ON_FEWER_NODES -> -Math.max(1, instance.state.activeNodes().size());
       case ON_ALLOWED_NODE, NOT_BANNED_FROM_CURRENT_NODE ->
           node != null && instance.preferences.on(node) < 0 ? 0 : 1;
       case COLOCATION_SCORE -> 0;

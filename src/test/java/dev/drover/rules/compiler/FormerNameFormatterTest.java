@@ -48,8 +48,7 @@ class FormerNameFormatterTest {
     for (String line : Files.readAllLines(RULE_NAMES)) {
       String[] formerAndCurrent = line.split("\t", -1);
       if (names.contains(formerAndCurrent[0])
-          || !(names.contains(formerAndCurrent[1])
-              || RetiredRules.successorsOf(formerAndCurrent[1]).isPresent())) {
+          || !(names.contains(formerAndCurrent[1]) || RetiredRules.contains(formerAndCurrent[1]))) {
         wrong.add(line);
       }
     }

@@ -17,6 +17,7 @@ import dev.drover.rules.source.StoredRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A whole copy becomes a policy with exactly the user's edits. */
@@ -113,9 +114,11 @@ class CopyConversionTest {
               release.fingerprints().keySet().stream()
                   .flatMap(
                       name ->
-                          RetiredRules.successorsOf(name)
-                              .orElse(List.of(history.successorOf(name)))
-                              .stream())
+                          RetiredRules.contains(name)
+                              ? Stream.concat(
+                                  RetiredRules.ownSuccessorsOf(name).stream(),
+                                  RetiredRules.sharedSuccessorsOf(name).stream())
+                              : Stream.of(history.successorOf(name)))
                   .toList());
     }
   }
