@@ -22,6 +22,7 @@ import dev.drover.model.status.Interruption;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.NotificationRound.Instance;
 import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.Refusal;
 import dev.drover.model.status.ResourceHistory;
@@ -42,7 +43,7 @@ import java.util.TreeMap;
  * rules. If the rules take a claimed service for stopped, its history is written again. They then
  * keep it, stop it, or fence its node.
  */
-final class ClaimEnforcer {
+public final class ClaimEnforcer {
   /** Rules that disregard a history get it again after this time. */
   private static final Duration RESTORE_INTERVAL = Duration.ofMinutes(1);
 
@@ -131,6 +132,14 @@ final class ClaimEnforcer {
         now);
   }
 
+  /** Whether an operation stops a removed resource, after which new resources are probed again. */
+  boolean isStopOfRemoved(PlannedOperation operation) {
+    Claim claim = ClaimRecorder.claimOf(operation);
+    return claim != null
+        && operation.entry().task() == Task.STOP
+        && !limits.isConfigured(claim.primitive());
+  }
+
   /** Whether an operation was refused since the last {@link #reset}. */
   boolean hasRefused() {
     return !refusals.isEmpty();
@@ -147,6 +156,22 @@ final class ClaimEnforcer {
       }
     }
     return restore(known, decision, false, now);
+  }
+
+  /** Returns a state in which running services have a history, even just after a cleanup. */
+  public static ClusterState withRunningServices(ClusterState state, Instant now) {
+    StatusDraft status = new StatusDraft(state);
+    for (NodeState node : state.status().nodes()) {
+      for (Claim claim : Claim.of(node.flags(), any -> true)) {
+        if (claim.evidence() == Evidence.RUNNING
+            && node.findHistory(claim.resource()).stream()
+                .flatMap(history -> history.operations().stream())
+                .allMatch(OperationRecord::awaitsResult)) {
+          writeHistory(status.node(node.name()), node, claim, now);
+        }
+      }
+    }
+    return status.toState();
   }
 
   /** Shows the rules the claims behind refusals; returns whether any was missing. */

@@ -587,7 +587,9 @@ public final class ClusterController {
     }
     activeTransition.finish(action, isAsExpected);
     needsPlan |= !isAsExpected;
-    needsSequel |= activeTransition.releasesHeldActions(action, operation.instance());
+    needsSequel |=
+        activeTransition.releasesHeldActions(action, operation.instance())
+            || claims.isStopOfRemoved(operation);
   }
 
   /**

@@ -111,12 +111,27 @@ public final class ClaimRecorder {
           .filter(other -> !node.historyNames().contains(other.resource()))
           .forEach(other -> Claim.release(flags, other.resource()));
     }
+    if (task == Task.STOP && !limits.isConfigured(claim.primitive())) {
+      // This may have been the service that a probe has found under a new name: probe it again.
+      Claim.of(
+              flags, name -> limits.isConfigured(name) && SafetyGate.isNewSinceRemoval(name, flags))
+          .stream()
+          .filter(other -> other.evidence() == Evidence.RUNNING)
+          .filter(other -> flags.containsKey(NodeState.CONFIGURED_AT_REMOVAL))
+          .filter(other -> wasOnlyProbed(node, other))
+          .forEach(other -> node.removeHistory(other.resource()));
+    }
     // Older histories record an instance of an anonymous clone with a number.
     Claim.release(flags, entry.historyName());
     Claim.release(flags, claim.resource());
     if (next != null) {
       next.addTo(flags);
     }
+  }
+
+  private static boolean wasOnlyProbed(NodeDraft node, Claim claim) {
+    return node.operations(claim.resource()).stream()
+        .allMatch(record -> record.operation() == Task.MONITOR);
   }
 
   /** Updates a claim after a simulated monitor, which has no assignment. */

@@ -103,7 +103,7 @@ public final class SafetyGate {
     return removed.isSameService(other) && isNewSinceRemoval(other.primitive(), flags);
   }
 
-  private static boolean isNewSinceRemoval(String primitive, Map<String, String> flags) {
+  static boolean isNewSinceRemoval(String primitive, Map<String, String> flags) {
     return !NodeState.lists(flags.get(NodeState.CONFIGURED_AT_REMOVAL), primitive);
   }
 

@@ -24,8 +24,7 @@ public final class ClusterActionEffects {
       case CLEAR_FAIL_COUNT -> {
         if (resource != null) {
           clearFailures(draft, names.agentName(resource));
-          draft.removeOperations(
-              names.historyName(draft, resource), OperationRecord::recordsLastFailure);
+          forgetFailures(draft, names.historyName(draft, resource));
         }
       }
       case DELETE_HISTORY -> {
@@ -40,6 +39,25 @@ public final class ClusterActionEffects {
                   .collect(Collectors.toUnmodifiableSet()));
       default -> {}
     }
+  }
+
+  /**
+   * Removes the records of failures. A monitor that has not been started again since it failed is
+   * removed too, because its node reports only changes and the service would count as healthy.
+   */
+  private static void forgetFailures(NodeDraft node, String resource) {
+    for (OperationRecord failure : node.operations(resource)) {
+      if (failure.recordsLastFailure() && failure.intervalMs() > 0) {
+        node.removeOperations(
+            resource,
+            record ->
+                record.operation().equals(failure.operation())
+                    && record.intervalMs() == failure.intervalMs()
+                    && !record.awaitsResult()
+                    && record.callId() <= failure.callId());
+      }
+    }
+    node.removeOperations(resource, OperationRecord::recordsLastFailure);
   }
 
   /** Records that remote and guest nodes were notified whether they are in maintenance. */

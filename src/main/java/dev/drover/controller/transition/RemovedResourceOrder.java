@@ -70,7 +70,7 @@ public final class RemovedResourceOrder {
                 .filter(earlier -> !earlier.task().isStartOrPromote())
                 .forEach(earlier -> editor.release(earlier, probes));
             editor.order(stop, successors);
-            List<Action> starts = startsOfNewResources(state, instance.node(), executed);
+            List<Action> starts = startsThatWait(state, instance.node(), executed);
             starts.removeAll(editor.awaitedBy(stop, any -> true));
             editor.order(stop, starts);
           }
@@ -104,8 +104,11 @@ public final class RemovedResourceOrder {
         .toList();
   }
 
-  /** A new resource may be the service of a removed one, even if it is not probed on its node. */
-  private static List<Action> startsOfNewResources(
+  /**
+   * A new resource may be the service of a removed one, even if it is not probed on its node. So it
+   * waits, and so do the resources on that node, which may have to be kept apart from it.
+   */
+  private static List<Action> startsThatWait(
       ClusterState state, String node, List<Action> executed) {
     String known = new StatusDraft(state).node(node).flags().get(NodeState.CONFIGURED_AT_REMOVAL);
     List<Action> starts = new ArrayList<>(known == null ? List.of() : executed);
@@ -113,9 +116,10 @@ public final class RemovedResourceOrder {
         action ->
             action.task() != Task.START
                 || action.kind() != ExecutorKind.RESOURCE
-                || NodeState.lists(
-                    known,
-                    ResourceHistory.withoutInstanceNumber(String.valueOf(action.resource()))));
+                || (!node.equals(action.node())
+                    && NodeState.lists(
+                        known,
+                        ResourceHistory.withoutInstanceNumber(String.valueOf(action.resource())))));
     return starts;
   }
 

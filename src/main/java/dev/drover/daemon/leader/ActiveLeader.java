@@ -114,6 +114,9 @@ public final class ActiveLeader
   /** The numbers of the assignments that wait for their commit. */
   private final Set<Long> unsentOperations = new HashSet<>();
 
+  /** The fencings that wait for their commit, and are still wanted. */
+  private final Set<FencingAssignment> unsentFencings = new HashSet<>();
+
   private Map<String, String> knownFaults = Map.of();
   private boolean isClosed;
   private boolean isStarted;
@@ -446,14 +449,24 @@ public final class ActiveLeader
   @Override
   public void startFencing(FencingAssignment assignment) {
     fencingStartTimes.put(assignment, dependencies.clock().instant());
+    unsentFencings.add(assignment);
     stateReplicator.sendAfterCommit(
-        () -> watchdogFencing.fence(fencingDispatcher.restrict(assignment), this::assignFencing));
+        () -> {
+          // The target may have returned while a slow disk held up the commit.
+          if (unsentFencings.remove(assignment)) {
+            watchdogFencing.fence(fencingDispatcher.restrict(assignment), this::assignFencing);
+          } else {
+            fencingEnded(assignment, false, "the rules no longer request it");
+          }
+        });
   }
 
   @Override
   public void cancelFencing(FencingAssignment assignment) {
-    stateReplicator.sendAfterCommit(
-        () -> watchdogFencing.cancel(assignment, fencingDispatcher::cancel));
+    if (!unsentFencings.remove(assignment)) {
+      stateReplicator.sendAfterCommit(
+          () -> watchdogFencing.cancel(assignment, fencingDispatcher::cancel));
+    }
   }
 
   private FencingDeviceAccess deviceAccess() {

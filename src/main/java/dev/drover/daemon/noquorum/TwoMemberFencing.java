@@ -1,5 +1,6 @@
 package dev.drover.daemon.noquorum;
 
+import dev.drover.controller.ClaimEnforcer;
 import dev.drover.controller.DecisionFailedException;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.protocol.FencingAssignment;
@@ -70,7 +71,10 @@ final class TwoMemberFencing {
     this.context = context;
     this.peer = peer;
     this.planner = planner;
-    this.state = LostNodeMarker.withMemberLost(state, peer);
+    // The delay of the fencing depends on where services run.
+    this.state =
+        LostNodeMarker.withMemberLost(
+            ClaimEnforcer.withRunningServices(state, context.clock().instant()), peer);
     this.fencingStarter = fencingStarter;
     this.retryWhenReachable = retryWhenReachable;
     this.onPoweredOff = onPoweredOff;
