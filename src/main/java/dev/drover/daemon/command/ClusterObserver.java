@@ -137,6 +137,8 @@ public final class ClusterObserver {
     List<FencingReportEntry> fencingHistory = fencing(leader, activeLeader);
     List<OperationAssignment> overdue =
         activeLeader == null ? List.of() : activeLeader.overdueOperations();
+    List<OperationAssignment> slow =
+        activeLeader == null ? List.of() : activeLeader.slowOperations();
     List<OtherNode> otherNodes = otherNodes();
     Map<String, NodeCondition> otherConditions = conditions.others();
     Map<String, Set<String>> autostartedServices = autostartCollector.autostartedServices();
@@ -160,6 +162,7 @@ public final class ClusterObserver {
           overrides,
           fencingHistory,
           overdue,
+          slow,
           otherNodes,
           nodeConditions,
           autostartedServices,

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param overrides the changes that commands made separately from the configuration file
  * @param fencingHistory the fencing requests, oldest first
  * @param overdueOperations the operations without a result after their timeout
+ * @param slowOperations the operations that have had no result for a while, but are not overdue
  * @param otherNodes all other members, witnesses and worker nodes
  * @param conditions what nodes reported about their machines, by node name
  * @param autostartedServices the services that nodes start at boot by themselves, by node name
@@ -44,6 +45,7 @@ public record ClusterObservation(
     List<ConfigurationOverride> overrides,
     List<FencingReportEntry> fencingHistory,
     List<OperationAssignment> overdueOperations,
+    List<OperationAssignment> slowOperations,
     List<OtherNode> otherNodes,
     Map<String, NodeCondition> conditions,
     Map<String, Set<String>> autostartedServices,

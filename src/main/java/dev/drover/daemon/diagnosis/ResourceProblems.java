@@ -63,6 +63,7 @@ final class ResourceProblems {
         .values()
         .forEach(this::addFailure);
     observation.overdueOperations().forEach(this::addOverdue);
+    observation.slowOperations().forEach(slow -> addWaitForProbe(slow.operation()));
     addWaitForGuests();
     boolean isManaged = decision.assessment().management() == ManagementMode.NORMAL;
     for (ResourceAssessment root : decision.assessment().resources()) {
@@ -124,6 +125,22 @@ final class ResourceProblems {
                                 .formatted(primitive.baseName(), node),
                             null)));
       }
+    }
+  }
+
+  /** Adds a service that is down until a probe has ended. */
+  private void addWaitForProbe(PlannedOperation operation) {
+    String name = ResourceHistory.withoutInstanceNumber(operation.entry().resource());
+    if (operation.entry().task() == Task.MONITOR
+        && operation.entry().intervalMs() == 0
+        && primitivesNamed(name).noneMatch(primitive -> primitive.role().isActive())
+        && primitivesNamed(name).anyMatch(ResourceProblems::shouldRun)) {
+      problems.add(
+          ClusterProblem.warning(
+              name,
+              "%s is not known to run, and cannot start until its probe on %s has a result."
+                  .formatted(name, operation.node()),
+              ShellCommand.onNode(operation.node(), "journalctl -u drover")));
     }
   }
 
@@ -295,14 +312,18 @@ final class ResourceProblems {
 
   /** Returns whether a primitive is stopped, should run, and is not about to start. */
   private boolean isStoppedAgainstWill(ResourceAssessment primitive) {
-    return !isFencingDevice(primitive)
+    return shouldRun(primitive)
         && !primitive.role().isActive()
-        && !primitive.removed()
-        && primitive.managed()
-        && primitive.targetRole() != Role.STOPPED
         && primitive.pendingOperation() == null
         && decision.transition().executedActions().stream()
             .noneMatch(action -> isStartOf(primitive, action));
+  }
+
+  private static boolean shouldRun(ResourceAssessment primitive) {
+    return !isFencingDevice(primitive)
+        && !primitive.removed()
+        && primitive.managed()
+        && primitive.targetRole() != Role.STOPPED;
   }
 
   /** Members use a fencing device wherever it runs, and even if it does not run. */

@@ -271,6 +271,11 @@ public final class ActiveLeader
     return operationDeadlines.overdue(dependencies.pauses().runningTime());
   }
 
+  /** Returns the operations that have had no result for a while, but are not overdue yet. */
+  public List<OperationAssignment> slowOperations() {
+    return operationDeadlines.slow(dependencies.pauses().runningTime());
+  }
+
   /** Reports whether all changes so far are committed, as soon as that is known. */
   public void whenCommitted(Consumer<Boolean> callback) {
     stateReplicator.whenCommitted(callback);

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Gives each assigned operation a deadline, and asks its node about it meanwhile.
@@ -34,11 +35,15 @@ final class OperationDeadlines {
   /** Longer than systemd needs to replace a daemon that hangs. */
   static final Duration MAX_SILENCE = Duration.ofMinutes(1);
 
+  /** A probe normally takes less than a second. */
+  private static final Duration SLOW_TIME = Duration.ofSeconds(10);
+
   /** What the leader must do after a check. */
   record Outcome(Set<String> nodesToAsk, List<OperationAssignment> expired) {}
 
   private static final class Wait {
     private final OperationAssignment assignment;
+    private final Instant since;
     private final Instant deadline;
     private Instant lastReport;
     private Instant nextQuestion;
@@ -46,6 +51,7 @@ final class OperationDeadlines {
 
     private Wait(OperationAssignment assignment, Instant now) {
       this.assignment = assignment;
+      this.since = now;
       this.deadline =
           now.plusMillis(assignment.call().delayMs())
               .plusMillis(assignment.call().timeoutMs())
@@ -90,9 +96,18 @@ final class OperationDeadlines {
 
   /** Returns the operations that were overdue at the last check. */
   List<OperationAssignment> overdue(Instant now) {
+    return select(wait -> now.isAfter(wait.deadline));
+  }
+
+  /** Returns the operations that have had no result for a while, but are not overdue yet. */
+  List<OperationAssignment> slow(Instant now) {
+    return select(wait -> now.isAfter(wait.since.plus(SLOW_TIME)) && !now.isAfter(wait.deadline));
+  }
+
+  private List<OperationAssignment> select(Predicate<Wait> condition) {
     return waits.values().stream()
         .flatMap(ofNode -> ofNode.values().stream())
-        .filter(wait -> now.isAfter(wait.deadline))
+        .filter(condition)
         .map(wait -> wait.assignment)
         .toList();
   }

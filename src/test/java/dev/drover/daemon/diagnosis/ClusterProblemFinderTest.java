@@ -187,6 +187,7 @@ class ClusterProblemFinderTest {
             overrides,
             fencing,
             overdue,
+            List.of(),
             others.values().stream().sorted((a, b) -> a.name().compareTo(b.name())).toList(),
             conditions,
             autostartedServices,

@@ -192,6 +192,7 @@ final class SampleMetrics implements AutoCloseable {
                         List.of(),
                         List.of(),
                         List.of(),
+                        List.of(),
                         List.of(
                             new OtherNode(
                                 "b",

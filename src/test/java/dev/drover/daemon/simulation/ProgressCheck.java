@@ -28,6 +28,9 @@ final class ProgressCheck {
   /** While partitions overlap, {@code web} may be down for so long. */
   private static final long OVERLAP_OUTAGE_MILLIS = 120_000;
 
+  /** The delays of a pair and the timeout of the device. */
+  private static final Duration FENCING_ATTEMPT_TIME = Duration.ofSeconds(90);
+
   private final SimulatedCluster cluster;
   private final VirtualTime time;
   private final Partitions partitions;
@@ -97,13 +100,25 @@ final class ProgressCheck {
 
   /** Ends the present wait for an operator, unless a daemon has only just started. */
   void followStatus() {
+    followStatus(time.millis() + FENCING_ATTEMPT_TIME.toMillis());
+  }
+
+  private void followStatus(long deadlineMillis) {
     boolean isStarting =
         cluster.machines().stream()
             .map(SimulatedMachine::process)
             .anyMatch(process -> process != null && process.isYoung());
     if (!isStarting && findProblem().isPresent()) {
-      waits.find().ifPresent(remedies::end);
+      waits.find().ifPresent(wait -> remedies.end(wait, () -> lookAgain(deadlineMillis)));
     }
+  }
+
+  private boolean lookAgain(long deadlineMillis) {
+    boolean hasTime = time.millis() < deadlineMillis;
+    if (hasTime) {
+      time.after(Duration.ofSeconds(5), () -> followStatus(deadlineMillis));
+    }
+    return hasTime;
   }
 
   private void check(long calmMillis) {

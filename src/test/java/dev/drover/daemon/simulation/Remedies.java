@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,6 +44,15 @@ final class Remedies {
 
   /** Ends a wait. Machines that are confirmed to be off stay so until a repair. */
   void end(OperatorWaits.Wait wait) {
+    end(wait, () -> false);
+  }
+
+  /**
+   * Ends a wait, but does not interfere with a first attempt to fence, which may yet succeed.
+   *
+   * @param postpone arranges another look at the status; false if the attempt has taken too long
+   */
+  void end(OperatorWaits.Wait wait, BooleanSupplier postpone) {
     cluster.log("operator", "the cluster waits: " + wait.reason());
     if (wait.remedy() == OperatorWaits.Remedy.REPAIR) {
       repair();
@@ -53,7 +63,17 @@ final class Remedies {
             .map(machine -> machine.name)
             .max(Comparator.comparing(cluster.lastLeader()::equals))
             .orElseThrow();
-    readAdvice(member, commands -> follow(wait, member, commands));
+    readStatus(
+        member,
+        status -> {
+          List<String> commands = commandsIn(status);
+          if (wait.remedy() != OperatorWaits.Remedy.CONFIRMATION
+              || !matches(CONFIRMATION, commands).isEmpty()
+              || !status.contains(" is being fenced, because ")
+              || !postpone.getAsBoolean()) {
+            follow(wait, member, commands);
+          }
+        });
   }
 
   private void follow(OperatorWaits.Wait wait, String member, List<String> commands) {
@@ -142,10 +162,10 @@ final class Remedies {
     }
     if (state.isPresent() && !waiting.isEmpty()) {
       String leader = cluster.lastLeader();
-      readAdvice(
+      readStatus(
           leader,
-          commands ->
-              matches(CLEANUP, commands).stream()
+          status ->
+              matches(CLEANUP, commandsIn(status)).stream()
                   .map(command -> command.group(1))
                   .filter(resource -> waiting.contains(ClusterFile.serviceOf(resource)))
                   .forEach(
@@ -156,8 +176,8 @@ final class Remedies {
     return state.isPresent();
   }
 
-  /** Passes on the commands in the status of a member, unless it does not answer in time. */
-  private void readAdvice(String member, Consumer<List<String>> follow) {
+  /** Passes on the status of a member, unless it does not answer in time. */
+  private void readStatus(String member, Consumer<String> follow) {
     long askedMillis = cluster.time.millis();
     cluster.operator.send(
         member,
@@ -167,15 +187,13 @@ final class Remedies {
           cluster.log(member, "status: " + response.text());
           if (response.exitCode() != CommandResponse.UNAVAILABLE
               && cluster.time.millis() - askedMillis < RESPONSE_TIME.toMillis()) {
-            follow.accept(
-                COMMAND
-                    .matcher(response.text())
-                    .results()
-                    .map(found -> found.group(1))
-                    .distinct()
-                    .toList());
+            follow.accept(response.text());
           }
         });
+  }
+
+  private static List<String> commandsIn(String status) {
+    return COMMAND.matcher(status).results().map(found -> found.group(1)).distinct().toList();
   }
 
   private static List<Matcher> matches(Pattern pattern, List<String> commands) {

@@ -68,6 +68,15 @@ final class SimulatedServices {
   private final Map<String, State> states = new TreeMap<>();
   private final Set<String> promotedServices = new HashSet<>();
   private final Map<String, Long> lastMonitors = new HashMap<>();
+
+  /**
+   * The name of the resource whose stop has ended each service, until the service changes again.
+   */
+  private final Map<String, String> stoppedAs = new HashMap<>();
+
+  /** The resources that a monitor or probe has found running, and that were not stopped since. */
+  private final Set<String> foundRunning = new HashSet<>();
+
   private final List<Agent> agents = new ArrayList<>();
 
   SimulatedServices(SimulatedCluster cluster, SimulatedMachine machine) {
@@ -102,7 +111,9 @@ final class SimulatedServices {
     }
     cluster.restarts.stateChanged(machine, service, state(service), state);
     hasWebFailed |= service.equals("web") && (state == State.DEAD || state == State.BROKEN);
-    states.put(service, state);
+    if (states.put(service, state) != state) {
+      stoppedAs.remove(service);
+    }
     if (service.equals(Setup.VM)) {
       cluster.hypervisor.update(machine);
     }
@@ -196,6 +207,7 @@ final class SimulatedServices {
         cluster.faults.triggered(Step.Trigger.OPERATION, machine.name);
       }
       if (call.task() == Task.STOP) {
+        foundRunning.remove(name());
         senders(service).forEach(sender -> sender.isSending = false);
       }
       if (call.task() == Task.MIGRATE_TO) {
@@ -246,6 +258,10 @@ final class SimulatedServices {
       }
     }
 
+    private String name() {
+      return ResourceHistory.withoutInstanceNumber(call.resource());
+    }
+
     private int fail() {
       if (service.equals(Setup.VM)) {
         cluster.remoteCheck.vmAgentFailed();
@@ -263,6 +279,13 @@ final class SimulatedServices {
       State now = state(service);
       if (call.task() == Task.MONITOR) {
         lastMonitors.put(service, time.millis());
+        if (foundRunning.contains(name())
+            && !stoppedAs.getOrDefault(service, name()).equals(name())) {
+          cluster.failedServices.add(service); // it was stopped under its former name
+        }
+        if (now.isActive()) {
+          foundRunning.add(name());
+        }
         return switch (now) {
           case STOPPED, DEAD, STARTING ->
               senders(service).findAny().isPresent() ? OcfExitCode.OK : OcfExitCode.NOT_RUNNING;
@@ -286,6 +309,9 @@ final class SimulatedServices {
         cluster.safety.check(machine, service, State.STARTING);
       }
       setState(service, after);
+      if (call.task() == Task.STOP && before.isActive()) {
+        stoppedAs.put(service, name());
+      }
       boolean needsService = call.task() == Task.PROMOTE || call.task() == Task.DEMOTE;
       return !needsService || after == State.STARTED || after == State.PROMOTED
           ? OcfExitCode.OK
