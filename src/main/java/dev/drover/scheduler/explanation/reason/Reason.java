@@ -220,6 +220,19 @@ public sealed interface Reason {
           ? next
           : this;
     }
+
+    /** Whether this is a primary that only goes where another of its dependents can run. */
+    boolean isDetour() {
+      return link == Link.PRIMARY_THERE
+          && reason instanceof Each nodes
+          && nodes.causes().stream().allMatch(Via::isBanOfDependent);
+    }
+
+    private static boolean isBanOfDependent(Reason obstacle) {
+      return obstacle.bare() instanceof Colocated colocated
+          && colocated.further() != null
+          && colocated.further().link == Link.DEPENDENT_BANNED;
+    }
   }
 
   /** Lists how a {@link Via} leads to the other resource or node. */

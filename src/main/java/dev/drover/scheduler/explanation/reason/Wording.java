@@ -138,7 +138,7 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
     } else if (reason instanceof Between between) {
       return say(Phrases.of(between.relation()), between.names(), between.other());
     } else if (reason instanceof Via via) {
-      return via(former == null ? via.end() : via, "");
+      return former != null ? via(via, "") : via.isDetour() ? of(via.reason()) : via(via.end(), "");
     } else if (reason instanceof Pair pair) {
       boolean omitsSecond =
           pair.joint() == Joint.ASIDE
