@@ -26,18 +26,27 @@ class CopyConversionTest {
   private static final String STICKY = "An instance of a clone is a little sticky";
 
   @Test
-  void uneditedCopiesBecomeEmptyPolicies() {
+  void uneditedCopyOfTheFirstReleaseBecomesAnEmptyPolicy() {
+    FirstReleaseCopy.assumeRetiredRules();
     RuleFolder reformatted =
         new FirstReleaseCopy()
             .edit("3-score/stickiness.drl", "then\n  ", "  // why not\nthen ")
             .rules();
-    // If the second copy fails, run src/test/releases/fingerprint-rules.
-    for (RuleFolder copy : List.of(reformatted, CurrentFactNames.applyTo(reformatted), BUILT_IN)) {
-      CopyConversion.Result result = CopyConversion.convert(copy, BUILT_IN);
-      assertThat(result.origin()).isEqualTo(copy == BUILT_IN ? "this release" : "0.1.0");
-      assertThat(result.files()).containsOnlyKeys("policy.yaml");
-      assertThat(result.entries()).isEmpty();
-    }
+    assertBecomesEmptyPolicy(reformatted, "0.1.0");
+    // If this fails, run src/test/releases/fingerprint-rules.
+    assertBecomesEmptyPolicy(CurrentFactNames.applyTo(reformatted), "0.1.0");
+  }
+
+  @Test
+  void uneditedCopyOfThisReleaseBecomesAnEmptyPolicy() {
+    assertBecomesEmptyPolicy(BUILT_IN, "this release");
+  }
+
+  private static void assertBecomesEmptyPolicy(RuleFolder copy, String origin) {
+    CopyConversion.Result result = CopyConversion.convert(copy, BUILT_IN);
+    assertThat(result.origin()).isEqualTo(origin);
+    assertThat(result.files()).containsOnlyKeys("policy.yaml");
+    assertThat(result.entries()).isEmpty();
   }
 
   @Test
