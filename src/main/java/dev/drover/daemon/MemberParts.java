@@ -169,7 +169,7 @@ final class MemberParts {
             replicatedState,
             log,
             new ActiveLeaderFactory(
-                context, replicatedState, rules, sender, membership, runtime.leaseClock, fencing),
+                context, rules, sender, membership, runtime.leaseClock, fencing),
             failover,
             leaderLossHandler,
             member::isClosed);

@@ -113,14 +113,15 @@ class SafetyGateTest {
   @Test
   void recordsAreDiscardedOnceAfterALoss() throws Exception {
     start("", WEB);
-    ClusterState discarded = LostChanges.discardOutdatedNodes(fixture.controller.state(), 1, false);
+    ClusterState discarded =
+        LostChanges.discardOutdatedNodes(fixture.controller.state(), 1, false, Set.of());
     assertThat(discarded.status().nodes()).hasSize(2).noneMatch(NodeState::belongsToCluster);
 
     fixture = new ControllerFixture(discarded, new LeaderToken(1000, 1, 0));
     report("a", "first", "boot-1");
     ClusterState later = fixture.controller.state();
 
-    assertThat(LostChanges.discardOutdatedNodes(later, 1, false)).isEqualTo(later);
+    assertThat(LostChanges.discardOutdatedNodes(later, 1, false, Set.of())).isEqualTo(later);
   }
 
   @Test
@@ -129,9 +130,11 @@ class SafetyGateTest {
     StatusDraft older = new StatusDraft(fixture.controller.state());
     older.node("a").flags().remove(NodeState.CLAIMS_CURRENT_AT);
 
-    assertThat(LostChanges.discardOutdatedNodes(older.toState(), 1, false).status().nodes())
+    assertThat(
+            LostChanges.discardOutdatedNodes(older.toState(), 1, false, Set.of()).status().nodes())
         .allMatch(NodeState::belongsToCluster);
-    assertThat(LostChanges.discardOutdatedNodes(older.toState(), 1, true).status().nodes())
+    assertThat(
+            LostChanges.discardOutdatedNodes(older.toState(), 1, true, Set.of()).status().nodes())
         .noneMatch(NodeState::belongsToCluster);
   }
 

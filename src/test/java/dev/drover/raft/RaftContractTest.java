@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -413,7 +414,7 @@ class RaftContractTest {
     fenced.stop();
 
     assertEquals(Optional.empty(), survivor.replica().continueAloneProblem());
-    LogIdentity logIdentity = survivor.replica().continueAlone(fenced.name(), false);
+    LogIdentity logIdentity = survivor.replica().continueAlone(fenced.name(), false, Instant.EPOCH);
     survivor.awaitNotification("leads 2");
     survivor.appendAndWait("two");
 
@@ -438,7 +439,7 @@ class RaftContractTest {
     assertEquals(List.of("one", "two", "three"), survivor.stateMachine.entries());
     survivor.stop();
     assertEquals(Optional.empty(), fenced.replica().continueAloneProblem());
-    assertEquals(3, fenced.replica().continueAlone(survivor.name(), false).epoch());
+    assertEquals(3, fenced.replica().continueAlone(survivor.name(), false, Instant.EPOCH).epoch());
     fenced.awaitNotification("leads 3");
     fenced.appendAndWait("four");
     assertEquals(List.of("one", "two", "three", "four"), fenced.stateMachine.entries());
@@ -450,13 +451,13 @@ class RaftContractTest {
     TestNode other = cluster.followers().get(0);
     survivor.appendAndWait("one");
     other.stop();
-    survivor.replica().continueAlone(other.name(), false);
+    survivor.replica().continueAlone(other.name(), false, Instant.EPOCH);
     survivor.awaitNotification("leads 2");
     survivor.appendAndWait("two");
     survivor.stop();
 
     survivor.open();
-    assertEquals(1000, survivor.replica().continueAlone(other.name(), true).epoch());
+    assertEquals(1000, survivor.replica().continueAlone(other.name(), true, Instant.EPOCH).epoch());
 
     survivor.awaitNotification("leads 1000");
     survivor.appendAndWait("three");
@@ -471,7 +472,9 @@ class RaftContractTest {
     other.awaitEntries(List.of("one"));
     assertEquals(
         "`z` was fenced, expected `" + other.name() + "`",
-        assertThrows(IllegalStateException.class, () -> one.replica().continueAlone("z", false))
+        assertThrows(
+                IllegalStateException.class,
+                () -> one.replica().continueAlone("z", false, Instant.EPOCH))
             .getMessage());
     one.appendAndWait("still");
     cluster.forEachInParallel(TestNode::stop);
@@ -485,7 +488,8 @@ class RaftContractTest {
                 .formatted(other.name())),
         one.replica().continueAloneProblem());
     assertThrows(
-        IllegalStateException.class, () -> one.replica().continueAlone(other.name(), false));
+        IllegalStateException.class,
+        () -> one.replica().continueAlone(other.name(), false, Instant.EPOCH));
     assertEquals(1, one.replica().epoch());
 
     other.open();
@@ -504,7 +508,7 @@ class RaftContractTest {
     }
     fenced.stop();
 
-    survivor.replica().continueAlone(fenced.name(), false);
+    survivor.replica().continueAlone(fenced.name(), false, Instant.EPOCH);
 
     survivor.awaitNotification("leads 2");
     assertEquals(List.of(), history.findProblems(survivor.stateMachine.entries()));
@@ -522,7 +526,7 @@ class RaftContractTest {
     LogFolder present = new LogFolder(survivor.folder);
     LogFolder previous = present.previous();
     LogFolder.LogOrigin origin = present.readOrigin().orElseThrow();
-    LogIdentity later = origin.logIdentity().afterLossyFailover("other");
+    LogIdentity later = origin.logIdentity().afterLossyFailover("other", Instant.EPOCH);
     LogFolder.LogOrigin restored =
         new LogFolder.LogOrigin(later, List.of(survivor.member), origin.storedGroup());
 

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +93,7 @@ public final class TestNode {
   }
 
   void continueFromPreviousLog(long knownEpoch) throws IOException {
-    replica = store().continueFromPreviousLog(knownEpoch);
+    replica = store().continueFromPreviousLog(knownEpoch, Instant.EPOCH);
   }
 
   public void stop() throws IOException {

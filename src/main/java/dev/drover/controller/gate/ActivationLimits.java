@@ -69,7 +69,7 @@ public final class ActivationLimits {
   }
 
   /** Returns how many instances of a primitive may be active, or promoted. */
-  int maximum(String primitive, boolean isPromoted, Instant now) {
+  public int maximum(String primitive, boolean isPromoted, Instant now) {
     List<ResourceConfig> path = paths.getOrDefault(primitive, List.of());
     ResourceConfig root = path.isEmpty() ? null : path.get(path.size() - 1);
     ContainerConfig bundle = root == null ? null : root.container();
@@ -85,7 +85,7 @@ public final class ActivationLimits {
         .orElse(isPromoted ? 1 : UNLIMITED);
   }
 
-  boolean isPromotable(String primitive, Instant now) {
+  public boolean isPromotable(String primitive, Instant now) {
     List<ResourceConfig> path = paths.getOrDefault(primitive, List.of());
     return ValueParser.isTrue(options(path, now).getOrDefault("promotable", ""))
         || path.stream()

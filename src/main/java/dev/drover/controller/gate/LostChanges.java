@@ -6,6 +6,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Discards what the state says about nodes after an operator has accepted a loss of changes. The
@@ -13,7 +14,7 @@ import java.util.Map;
  * node must report and be probed, or be fenced, as at the first start of a cluster.
  */
 public final class LostChanges {
-  /** The flag with the number of accepted losses that the record of a node takes into account. */
+  /** The flag with the latest accepted loss that the record of a node takes into account. */
   private static final String LOSSES = Claim.FLAG_PREFIX + "losses";
 
   private LostChanges() {}
@@ -21,26 +22,30 @@ public final class LostChanges {
   /**
    * Returns the state with which a leader begins.
    *
-   * @param losses how often the leader's log has been continued despite a loss
+   * @param loss a number that grows with each accepted loss of the leader's log; 0 for none
    * @param isJustAccepted whether the last loss has led to this leader
+   * @param rivals members that may have accepted a loss too. By a wrong clock, their log can have
+   *     lost although it was the later one
    */
   public static ClusterState discardOutdatedNodes(
-      ClusterState state, long losses, boolean isJustAccepted) {
-    if (losses == 0) {
+      ClusterState state, long loss, boolean isJustAccepted, Set<String> rivals) {
+    if (loss == 0) {
       return state;
     }
     List<NodeState> nodes = state.status().nodes();
     // A leader of an older release has not noted its losses, and has decided since.
-    boolean isOutdated =
-        nodes.stream().allMatch(node -> node.failureCount(LOSSES) < losses)
+    boolean areAllOutdated =
+        nodes.stream().allMatch(node -> notedLoss(node) < loss)
             && (isJustAccepted || nodes.stream().allMatch(ClaimRecorder::isSealed));
     StatusDraft status = new StatusDraft(state);
     for (NodeState node : nodes) {
+      boolean isOutdated =
+          areAllOutdated || (rivals.contains(node.name()) && !node.belongsToCluster());
       if (isOutdated && !node.hasLeftWithRunningResources()) {
         status.removeNode(node.name());
       }
       Map<String, String> flags = status.node(node.name(), node.remote()).flags();
-      flags.put(LOSSES, Long.toString(losses));
+      flags.put(LOSSES, Long.toString(loss));
       if (isOutdated) {
         status.node(node.name()).requestProbes();
       }
@@ -50,5 +55,10 @@ public final class LostChanges {
       }
     }
     return status.toState();
+  }
+
+  private static long notedLoss(NodeState node) {
+    String loss = node.flags().getOrDefault(LOSSES, "");
+    return loss.matches("\\d{1,18}") ? Long.parseLong(loss) : 0;
   }
 }

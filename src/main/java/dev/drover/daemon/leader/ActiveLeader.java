@@ -7,7 +7,6 @@ import dev.drover.controller.ClusterController;
 import dev.drover.controller.EventLine;
 import dev.drover.controller.PreviousLeaderFencing;
 import dev.drover.controller.TransitionPlanner;
-import dev.drover.controller.gate.LostChanges;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.controller.protocol.LeaderToken;
@@ -26,7 +25,6 @@ import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.FencingDeviceAccess;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ReportedClusterStatus;
-import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.NodeList;
 import java.time.Duration;
@@ -41,6 +39,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -128,7 +127,7 @@ public final class ActiveLeader
       TransitionPlanner transitionPlanner,
       LeaderToken token,
       ClusterState state,
-      boolean isLossJustAccepted) {
+      UnaryOperator<ClusterState> correction) {
     this.dependencies = dependencies;
     this.replica = replica;
     this.sentToken = token;
@@ -140,12 +139,7 @@ public final class ActiveLeader
             this::deviceAccess,
             dependencies.messageSender()::send);
     this.clusterController =
-        new ClusterController(
-            transitionPlanner,
-            this,
-            token,
-            LostChanges.discardOutdatedNodes(
-                state, LogIdentity.lossesBefore(token.epoch()), isLossJustAccepted));
+        new ClusterController(transitionPlanner, this, token, correction.apply(state));
     this.shutdownApprover =
         new ShutdownApprover(dependencies, replica, clusterController::state, () -> isClosed);
     this.stateReplicator =
@@ -469,8 +463,14 @@ public final class ActiveLeader
   @Override
   public void cancelFencing(FencingAssignment assignment) {
     if (!unsentFencings.remove(assignment)) {
-      stateReplicator.sendAfterCommit(
-          () -> watchdogFencing.cancel(assignment, fencingDispatcher::cancel));
+      // This waits for no commit, because the device would not wait for a slow disk either.
+      dependencies.loop().execute(() -> cancelSentFencing(assignment));
+    }
+  }
+
+  private void cancelSentFencing(FencingAssignment assignment) {
+    if (!isClosed) {
+      watchdogFencing.cancel(assignment, fencingDispatcher::cancel);
     }
   }
 

@@ -1,8 +1,9 @@
 package dev.drover.daemon.leader;
 
-import static dev.drover.raft.log.LogIdentity.lossesBefore;
+import static dev.drover.raft.log.LogIdentity.latestLoss;
 
 import dev.drover.controller.EventLine;
+import dev.drover.controller.gate.LostChanges;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.protocol.MessageCodec;
@@ -24,13 +25,16 @@ import dev.drover.daemon.noquorum.TwoMemberFailover;
 import dev.drover.daemon.recording.Decider;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.daemon.watchdog.LeaseClock;
+import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.raft.EpochAndTerm;
 import dev.drover.raft.replica.RaftReplica;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Starts and ends this member's leadership. On the event loop only. */
@@ -136,11 +140,15 @@ public final class LeadershipManager implements PausableLeadership {
     }
     replicatedState.dropAssumedEntries();
     LeaderToken first = new LeaderToken(term.epoch(), term.term(), 0);
+    long loss = latestLoss(term.epoch());
+    boolean isJustAccepted = lostMember != null && latestLoss(lostMember.epoch()) < loss;
+    Set<String> rivals = log.takeMembersMetAfterAbsence();
     ActiveLeader next =
         leaderFactory.create(
             replica,
             latestToken.isSameTerm(first) ? latestToken.next() : first,
-            lostMember != null && lossesBefore(lostMember.epoch()) < lossesBefore(term.epoch()),
+            replicatedState.current().state(),
+            state -> LostChanges.discardOutdatedNodes(state, loss, isJustAccepted, rivals),
             () -> restartDeciding(term));
     activeLeader = next;
 
@@ -282,7 +290,6 @@ public final class LeadershipManager implements PausableLeadership {
     private static final int REPORT_TIMEOUT_FACTOR = 5;
 
     private final NodeContext context;
-    private final ReplicatedState replicatedState;
     private final ClusterRules rules;
     private final MessageSender messageSender;
     private final ReachableNodes reachableNodes;
@@ -292,14 +299,12 @@ public final class LeadershipManager implements PausableLeadership {
 
     public ActiveLeaderFactory(
         NodeContext context,
-        ReplicatedState replicatedState,
         ClusterRules rules,
         MessageSender messageSender,
         Membership membership,
         LeaseClock leaseClock,
         FencingService fencingService) {
       this.context = context;
-      this.replicatedState = replicatedState;
       this.rules = rules;
       this.messageSender = messageSender;
       this.reachableNodes = membership.reachableNodes();
@@ -311,15 +316,17 @@ public final class LeadershipManager implements PausableLeadership {
     /**
      * Creates a leader that continues from the replicated state.
      *
+     * @param correction is applied first, and replicated with the first change
      * @param onReplicationFailure runs if a state change cannot be replicated: the leader then
      *     knows more than the log, so a new one must take its place
      */
     ActiveLeader create(
         RaftReplica replica,
         LeaderToken token,
-        boolean isLossJustAccepted,
+        ClusterState state,
+        UnaryOperator<ClusterState> correction,
         Runnable onReplicationFailure) {
-      fencingService.useConfiguration(replicatedState.current().state());
+      fencingService.useConfiguration(state);
       ActiveLeader.Dependencies dependencies =
           new ActiveLeader.Dependencies(
               context.node(),
@@ -339,12 +346,7 @@ public final class LeadershipManager implements PausableLeadership {
               context.logger(),
               onReplicationFailure);
       return new ActiveLeader(
-          dependencies,
-          replica,
-          rules.planner(Decider.LEADER),
-          token,
-          replicatedState.current().state(),
-          isLossJustAccepted);
+          dependencies, replica, rules.planner(Decider.LEADER), token, state, correction);
     }
 
     /** Returns the time in which a node that was cut off can connect again and report. */

@@ -20,10 +20,13 @@ import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -51,6 +54,9 @@ public final class StartupLogSelection implements OpenLog {
   /** Whether this member keeps a dropped log, because no other one has replaced it yet. */
   private boolean hasPreviousLog;
 
+  /** The result of the next {@link #takeMembersMetAfterAbsence}. */
+  private Set<String> metAfterAbsence = Set.of();
+
   /** The state before the first entry of a log. */
   private final byte[] emptyState;
 
@@ -66,6 +72,13 @@ public final class StartupLogSelection implements OpenLog {
   @Override
   public @Nullable RaftReplica replica() {
     return replica;
+  }
+
+  @Override
+  public Set<String> takeMembersMetAfterAbsence() {
+    Set<String> met = metAfterAbsence;
+    metAfterAbsence = Set.of();
+    return replica != null && replica.isOnlyVoter() ? met : Set.of();
   }
 
   /**
@@ -127,7 +140,7 @@ public final class StartupLogSelection implements OpenLog {
    *
    * @param knownEpoch the epoch of the latest leader that this node has obeyed
    */
-  public void continueFromPreviousLog(long knownEpoch) throws IOException {
+  public void continueFromPreviousLog(long knownEpoch, Instant now) throws IOException {
     RaftReplica incomplete = replica;
     replica = null;
     if (incomplete != null) {
@@ -136,7 +149,7 @@ public final class StartupLogSelection implements OpenLog {
       store.dependencies().stateMachine().restore(emptyState);
     }
     joining = false;
-    open(store.continueFromPreviousLog(knownEpoch));
+    open(store.continueFromPreviousLog(knownEpoch, now));
     hasPreviousLog = false;
   }
 
@@ -286,6 +299,10 @@ public final class StartupLogSelection implements OpenLog {
       unopenedLog = UnopenedLog.lastCopy(otherNames().get(0));
     } else if (knowsLatestEpoch() || storedPeerContact() != PeerContactSinceBoot.NONE) {
       continuesKilledProcess = storedPeerContact() == PeerContactSinceBoot.ESTABLISHED;
+      if (storedPeerContact() == PeerContactSinceBoot.NONE) {
+        metAfterAbsence = new HashSet<>(otherNames());
+        otherMembers.silentAmong(otherNames()).forEach(metAfterAbsence::remove);
+      }
       open(store.open());
     } else if (!isWaiting) {
       isWaiting = true;

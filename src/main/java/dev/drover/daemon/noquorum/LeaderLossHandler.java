@@ -8,11 +8,14 @@ import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.daemon.membership.OpenLog;
 import dev.drover.daemon.recording.Decider;
 import dev.drover.daemon.rules.ClusterRules;
+import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.PeerRole;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -244,11 +247,18 @@ public final class LeaderLossHandler {
     LocalController before = state.localController();
     ClusterState known = before == null ? replicatedState.current().state() : before.state();
     if (known.status().nodes().stream().noneMatch(node -> node.name().equals(context.node()))) {
+      List<String> started =
+          Objects.requireNonNullElse(nodeWorker.createReport().started(), List.<Claim>of()).stream()
+              .map(Claim::resource)
+              .toList();
       context
           .logger()
           .warn(
-              "the cluster has no leader, and no resource is known to run here: %s shuts down"
-                  .formatted(context.node()));
+              started.isEmpty()
+                  ? "the cluster has no leader, and no resource is known to run here: %s shuts down"
+                      .formatted(context.node())
+                  : "the cluster has no leader, and this member has not received the configuration: %s shuts down and leaves %s running%nhint: stop them by hand, or power the machine off, before you confirm that it is off"
+                      .formatted(context.node(), String.join(", ", started)));
       nodeWorker.allowShutdown();
       return;
     }

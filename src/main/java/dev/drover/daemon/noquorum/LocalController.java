@@ -20,13 +20,11 @@ import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationResult;
-import dev.drover.model.status.ResourceHistory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -189,7 +187,7 @@ public final class LocalController implements ActionDispatcher {
     report.unconfirmedResults().forEach(this::keepForLeader);
     controller.nodeReported(report, now);
     if (purpose != Purpose.PEER_FENCING) {
-      probeUnrecordedStarts(report, now);
+      UnrecordedStarts.probe(controller, report, now);
     }
     if (purpose == Purpose.SHUTDOWN) {
       // The report of a restarted worker resets the attribute, so the attribute is set afterwards.
@@ -204,33 +202,6 @@ public final class LocalController implements ActionDispatcher {
     }
     controller.start(now);
     return this;
-  }
-
-  /**
-   * Has a probe find each service that was started here, but that the state takes for stopped. The
-   * state lacks the starts of a leader whose log did not arrive.
-   */
-  private void probeUnrecordedStarts(NodeReport report, Instant now) {
-    for (Claim claim : Objects.requireNonNullElse(report.started(), List.<Claim>of())) {
-      String resource = claim.resource();
-      boolean isUnrecorded =
-          controller.state().status().nodes().stream()
-              .filter(own -> own.name().equals(context.node()))
-              .filter(own -> Claim.find(own.flags(), resource) == null)
-              .anyMatch(
-                  own -> own.findHistory(resource).filter(ResourceHistory::mayBeActive).isEmpty());
-      if (isUnrecorded) {
-        controller.changeStatus(
-            status -> {
-              NodeDraft own = status.node(context.node());
-              claim.with(claim.isPromoted(), Claim.Evidence.UNVERIFIED).addTo(own.flags());
-              own.removeHistory(resource);
-            },
-            "%s on %s: may be active (this member's log lacks its start)"
-                .formatted(resource, context.node()),
-            now);
-      }
-    }
   }
 
   private void resultReceived(OperationReport report) {

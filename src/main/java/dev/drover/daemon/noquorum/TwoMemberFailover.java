@@ -19,6 +19,7 @@ import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.PeerRole;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -516,10 +517,11 @@ public final class TwoMemberFailover {
 
   private void switchLog(
       RaftReplica replica, String peer, boolean isLossAccepted, Consumer<String> onFailure) {
+    Instant now = context.clock().instant();
     blockingTasks.execute(
         () -> {
           try {
-            replica.continueAlone(peer, isLossAccepted);
+            replica.continueAlone(peer, isLossAccepted, now);
           } catch (IOException | RuntimeException | Error e) {
             context
                 .loop()
@@ -536,7 +538,7 @@ public final class TwoMemberFailover {
    */
   void continueFromPreviousLog(String peer, String reason) throws IOException {
     long epoch = nodeWorker.latestLeaderToken().epoch();
-    logSelection.continueFromPreviousLog(epoch);
+    logSelection.continueFromPreviousLog(epoch, context.clock().instant());
     state =
         new PairState.SwitchingLog(
             new PairState.Loss(peer, PairState.Cause.UNREACHABLE),

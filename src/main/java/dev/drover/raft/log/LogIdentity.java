@@ -1,6 +1,7 @@
 package dev.drover.raft.log;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.UUID;
 
 /**
@@ -8,8 +9,8 @@ import java.util.UUID;
  * starts the next epoch.
  *
  * <p>Members compare their log identities before they open their logs. A member with a lower epoch
- * drops its log and joins with an empty one. Two logs with the same epoch and different ids cannot
- * arise this way. If it happens anyway, an administrator must decide.
+ * drops its log and joins with an empty one. Two logs with the same epoch and different ids need a
+ * wrong clock or a restored disk. An administrator must then decide.
  *
  * @param epoch 1 or more
  * @param id unique for each log
@@ -44,15 +45,19 @@ public record LogIdentity(long epoch, UUID id) {
 
   /**
    * Returns the identity after a survivor has continued alone although it may lack entries. The
-   * other member may have continued alone before, but its epoch is lower, so that its log is
-   * dropped.
+   * other member may have continued alone before, even in the same way. The epoch grows with the
+   * time, so that the log of the latest confirmation wins.
    */
-  public LogIdentity afterLossyFailover(String survivor) {
-    return successor((epoch / LOSSY_EPOCH_STEP + 1) * LOSSY_EPOCH_STEP, survivor);
+  public LogIdentity afterLossyFailover(String survivor, Instant now) {
+    long loss = Math.max(latestLoss(epoch) + 1, now.getEpochSecond());
+    return successor(loss * LOSSY_EPOCH_STEP, survivor);
   }
 
-  /** Counts the calls of {@link #afterLossyFailover} that have led to an epoch. */
-  public static long lossesBefore(long epoch) {
+  /**
+   * Returns a number that grows with each call of {@link #afterLossyFailover} that has led to an
+   * epoch; 0 if there was none.
+   */
+  public static long latestLoss(long epoch) {
     return epoch / LOSSY_EPOCH_STEP;
   }
 

@@ -9,6 +9,7 @@ import dev.drover.raft.log.LogFolder;
 import dev.drover.raft.log.LogFolder.LogOrigin;
 import dev.drover.raft.log.LogIdentity;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -132,7 +133,7 @@ public record LogStore(
    *
    * @param knownEpoch the latest epoch that this member has heard of otherwise
    */
-  public RaftReplica continueFromPreviousLog(long knownEpoch) throws IOException {
+  public RaftReplica continueFromPreviousLog(long knownEpoch, Instant now) throws IOException {
     LogFolder folder = folder();
     long presentEpoch = folder.readIdentity().map(LogIdentity::epoch).orElse(0L);
     folder.markDropped();
@@ -144,7 +145,7 @@ public record LogStore(
     long epoch = Math.max(Math.max(knownEpoch, presentEpoch), previous.logIdentity().epoch());
     RaftMember self = dependencies.self();
     LogIdentity identity =
-        new LogIdentity(epoch, previous.logIdentity().id()).afterLossyFailover(self.name());
+        new LogIdentity(epoch, previous.logIdentity().id()).afterLossyFailover(self.name(), now);
     // The new origin counts only when its entries have arrived.
     folder.markDropped();
     folder

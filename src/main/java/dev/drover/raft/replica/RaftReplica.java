@@ -17,6 +17,7 @@ import dev.drover.raft.log.LogIdentity;
 import dev.drover.raft.replica.LeadershipNotifier.LeadershipStatus;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -392,7 +393,7 @@ public final class RaftReplica implements AutoCloseable {
    * @throws IllegalStateException if {@link #continueAloneProblem()} has a reason
    * @throws IOException if the disk fails; replication has ended on this member then
    */
-  public synchronized LogIdentity continueAlone(String fenced, boolean isLossAccepted)
+  public synchronized LogIdentity continueAlone(String fenced, boolean isLossAccepted, Instant now)
       throws IOException {
     logSwitchLock.writeLock().lock();
     try {
@@ -418,7 +419,7 @@ public final class RaftReplica implements AutoCloseable {
       String self = replicaDependencies.self().name();
       switchToSurvivorLog(
           isLossAccepted
-              ? previousGroup.logIdentity().afterLossyFailover(self)
+              ? previousGroup.logIdentity().afterLossyFailover(self, now)
               : previousGroup.logIdentity().afterFailover(self));
     } finally {
       logSwitchLock.writeLock().unlock();

@@ -44,6 +44,25 @@ class SimulationTest {
     assertEquals(Optional.empty(), Story.parse(Files.readString(file)).run(line -> {}));
   }
 
+  @Test
+  void memberWithoutQuorumDemotesWhatItsLogHasAsUnpromoted() {
+    List<String> trace = new ArrayList<>();
+    Story story =
+        Story.parse(
+            """
+            seed 1, members 2, workers 0, witness, promotable
+            20s configure-for-good n1 base+no-quorum-policy=demote
+            30s standby n1 for 10s
+            60s block-replication n1 for 200s
+            70s standby n2
+            90s power-loss n2 for 100s
+            90s power-loss q for 100s
+            """);
+
+    assertEquals(Optional.empty(), story.run(trace::add));
+    assertTrue(trace.stream().anyMatch(line -> line.matches("9\\d\\.\\d+ n1: agent: demote db")));
+  }
+
   @ParameterizedTest
   @MethodSource("seeds")
   void seedKeepsAllGuarantees(long seed) {

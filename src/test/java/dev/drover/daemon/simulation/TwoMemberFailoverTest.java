@@ -300,7 +300,7 @@ class TwoMemberFailoverTest {
       cluster.succeed("fence-confirm", acceptingLoss);
 
       cluster.awaitRunning("web", "n2");
-      cluster.assertLogged("n2 leads, epoch 1000");
+      cluster.assertLogged("n2 continues alone");
       cluster.boot("n1");
       cluster.awaitLog("n1 is a member");
       String rejection = cluster.send("fence-confirm", acceptingLoss).text();

@@ -1,0 +1,69 @@
+package dev.drover.daemon.noquorum;
+
+import dev.drover.controller.ClusterController;
+import dev.drover.controller.gate.ActivationLimits;
+import dev.drover.controller.protocol.NodeReport;
+import dev.drover.controller.state.NodeDraft;
+import dev.drover.controller.state.StatusDraft;
+import dev.drover.model.status.Claim;
+import dev.drover.model.status.NodeState;
+import dev.drover.model.status.ResourceHistory;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Corrects the state with which a node decides alone. That state lacks the starts and promotions of
+ * a leader whose log did not arrive.
+ */
+final class UnrecordedStarts {
+  private UnrecordedStarts() {}
+
+  /** Has each service probed that the node has started, and that the state may misjudge. */
+  static void probe(ClusterController controller, NodeReport report, Instant now) {
+    String node = report.node();
+    ActivationLimits limits = new ActivationLimits(controller.state().configuration());
+    List<NodeState> nodes = controller.state().status().nodes();
+    NodeState own = nodes.stream().filter(each -> each.name().equals(node)).findAny().orElse(null);
+    if (own == null) {
+      return;
+    }
+    for (Claim started : Objects.requireNonNullElse(report.started(), List.<Claim>of())) {
+      String resource = started.resource();
+      Claim recorded = Claim.find(own.flags(), resource);
+      if (recorded == null
+          && own.findHistory(resource).filter(ResourceHistory::mayBeActive).isEmpty()) {
+        // The leader had a single service stopped elsewhere before it started it here.
+        List<NodeState> formerHosts =
+            limits.maximum(started.primitive(), false, now) > 1
+                ? List.of()
+                : nodes.stream()
+                    .filter(each -> Claim.find(each.flags(), resource) != null)
+                    .toList();
+        controller.changeStatus(
+            status -> moveClaim(status, started, formerHosts, status.node(node)),
+            "%s on %s: may be active (this member's log lacks its start)".formatted(resource, node),
+            now);
+      } else if (recorded != null
+          && !recorded.isPromoted()
+          && limits.isPromotable(started.primitive(), now)) {
+        controller.changeStatus(
+            status -> status.node(node).requestProbe(resource),
+            "%s on %s: is probed, because this member's log may lack a promotion"
+                .formatted(resource, node),
+            now);
+      }
+    }
+  }
+
+  private static void moveClaim(
+      StatusDraft status, Claim claim, List<NodeState> formerHosts, NodeDraft own) {
+    for (NodeState host : formerHosts) {
+      NodeDraft former = status.node(host.name());
+      Claim.release(former.flags(), claim.resource());
+      former.removeHistory(claim.resource());
+    }
+    claim.with(claim.isPromoted(), Claim.Evidence.UNVERIFIED).addTo(own.flags());
+    own.removeHistory(claim.resource());
+  }
+}
