@@ -222,11 +222,20 @@ public final class ClaimEnforcer {
             current.edit(status -> writeHistory(status.node(node.name()), node, claim, now));
             current.addEvent(
                 EventLine.problem(
-                    "%s on %s: counts as active again (nothing has shown that it is stopped)"
-                        .formatted(claim.resource(), node.name())));
+                    "%s on %s: counts as active again (%s)"
+                        .formatted(claim.resource(), node.name(), origin(claim))));
           }
         });
     return current.state() != before;
+  }
+
+  private static String origin(Claim claim) {
+    return switch (claim.evidence()) {
+      case UNATTENDED, UNCHECKED ->
+          "the node left during a maintenance, when it could be started by hand";
+      case UNVERIFIED -> "nothing has shown that it is stopped";
+      case RUNNING, FAILED -> "it was active there, and nothing has shown that it is stopped";
+    };
   }
 
   private boolean isForgotten(NodeState node, Claim claim, Decision decision, Instant now) {

@@ -261,6 +261,23 @@ class SafetyGateTest {
   }
 
   @Test
+  void eventSaysWhyANodeThatWasShutDownMayRunTheService() throws Exception {
+    start("", WEB);
+    fixture.controller.configurationChanged(
+        cluster("maintenance-mode: true", WEB).configuration(), NOW);
+    fixture.controller.changeStatus(status -> status.node("b").markShutDown(Set.of()), "", NOW);
+    fixture.controller.configurationChanged(cluster("", WEB).configuration(), NOW);
+
+    cleanUp();
+    fixture.plannedResults.put("monitor web a", OperationResult.exited(OcfExitCode.NOT_RUNNING));
+    fixture.finishOperations();
+
+    assertThat(fixture.events)
+        .contains(
+            "web on b: counts as active again (the node left during a maintenance, when it could be started by hand)");
+  }
+
+  @Test
   void claimHasTheParametersOfAReload() throws Exception {
     String web = "{primitive: web, agent: \"ocf:x:web\", parameters: {port: %d}}";
     fixture = new ControllerFixture(cluster("", web.formatted(1)), new LeaderToken(1, 1, 0));
