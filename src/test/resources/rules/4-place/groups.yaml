@@ -33,6 +33,14 @@
     - with: {HeldWithoutFencing: site}
     - changed: {Resource: {parent: other}}
 
+"If a rule holds a resource in a clone, its active instances stay":
+  fires:
+    given: [{Stays: [web, a backup]}, {Resource: {id: "web:0", baseName: web}}, {Active: ["web:0", n1, STARTED]}]
+    concludes: [{Stays: ["web:0", a backup]}]
+  silent:
+    - without: Active
+    - changed: {Resource: {baseName: other}}
+
 "If a rule holds a member of a group, the healthy members on its node stay with it":
   fires:
     given:

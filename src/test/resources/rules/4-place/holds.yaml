@@ -29,3 +29,29 @@
     concludes: [{Stays: [web, there is no fence device]}]
   silent:
     - without: HeldWithoutFencing
+
+"Any other hold of a primitive comes from a policy":
+  fires:
+    given: [{Stays: [web, a backup]}, {Resource: web}]
+    concludes: [{HeldByPolicy: web}]
+  silent:
+    - with: {ManagementSuspended: web}
+    - with: {HeldWithoutFencing: web}
+    - changed: {Resource: {kind: GROUP}}
+
+"A policy cannot hold a resource on a node that shuts down":
+  fires:
+    given: [{HeldByPolicy: web}, {Active: [web, n1, STARTED]}, {ShutdownRequested: n1}]
+    concludes: [{HoldLifted: web}]
+  silent:
+    - without: HeldByPolicy
+    - changed: {ShutdownRequested: n2}
+
+"A policy cannot hold a resource where it has failed and is banned":
+  fires:
+    given: [{HeldByPolicy: web}, {Failed: web}, {Active: [web, n1, STARTED]}, {Resource: web}, {Ban: [web, n1, a failed start]}]
+    concludes: [{HoldLifted: web}]
+  silent:
+    - without: HeldByPolicy
+    - without: Failed
+    - changed: {Ban: {node: n2}}

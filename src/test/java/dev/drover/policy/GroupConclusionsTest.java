@@ -13,7 +13,7 @@ class GroupConclusionsTest {
   private static final String FOLDER = "src/test/resources/group-conclusions";
 
   @ParameterizedTest
-  @ValueSource(strings = {"group.yaml", "promotion.yaml", "validator-pair.yaml"})
+  @ValueSource(strings = {"clone.yaml", "group.yaml", "promotion.yaml", "validator-pair.yaml"})
   void scenarioPasses(String file) {
     StringWriter output = new StringWriter();
     PrintWriter writer = new PrintWriter(output);

@@ -3,9 +3,12 @@ package dev.drover.scheduler.placement;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.fact.Colocation;
+import dev.drover.model.fact.ConfiguredPrimitive;
 import dev.drover.model.fact.EmptiedOneByOne;
 import dev.drover.model.fact.Frozen;
 import dev.drover.model.fact.GroupColocation;
+import dev.drover.model.fact.HeldByPolicy;
+import dev.drover.model.fact.HoldLifted;
 import dev.drover.model.fact.LeadingMember;
 import dev.drover.model.fact.MemberNodeUnavailable;
 import dev.drover.model.fact.MustNotBePlaced;
@@ -36,6 +39,7 @@ import dev.drover.scheduler.resources.ValuesByResource;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,6 +61,10 @@ public final class PlacementInputBuilder {
   private final CapacityAmounts capacities;
   private final Map<String, TargetNode> nodes = new LinkedHashMap<>();
   private final Map<String, ScoredResource> resources = new LinkedHashMap<>();
+
+  /** What each name stands for. That of a resource in a clone stands for its instances. */
+  private final Map<String, List<ScoredResource>> named = new HashMap<>();
+
   private final List<ScoredResource> roots = new ArrayList<>();
   private final List<ColocationLink> links = new ArrayList<>();
 
@@ -85,6 +93,13 @@ public final class PlacementInputBuilder {
       nodes.put(entry.id(), new TargetNode(nodes.size(), entry, capacities.ofNode(entry)));
     }
     decisionInput.resources().roots().forEach(root -> roots.add(addTree(root, null, states)));
+    session
+        .facts(ConfiguredPrimitive.class)
+        .forEach(fact -> named.put(fact.name(), new ArrayList<>()));
+    for (ScoredResource each : resources.values()) {
+      named.computeIfAbsent(each.resource.baseName(), first -> new ArrayList<>()).add(each);
+    }
+    resources.forEach((id, resource) -> named.put(id, List.of(resource)));
   }
 
   private ScoredResource addTree(
@@ -145,7 +160,7 @@ public final class PlacementInputBuilder {
             links,
             strategy,
             new PromotionScoreReader(decisionInput.nodes(), histories));
-    new PreferenceReader(session, input, resources).read(domains(each -> each.currentNode));
+    new PreferenceReader(session, input, resources, named).read(domains(each -> each.currentNode));
     return new ResourcePlacer(input, history);
   }
 
@@ -153,9 +168,9 @@ public final class PlacementInputBuilder {
   private <F> void forResources(
       List<F> facts, Function<F, String> id, BiConsumer<F, ScoredResource> action) {
     for (F fact : facts) {
-      ScoredResource named = resources.get(id.apply(fact));
-      if (named != null) {
-        action.accept(fact, named);
+      ScoredResource resource = resources.get(id.apply(fact));
+      if (resource != null) {
+        action.accept(fact, resource);
       }
     }
   }
@@ -163,8 +178,11 @@ public final class PlacementInputBuilder {
   /** Passes each fact on with every primitive in the resource that it names. */
   private <F> void forPrimitives(
       List<F> facts, Function<F, String> id, BiConsumer<F, ScoredResource> action) {
-    forResources(
-        facts, id, (fact, named) -> named.primitives().forEach(each -> action.accept(fact, each)));
+    for (F fact : facts) {
+      for (ScoredResource resource : named.getOrDefault(id.apply(fact), List.of())) {
+        resource.primitives().forEach(each -> action.accept(fact, each));
+      }
+    }
   }
 
   private void readNodes() {
@@ -255,6 +273,14 @@ public final class PlacementInputBuilder {
         byReason(session.facts(Stays.class), Stays::reason),
         Stays::resource,
         (fact, resource) -> resource.hold = resource.resource.isPrimitive() ? fact : null);
+    forResources(
+        session.facts(HoldLifted.class),
+        HoldLifted::resource,
+        (fact, resource) -> resource.hold = null);
+    forResources(
+        session.facts(HeldByPolicy.class),
+        HeldByPolicy::resource,
+        (fact, resource) -> resource.isHeldByPolicy = true);
   }
 
   private ColocationDomains domains(Function<ScoredResource, @Nullable TargetNode> nodeOf) {

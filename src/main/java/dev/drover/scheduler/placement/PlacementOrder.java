@@ -53,13 +53,18 @@ final class PlacementOrder {
     if (criteria.isEmpty() || root.primitives().isEmpty()) {
       return new int[] {root.priority};
     }
-    Unit unit = Unit.of(input, root.hasInstances() ? root : root.primitives().get(0));
+    ScoredResource first = root.hasInstances() ? root : root.primitives().get(0);
     TargetNode current =
-        unit.root.primitives().stream()
+        first.primitives().stream()
             .map(each -> each.currentNode)
             .filter(Objects::nonNull)
             .findFirst()
             .orElse(null);
+    // Running resources keep their order, because another one could move them.
+    Unit unit =
+        current != null && current.canRunResources()
+            ? Unit.of(input, first)
+            : Unit.regardlessOfRoom(input, first);
     int[] scores =
         input.nodes().stream()
             .mapToInt(node -> node.canRunResources() ? unit.total.on(node) : NodeScores.BAN)

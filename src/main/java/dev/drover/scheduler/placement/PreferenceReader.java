@@ -31,15 +31,20 @@ final class PreferenceReader {
   private final RuleSession session;
   private final PlacementInput input;
   private final Map<String, ScoredResource> resources;
+  private final Map<String, List<ScoredResource>> named;
 
   /** The nodes for which a resource, or one around it, has a score. */
   private final Map<ScoredResource, BitSet> namedNodes = new HashMap<>();
 
   PreferenceReader(
-      RuleSession session, PlacementInput input, Map<String, ScoredResource> resources) {
+      RuleSession session,
+      PlacementInput input,
+      Map<String, ScoredResource> resources,
+      Map<String, List<ScoredResource>> named) {
     this.session = session;
     this.input = input;
     this.resources = resources;
+    this.named = named;
   }
 
   /**
@@ -96,9 +101,9 @@ final class PreferenceReader {
 
   /** If a name is unknown, the decision fails, and the scheduler reports the rule. */
   private void apply(String resource, String node, BiConsumer<ScoredResource, TargetNode> action) {
-    action.accept(
-        Objects.requireNonNull(resources.get(resource), resource),
-        Objects.requireNonNull(input.nodesById().get(node), node));
+    TargetNode target = Objects.requireNonNull(input.nodesById().get(node), node);
+    Objects.requireNonNull(named.get(resource), resource)
+        .forEach(each -> action.accept(each, target));
   }
 
   /** If rules conclude several scores for a node, a ban counts, or else the highest. */

@@ -123,13 +123,14 @@ public final class ResourcePlacer {
 
   /**
    * Takes the node or role from each dependent whose mandatory colocation is violated. This happens
-   * only in a cycle, where a dependent is placed before its primary.
+   * only in a cycle, where a dependent is placed before its primary, or if a policy holds it.
    */
   private void withdrawViolations() {
     Deque<ColocationLink> toCheck = new ArrayDeque<>(input.links());
     while (!toCheck.isEmpty()) {
       ColocationLink link = toCheck.remove();
       for (ScoredResource dependent : findViolators(link)) {
+        dependent.hold = null;
         if (link.affectsPlacement()) {
           chooser.assign(Unit.of(input, dependent), null);
         } else {
@@ -155,7 +156,7 @@ public final class ResourcePlacer {
     violators.removeIf(
         each ->
             each.node == null
-                || each.isHeld()
+                || (each.isHeld() && !each.isHeldByPolicy)
                 || (!link.affectsPlacement() && each.role != Role.PROMOTED)
                 || link.score(link.hasPrimaryAt(each.node)) == 0);
     return violators;

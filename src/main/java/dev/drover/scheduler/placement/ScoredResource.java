@@ -45,6 +45,9 @@ final class ScoredResource {
   @Nullable TargetNode currentNode;
   @Nullable Stays hold;
 
+  /** Whether the cluster can stop the resource despite its hold. */
+  boolean isHeldByPolicy;
+
   /** The fact that keeps the primitive from all nodes, whatever its scores. */
   @Nullable Object stopCause;
 

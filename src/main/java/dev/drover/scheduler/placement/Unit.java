@@ -78,10 +78,22 @@ final class Unit {
     NodeScores own = ownScores(input, primitive);
     banFullNodes(input.nodes(), own, primitive.requiredCapacity);
     adjustment.accept(own);
+    return withWishes(input, primitive, own, true);
+  }
+
+  /** Ranks the nodes as if all had room, so that a large resource does not seem less wanted. */
+  static Unit regardlessOfRoom(PlacementInput input, ScoredResource primitive) {
+    return withWishes(input, primitive, ownScores(input, primitive), false);
+  }
+
+  private static Unit withWishes(
+      PlacementInput input, ScoredResource primitive, NodeScores own, boolean needsRoom) {
     Unit unit = new Unit(input, primitive, own);
     if (!unit.onlyFollows()) {
       unit.addFollowers(dependentsOf(primitive));
-      unit.requireRoom();
+      if (needsRoom) {
+        unit.requireRoom();
+      }
       unit.avoidNodes();
       unit.addOptionalColocations();
       unit.addPulls(dependentsOf(primitive), LOOK_AHEAD);
