@@ -51,10 +51,12 @@ public final class OperationEffects {
         entry.intervalMs() == 0
             && REVEALS_STATE.contains(entry.task())
             && node.clearProbeRequest(entry.historyName());
-    if (wasProbeRequested
-        && asExpected
+    // A node without quorum may have probed by itself, and reports the result to its next leader.
+    if (asExpected
         && entry.task() == Task.MONITOR
-        && (entry.expectedRc() != OcfExitCode.NOT_RUNNING || endsWithStop(node, entry))) {
+        && entry.intervalMs() == 0
+        && ((wasProbeRequested && entry.expectedRc() != OcfExitCode.NOT_RUNNING)
+            || confirmsLastChange(node, entry))) {
       // Nothing has changed. Only the record of a start has the parameters, and only that of a stop
       // shows that earlier failures and migrations are over.
       return;
@@ -101,12 +103,21 @@ public final class OperationEffects {
                             == null);
   }
 
-  private static boolean endsWithStop(NodeDraft node, OperationHistoryWriter.HistoryEntry entry) {
+  /** Whether a probe expects the state that the last recorded operation has brought about. */
+  private static boolean confirmsLastChange(
+      NodeDraft node, OperationHistoryWriter.HistoryEntry entry) {
+    Set<TaskName> changes =
+        switch (entry.expectedRc()) {
+          case OcfExitCode.NOT_RUNNING -> Set.of(Task.STOP);
+          case OcfExitCode.PROMOTED -> Set.of(Task.PROMOTE);
+          default -> Set.of(Task.START, Task.DEMOTE);
+        };
     return node.operations(entry.historyName()).stream()
         .anyMatch(
             last ->
                 last.id().equals(entry.resource() + "_last_0")
-                    && last.operation() == Task.STOP
+                    && changes.contains(last.operation())
+                    && !last.awaitsResult()
                     && !last.hasFailed());
   }
 

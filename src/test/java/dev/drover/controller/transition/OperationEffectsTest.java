@@ -69,6 +69,18 @@ class OperationEffectsTest {
         .toList();
   }
 
+  /** Without the demotion, an older probe could show the service as promoted. */
+  @Test
+  void probeThatNobodyRequestedKeepsTheRecordThatItConfirms() throws Exception {
+    OperationResult success = OperationResult.exited(0);
+    PlannedOperation probe = operation("monitor", 0, null);
+    ClusterState demoted = stateAfter(cluster(), operation("demote", 0, null), success);
+    ClusterState stopped = stateAfter(cluster(), operation("stop", 0, null), success);
+
+    assertEquals(List.of("web_demote_0"), operations(stateAfter(demoted, probe, success)));
+    assertEquals(List.of("web_monitor_0"), operations(stateAfter(stopped, probe, success)));
+  }
+
   @Test
   void recordsParameterDigest() throws Exception {
     ClusterState state =
