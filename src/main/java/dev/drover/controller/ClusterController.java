@@ -603,6 +603,9 @@ public final class ClusterController {
     }
     try {
       runTransitions(now);
+      if (activeTransition == null) {
+        memoryRecorder.explainRestarts();
+      }
     } catch (DecisionFailedException reported) {
       // The last plan may be outdated: the node that it fences, for example, may have returned.
       activeTransition = null;

@@ -6,6 +6,7 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterMemory.Location;
+import dev.drover.model.status.ClusterMemory.Move;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.explanation.reason.Sentences;
 import java.util.HashSet;
@@ -20,7 +21,8 @@ import java.util.TreeMap;
  * tell when the rule or score that decided is gone.
  *
  * <p>The answer takes a second decision. It is asked for once for each departure, never while a
- * failover waits, and not in very large clusters.
+ * failover waits, and not in very large clusters. A restart during a recovery is explained when the
+ * recovery is over.
  */
 final class DepartureReasons {
   private static final int MAX_PRIMITIVES = 500;
@@ -29,10 +31,30 @@ final class DepartureReasons {
   private final Map<String, Location> unexplained = new TreeMap<>();
   private final Set<String> stopped = new HashSet<>();
   private final Set<String> demoted = new HashSet<>();
+  private final Map<String, PostponedRestart> postponed;
   private boolean isFailover;
   private boolean hasFailedToExplain;
 
-  DepartureReasons(Decision decision) {
+  /** A decision that restarts a resource during a recovery, and the location before that. */
+  record PostponedRestart(Decision decision, Location before) {
+    /** Returns a later location with the reason of this restart; empty if that did not happen. */
+    Optional<Location> explain(String name, Location now) {
+      Move restart = now.restart();
+      return restart == null
+              || restart.equals(before.restart())
+              || !Sentences.DURING_RECOVERY.equals(restart.reason())
+          ? Optional.empty()
+          : new DepartureReasons(decision, Map.of()).ask(name, now).map(now::withRestartReason);
+    }
+  }
+
+  /**
+   * Creates the reasons of one decision.
+   *
+   * @param postponed the restarts that are not explained yet, by name; this class adds to them
+   */
+  DepartureReasons(Decision decision, Map<String, PostponedRestart> postponed) {
+    this.postponed = postponed;
     this.decision = decision;
     for (Action action : decision.transition().executedActions()) {
       isFailover |= action.kind() == Action.ExecutorKind.FENCE;
@@ -71,7 +93,10 @@ final class DepartureReasons {
                 && (departure == MoveCause.NODE_LOST || departure == MoveCause.FAILURE));
     boolean lacksReason =
         location.reason() == null || Sentences.DURING_RECOVERY.equals(location.reason());
-    if (lacksReason && (restarts || departure == MoveCause.PLACEMENT)) {
+    if (lacksReason
+        && (restarts
+            ? !hasFailed && (location.reason() == null || !postponed.containsKey(name))
+            : departure == MoveCause.PLACEMENT)) {
       unexplained.put(name, location);
     }
     return location.reason() != null && stays && (hasFailed || !(restarts || isBusy))
@@ -91,10 +116,16 @@ final class DepartureReasons {
   }
 
   private Optional<String> findReason(String name, Location location) {
-    if (isFailover) {
-      return Optional.of(Sentences.DURING_RECOVERY)
-          .filter(reason -> location.departure() == MoveCause.PLACEMENT);
+    if (!isFailover) {
+      return ask(name, location);
     }
+    if (location.departure() == null) {
+      postponed.put(name, new PostponedRestart(decision, location));
+    }
+    return Optional.of(Sentences.DURING_RECOVERY);
+  }
+
+  private Optional<String> ask(String name, Location location) {
     if (hasFailedToExplain || decision.placements().size() > MAX_PRIMITIVES) {
       return Optional.empty();
     }

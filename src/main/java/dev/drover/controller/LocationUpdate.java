@@ -32,11 +32,12 @@ final class LocationUpdate {
   private final DepartureReasons reasons;
   private boolean hasNewLocation;
 
-  LocationUpdate(ClusterState state, ExecutableDecision decision, long now) {
+  LocationUpdate(
+      ClusterState state, ExecutableDecision decision, DepartureReasons reasons, long now) {
     this.memory = state.status().memory();
     this.decision = decision;
     this.causes = new MoveCauseFinder(state, decision);
-    this.reasons = new DepartureReasons(decision.decision());
+    this.reasons = reasons;
     this.now = now;
   }
 

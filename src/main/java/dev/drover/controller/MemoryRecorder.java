@@ -1,5 +1,6 @@
 package dev.drover.controller;
 
+import dev.drover.controller.DepartureReasons.PostponedRestart;
 import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.model.Role;
 import dev.drover.model.fact.MoveCause;
@@ -17,8 +18,10 @@ import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -33,6 +36,9 @@ final class MemoryRecorder {
 
   /** The node states whose attributes are recorded. */
   private List<NodeState> recordedNodes = List.of();
+
+  /** A new leader lacks these, so that the restarts keep their general reason. */
+  private final Map<String, PostponedRestart> postponed = new HashMap<>();
 
   MemoryRecorder(WorkingState current) {
     this.current = current;
@@ -160,7 +166,8 @@ final class MemoryRecorder {
    */
   boolean recordDecision(ExecutableDecision decision, Instant now) {
     ClusterState state = current.state();
-    LocationUpdate update = new LocationUpdate(state, decision, now.toEpochMilli());
+    DepartureReasons reasons = new DepartureReasons(decision.decision(), postponed);
+    LocationUpdate update = new LocationUpdate(state, decision, reasons, now.toEpochMilli());
     ClusterAssessment assessment = decision.decision().assessment();
     set(
         update
@@ -169,6 +176,20 @@ final class MemoryRecorder {
                 assessment.nodes().stream().map(NodeAssessment::name).collect(Collectors.toSet()),
                 resource -> assessment.resourcesNamed(resource).anyMatch(each -> !each.removed())));
     return update.hasNewLocation();
+  }
+
+  /** Records why resources were restarted during a recovery. No action may be waiting. */
+  void explainRestarts() {
+    for (String name : List.copyOf(postponed.keySet())) {
+      Location location = memory().locations().get(name);
+      if (location == null) {
+        postponed.remove(name);
+      } else if (location.reason() == null) {
+        Optional.ofNullable(postponed.remove(name))
+            .flatMap(restart -> restart.explain(name, location))
+            .ifPresent(explained -> set(memory().withLocation(name, explained)));
+      }
+    }
   }
 
   private ClusterMemory memory() {

@@ -77,7 +77,8 @@ public record ClusterMemory(
    * @param departure why it is leaving or has left the node; null while it stays
    * @param moves the latest moves, oldest first
    * @param reason what makes it leave or restart, as in {@link Move}; null if that is not known
-   * @param restart its last restart on this node that no failure has caused; null if there is none
+   * @param restart its last restart on this node that no failure of its own has caused; null if
+   *     there is none
    */
   public record Location(
       Role role,
@@ -125,6 +126,12 @@ public record ClusterMemory(
           moves,
           null,
           reason == null ? null : new Move(time, node, node, MoveCause.PLACEMENT, reason));
+    }
+
+    /** Returns a copy with another reason for its last restart. */
+    public Location withRestartReason(String other) {
+      Move last = restart == null ? null : restart.withReason(old -> other);
+      return new Location(role, node, since, departure, moves, reason, last);
     }
 
     /** Returns a copy in which all reasons are rewritten. */

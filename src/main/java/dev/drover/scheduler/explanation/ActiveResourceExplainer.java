@@ -8,8 +8,10 @@ import dev.drover.model.fact.RecoverForGuestNode;
 import dev.drover.model.fact.RedoOperation;
 import dev.drover.model.fact.RestartDue;
 import dev.drover.model.fact.RestartsWith;
+import dev.drover.model.fact.RoleDue;
 import dev.drover.model.fact.RunsInside;
 import dev.drover.model.fact.StopForAgentChange;
+import dev.drover.model.fact.TakesRole;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
@@ -19,19 +21,26 @@ import dev.drover.scheduler.explanation.reason.Answer;
 import dev.drover.scheduler.explanation.reason.Answer.State;
 import dev.drover.scheduler.explanation.reason.Reason;
 import dev.drover.scheduler.explanation.reason.Reason.About;
+import dev.drover.scheduler.explanation.reason.Reason.AfterEvent;
 import dev.drover.scheduler.explanation.reason.Reason.Cited;
 import dev.drover.scheduler.explanation.reason.Reason.Condition;
+import dev.drover.scheduler.explanation.reason.Reason.Each;
 import dev.drover.scheduler.explanation.reason.Reason.Effect;
 import dev.drover.scheduler.explanation.reason.Reason.Failure;
 import dev.drover.scheduler.explanation.reason.Reason.Joint;
+import dev.drover.scheduler.explanation.reason.Reason.Link;
 import dev.drover.scheduler.explanation.reason.Reason.Noted;
 import dev.drover.scheduler.explanation.reason.Reason.Pair;
 import dev.drover.scheduler.explanation.reason.Reason.Progress;
 import dev.drover.scheduler.explanation.reason.Reason.Topic;
+import dev.drover.scheduler.explanation.reason.Reason.Via;
 import dev.drover.scheduler.explanation.reason.Remedy;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Explains why an active primitive stays, moves, restarts or stops, and what that waits for. */
@@ -72,11 +81,16 @@ record ActiveResourceExplainer(ExplanationContext context) {
               context.placements.explainWithPast(primitive, next.orElseThrow()));
     }
     if (next.isEmpty() || start.isEmpty()) {
-      return stop.isPresent()
+      return stop.filter(action -> context.deadlocks.find(action).isEmpty()).isPresent()
           ? explainStop(primitive, stop.get())
           : explainImpossibleStop(primitive, next);
     }
     List<String> target = List.of(next.get());
+    Optional<Reason> deadlock = context.deadlocks.find(start.get());
+    if (deadlock.isPresent()) {
+      State state = staysThere ? State.CANNOT_RESTART : State.CANNOT_MOVE;
+      return new Answer(id, state, List.of(current, target), deadlock.get(), false);
+    }
     return context
         .findAwaitedFencing(start.get())
         .map(
@@ -111,7 +125,10 @@ record ActiveResourceExplainer(ExplanationContext context) {
   }
 
   private Answer explainImpossibleStop(ResourceAssessment primitive, Optional<String> next) {
-    Reason blocked = context.blocked.explainStop(primitive);
+    Reason blocked =
+        findStop(primitive)
+            .flatMap(context.deadlocks::find)
+            .orElseGet(() -> context.blocked.explainStop(primitive));
     return next.isPresent()
         ? new Answer(
             primitive.id(),
@@ -123,8 +140,18 @@ record ActiveResourceExplainer(ExplanationContext context) {
             primitive.id(),
             State.HAS_TO_STOP,
             List.of(primitive.activeOn()),
-            new Pair(context.stopped.explain(primitive).reason(), Joint.BUT, blocked),
+            new Pair(withoutHolds(context.stopped.explain(primitive).reason()), Joint.BUT, blocked),
             true);
+  }
+
+  /** Leaves out the nodes that a held resource rules out, because its hold is named anyway. */
+  private static Reason withoutHolds(Reason reason) {
+    if (!(reason instanceof Each nodes)) {
+      return reason;
+    }
+    Map<String, Reason> others = new LinkedHashMap<>(nodes.byName());
+    others.values().removeIf(each -> each instanceof Via via && via.link() == Link.PRIMARY_HELD);
+    return others.isEmpty() ? reason : new Each(others, nodes.left());
   }
 
   /** Returns the failure of a primitive, and why the cluster does not restart it. */
@@ -177,7 +204,7 @@ record ActiveResourceExplainer(ExplanationContext context) {
                     .min(
                         Comparator.comparing((Interrupted fact) -> fact.cause().kind())
                             .thenComparing(fact -> fact.cause().subject()))
-                    .map(fact -> explainInterruption(fact).citing(List.of(fact))))
+                    .map(fact -> addTrigger(explainInterruption(fact), fact).citing(List.of(fact))))
         .orElse(Condition.STOP_REQUIRED);
   }
 
@@ -211,6 +238,19 @@ record ActiveResourceExplainer(ExplanationContext context) {
         .flatMap(
             step -> context.facts.findOwnRule(step.fact(), Effect.RESTARTS, "", reason).stream())
         .findFirst()
+        .orElse(reason);
+  }
+
+  /** Follows the providers that restart with each other, and adds the event that began it. */
+  private Reason addTrigger(Reason reason, Interrupted restart) {
+    Set<Class<?>> chain =
+        Set.of(RestartDue.class, TakesRole.class, RoleDue.class, Interrupted.class);
+    return context.conclusions.derivation(restart, fact -> chain.contains(fact.getClass())).stream()
+        .flatMap(step -> step.fact() instanceof RestartDue due ? Stream.of(due) : Stream.empty())
+        .flatMap(due -> context.primitivesNamed(due.cause().subject()).stream())
+        .flatMap(provider -> context.past.findTrigger(provider).stream())
+        .findFirst()
+        .<Reason>map(event -> new AfterEvent(reason, event))
         .orElse(reason);
   }
 

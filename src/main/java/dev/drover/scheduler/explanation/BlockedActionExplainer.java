@@ -58,6 +58,10 @@ record BlockedActionExplainer(ExplanationContext context) {
     if (start.isEmpty()) {
       return explain(primitive, Role.STARTED, explained);
     }
+    Optional<Reason> deadlock = context.deadlocks.find(start.get());
+    if (deadlock.isPresent()) {
+      return StopReason.stopped(deadlock.get());
+    }
     Optional<Reason> fencing = context.fencing.findAwaited(start.get());
     return start.get().isProbe()
         ? findBlocker(primitive, Role.STARTED, explained)

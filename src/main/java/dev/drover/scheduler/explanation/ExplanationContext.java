@@ -2,9 +2,12 @@ package dev.drover.scheduler.explanation;
 
 import dev.drover.model.ResourceKind;
 import dev.drover.model.Role;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.fact.ClusterOption;
 import dev.drover.model.fact.RemoteConnection;
+import dev.drover.model.fact.RequiredCapacity;
 import dev.drover.model.fact.Usable;
 import dev.drover.model.fact.UsableWhenConnected;
 import dev.drover.model.plan.Action;
@@ -69,6 +72,7 @@ final class ExplanationContext {
   final BlockedActionExplainer blocked = new BlockedActionExplainer(this);
   final StoppedResourceExplainer stopped = new StoppedResourceExplainer(this);
   final ActiveResourceExplainer active = new ActiveResourceExplainer(this);
+  final DeadlockFinder deadlocks;
 
   /** The error of the latest attempt to fence each node, as far as it is known. */
   final Map<String, String> fencingErrors;
@@ -77,6 +81,7 @@ final class ExplanationContext {
   private final Map<String, ResourceAssessment> resourcesById = new HashMap<>();
   private final Map<String, String> parents = new HashMap<>();
   private final Map<String, String> bundlesByNode = new HashMap<>();
+  private final Map<String, List<SettingSet>> utilization = new HashMap<>();
   private final Set<String> usableNodes;
   final Set<String> onlineNodes;
 
@@ -92,6 +97,7 @@ final class ExplanationContext {
   private final Set<String> fencedNodes = new HashSet<>();
 
   private final Map<Integer, List<Action>> actionsBefore = new HashMap<>();
+  private final Map<Integer, List<Integer>> actionsAfter = new HashMap<>();
 
   /** What trials have found out. Explanations of other resources often need the same ones. */
   private final Map<StateReference, Boolean> isDecisive = new ConcurrentHashMap<>();
@@ -133,6 +139,26 @@ final class ExplanationContext {
             .collect(Collectors.toSet());
     readTransition(decision.transition());
     this.usableNodes = findUsableNodes();
+    this.deadlocks = new DeadlockFinder(this, actionsAfter);
+    trace.state().configuration().resources().forEach(this::readUtilization);
+  }
+
+  private void readUtilization(ResourceConfig resource) {
+    utilization.put(resource.id(), resource.utilization());
+    resource.members().forEach(this::readUtilization);
+  }
+
+  /** Returns the names of the capacities that a primitive uses. */
+  Stream<String> capacitiesUsedBy(ResourceAssessment primitive) {
+    return Stream.concat(
+        conclusions
+            .about(primitive.id(), RequiredCapacity.class, RequiredCapacity::resource)
+            .filter(required -> required.amount() > 0)
+            .map(RequiredCapacity::name),
+        utilization.getOrDefault(primitive.baseName(), List.of()).stream()
+            .flatMap(set -> set.values().entrySet().stream())
+            .filter(amount -> !amount.getValue().equals("0"))
+            .map(Map.Entry::getKey));
   }
 
   /** Finds the safety gate's refusal of an action. */
@@ -149,7 +175,6 @@ final class ExplanationContext {
 
   /** Finds the actions of each resource, and what actions wait for. */
   private void readTransition(TransitionGraph transition) {
-    Map<Integer, List<Integer>> actionsAfter = new HashMap<>();
     for (ActionDependency dependency : transition.dependencies()) {
       Action first = transition.actions().get(dependency.before() - 1);
       if (dependency.isInGraph()) {
@@ -285,6 +310,8 @@ final class ExplanationContext {
           ExplanationContext changed = decideWithout(parts);
           return changed.resourcesById.values().stream()
               .filter(changed::isRunningSoon)
+              .filter(
+                  each -> changed.findStart(each.id()).flatMap(changed.deadlocks::find).isEmpty())
               .map(ResourceAssessment::id)
               .collect(Collectors.toSet());
         });

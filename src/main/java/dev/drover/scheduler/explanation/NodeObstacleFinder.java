@@ -12,6 +12,7 @@ import dev.drover.model.fact.OnFail;
 import dev.drover.model.fact.SeparatedFromNode;
 import dev.drover.model.fact.ShutdownRequested;
 import dev.drover.model.fact.Standby;
+import dev.drover.model.fact.Stays;
 import dev.drover.model.fact.TotalFailCount;
 import dev.drover.model.fact.Unclean;
 import dev.drover.model.plan.NodeAssessment;
@@ -28,6 +29,7 @@ import dev.drover.scheduler.explanation.reason.Reason.Effect;
 import dev.drover.scheduler.explanation.reason.Reason.Link;
 import dev.drover.scheduler.explanation.reason.Reason.NeedsFencing;
 import dev.drover.scheduler.explanation.reason.Reason.Noted;
+import dev.drover.scheduler.explanation.reason.Reason.Occupied;
 import dev.drover.scheduler.explanation.reason.Reason.OwnRule;
 import dev.drover.scheduler.explanation.reason.Reason.Relation;
 import dev.drover.scheduler.explanation.reason.Reason.Shortage;
@@ -213,12 +215,11 @@ record NodeObstacleFinder(ExplanationContext context) {
           .conclusions
           .sources(separation, OccupiesNode.class)
           .findFirst()
-          .map(
-              occupant ->
-                  Relation.SEPARATED.of(node.name(), occupant.resource()).citing(List.of(cause)))
+          .map(occupant -> explainOccupant(occupant, node).citing(List.of(cause)))
           .orElseGet(() -> context.facts.explainBan(cause, effect, node.name()));
     } else if (cause instanceof CapacityShortage shortage) {
-      return new Shortage(node.name(), shortage.missingAmounts())
+      return new Shortage(
+              node.name(), shortage.missingAmounts(), findUsers(primitive, node, shortage))
           .citing(
               context
                   .conclusions
@@ -230,7 +231,44 @@ record NodeObstacleFinder(ExplanationContext context) {
     }
     return AppliedLocation.behind(cause, context)
         .map(location -> location.toBan(effect, node.name()).citing(List.of(cause)))
+        .or(() -> findHeldResource(primitive, cause))
         .orElseGet(() -> context.facts.explainBan(cause, effect, node.name()));
+  }
+
+  private Reason explainOccupant(OccupiesNode occupant, NodeAssessment node) {
+    return context.conclusions.derivation(occupant, OccupiesNode.class::isInstance).stream()
+        .flatMap(step -> step.sources().stream())
+        .filter(Stays.class::isInstance)
+        .findFirst()
+        .<Reason>map(
+            hold -> new Occupied(node.name(), occupant.resource(), context.facts.explain(hold)))
+        .orElse(Relation.SEPARATED.of(node.name(), occupant.resource()));
+  }
+
+  /** Explains a ban that follows from the hold of another resource. */
+  private Optional<Reason> findHeldResource(String primitive, Object ban) {
+    return context
+        .conclusions
+        .sources(ban, Stays.class)
+        .filter(hold -> !context.namesInConstraints(primitive).contains(hold.resource()))
+        .filter(hold -> context.facts.findOwnRule(ban).isEmpty())
+        .findFirst()
+        .map(hold -> Link.PRIMARY_HELD.to(hold.resource(), context.facts.explain(hold)));
+  }
+
+  /** Returns the resources that took a capacity of a node before a primitive was placed. */
+  private List<String> findUsers(String primitive, NodeAssessment node, CapacityShortage shortage) {
+    Set<String> missing = shortage.missingAmounts().keySet();
+    return context.decision.transition().placementOrder().stream()
+        .takeWhile(id -> !id.equals(primitive))
+        .filter(id -> context.placedNode(id).equals(Optional.of(node.name())))
+        .flatMap(id -> context.resource(id).stream())
+        .filter(each -> context.capacitiesUsedBy(each).anyMatch(missing::contains))
+        .map(ResourceAssessment::baseName)
+        .filter(name -> !name.equals(ResourceHistory.withoutInstanceNumber(primitive)))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   private Reason explainColocation(
@@ -292,7 +330,7 @@ record NodeObstacleFinder(ExplanationContext context) {
    *
    * @param keepsEvents whether users' rules and fencing count even if they cite nothing
    */
-  Reason combine(Map<String, Reason> byNode, boolean keepsEvents) {
+  Reason combine(ResourceAssessment primitive, Map<String, Reason> byNode, boolean keepsEvents) {
     Map<String, Reason> remaining = new LinkedHashMap<>(byNode);
     remaining
         .values()
@@ -304,6 +342,8 @@ record NodeObstacleFinder(ExplanationContext context) {
                     && !(keepsEvents
                         && (reason.bare() instanceof OwnRule
                             || reason.bare() instanceof NeedsFencing)));
-    return new Each(remaining.isEmpty() ? byNode : remaining);
+    return new Each(
+        remaining.isEmpty() ? byNode : remaining,
+        context.past.findLeftNode(primitive, Role.STARTED));
   }
 }

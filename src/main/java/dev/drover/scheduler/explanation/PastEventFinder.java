@@ -11,18 +11,26 @@ import dev.drover.model.status.OperationRecord;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.explanation.reason.Reason;
 import dev.drover.scheduler.explanation.reason.Reason.Arrived;
+import dev.drover.scheduler.explanation.reason.Reason.Configured;
 import dev.drover.scheduler.explanation.reason.Reason.Each;
+import dev.drover.scheduler.explanation.reason.Reason.Failure;
+import dev.drover.scheduler.explanation.reason.Reason.FailureCount;
+import dev.drover.scheduler.explanation.reason.Reason.HeldAfterStop;
 import dev.drover.scheduler.explanation.reason.Reason.Moved;
+import dev.drover.scheduler.explanation.reason.Reason.Noted;
 import dev.drover.scheduler.explanation.reason.Reason.Outscored;
+import dev.drover.scheduler.explanation.reason.Reason.Relation;
 import dev.drover.scheduler.explanation.reason.Reason.ThereSince;
 import dev.drover.scheduler.explanation.reason.Reason.Tie;
 import dev.drover.scheduler.explanation.reason.Reason.Topic;
 import dev.drover.scheduler.explanation.reason.Reason.WasFenced;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds remembered fencings, moves and restarts. A CIB of Pacemaker has no such memory. */
@@ -73,6 +81,66 @@ record PastEventFinder(ExplanationContext context) {
     return Optional.ofNullable(
             memory().locations().get(role == Role.PROMOTED ? primitive.baseName() : primitive.id()))
         .filter(location -> location.role() == role);
+  }
+
+  /** Returns the node that a primitive or its promoted role leaves or has left last, or "". */
+  String findLeftNode(ResourceAssessment primitive, Role role) {
+    return findLocation(primitive, role)
+        .flatMap(
+            location ->
+                location.departure() != null
+                    ? Optional.of(location.node())
+                    : lastMove(location).map(Move::source))
+        .or(() -> primitive.activeOn().stream().findFirst())
+        .orElse("");
+  }
+
+  /** Adds to the hold of a stopped primitive what has stopped it, because a hold stops nothing. */
+  Reason addStop(Reason hold, ResourceAssessment primitive) {
+    Location last = findLocation(primitive, Role.STARTED).orElse(null);
+    MoveCause cause = last == null ? null : last.departure();
+    if (last == null || cause == null || cause == MoveCause.OPERATOR) {
+      return hold;
+    }
+    long now = context.trace.now().toEpochMilli();
+    Moved stop = explain(new Move(now, last.node(), last.node(), cause, last.reason()), primitive);
+    boolean isKnown =
+        stop.event() != null && !Topic.UNIT_FAILED.of(last.node()).equals(stop.event());
+    return isKnown || last.reason() != null ? new HeldAfterStop(stop, hold) : hold;
+  }
+
+  /** Returns the failure, loss or standby after which a provider starts again. */
+  Optional<Reason> findTrigger(ResourceAssessment provider) {
+    Failure failure = context.active.findFailure(provider).orElse(null);
+    for (String node : provider.activeOn()) {
+      if (!context.onlineNodes.contains(node)) {
+        return Optional.of(Topic.WAS_LOST.of(node));
+      } else if (failure != null) {
+        Reason failed = Relation.TASK_FAILED.of(provider.baseName(), failure.task());
+        return Optional.of(new Noted(failed, List.of(Topic.QUOTED.of(failure.error()))));
+      } else if (context.decision.assessment().findNode(node).orElseThrow().standby()) {
+        return Optional.of(Topic.WAS_PUT_INTO_STANDBY.of(node));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the member of the group that failed before a move, with the options of its ban. */
+  private Optional<Reason> findFailedMember(ResourceAssessment primitive, Move move) {
+    Optional<NodeAssessment> node = context.decision.assessment().findNode(move.source());
+    Predicate<OperationRecord> failed =
+        it -> it.hasFailed() && it.lastChange() * 1000 <= move.time();
+    for (ResourceAssessment member : context.outermost(primitive).primitives().toList()) {
+      if (node.flatMap(it -> context.findLastOperation(member.id(), it.id(), failed)).isPresent()) {
+        Reason event = Relation.FAILED_ON.of(member.baseName(), move.source());
+        return node.flatMap(it -> context.obstacles.findOwnBan(member.id(), it))
+            .flatMap(ban -> ban.find(Configured.class))
+            .filter(ban -> ban.reason() instanceof FailureCount)
+            .<Reason>map(ban -> new Configured(event, ban.options()))
+            .or(() -> Optional.of(event));
+      }
+    }
+    return Optional.empty();
   }
 
   /**
@@ -198,6 +266,7 @@ record PastEventFinder(ExplanationContext context) {
                                   Objects.requireNonNullElse(
                                           each.fencing().returnedAt(), Long.MAX_VALUE)
                                       >= move.time()))
+                  .or(() -> findFailedMember(primitive, move))
                   .orElse(Topic.UNIT_FAILED.of(source));
           case STANDBY -> Topic.WAS_PUT_INTO_STANDBY.of(source);
           case SHUTDOWN -> Topic.WAS_SHUT_DOWN.of(source);

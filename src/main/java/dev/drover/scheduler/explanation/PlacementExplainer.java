@@ -125,7 +125,10 @@ record PlacementExplainer(ExplanationContext context) {
       Reason comparison = compare(primitive, score, rivals);
       return decisive.isEmpty()
           ? comparison
-          : new Pair(new Each(decisive), Joint.AMONG_THE_REST, comparison);
+          : new Pair(
+              new Each(decisive, context.past.findLeftNode(primitive, Role.STARTED)),
+              Joint.AMONG_THE_REST,
+              comparison);
     }
     return explainByPrimary(primitive, node, others, explained)
         .orElseGet(
@@ -133,7 +136,7 @@ record PlacementExplainer(ExplanationContext context) {
                 obstacles.isEmpty()
                     ? Condition.ONLY_NODE
                     : context.past.addSince(
-                        context.obstacles.combine(obstacles, true),
+                        context.obstacles.combine(primitive, obstacles, true),
                         primitive,
                         Role.STARTED,
                         node.name(),
@@ -184,7 +187,9 @@ record PlacementExplainer(ExplanationContext context) {
                     explained))
         .filter(reason -> !reason.leadsTo(names))
         .map(
-            reason -> new Pair(context.obstacles.combine(own, true), Joint.AMONG_THE_REST, reason));
+            reason ->
+                new Pair(
+                    context.obstacles.combine(primitive, own, true), Joint.AMONG_THE_REST, reason));
   }
 
   private Optional<Reason> follow(

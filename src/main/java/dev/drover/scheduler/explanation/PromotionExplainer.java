@@ -239,6 +239,7 @@ record PromotionExplainer(ExplanationContext context) {
     Map<String, Reason> excluded = findObstacles(clone);
     PastEventFinder past = context.past;
     ResourceAssessment first = instance(chosen).primitives().findFirst().orElseThrow();
+    String left = past.findLeftNode(first, Role.PROMOTED);
     Optional<Candidate> runnerUp =
         candidates(clone).stream()
             .filter(each -> !isChosen(each) && !excluded.containsKey(nodeName(each)))
@@ -250,7 +251,7 @@ record PromotionExplainer(ExplanationContext context) {
             : Condition.ALL_PROMOTED.by("promoted-max", promotedMax(clone));
       }
       return past.addSince(
-          new Each(excluded), first, Role.PROMOTED, nodeName(chosen), excluded.keySet());
+          new Each(excluded, left), first, Role.PROMOTED, nodeName(chosen), excluded.keySet());
     }
     excluded
         .keySet()
@@ -261,7 +262,7 @@ record PromotionExplainer(ExplanationContext context) {
     Reason comparison = compare(chosen, runnerUp.get());
     return excluded.isEmpty()
         ? comparison
-        : new Pair(new Each(excluded), Joint.AMONG_THE_REST, comparison);
+        : new Pair(new Each(excluded, left), Joint.AMONG_THE_REST, comparison);
   }
 
   /** Returns whether a node is unavailable, is promoted now, or has a good score from the agent. */
@@ -335,6 +336,10 @@ record PromotionExplainer(ExplanationContext context) {
     List<Candidate> chosen = candidates(clone).stream().filter(this::isChosen).toList();
     for (Candidate candidate : chosen) {
       Optional<Action> promotion = findAction(candidate, Task.PROMOTE);
+      Optional<Reason> deadlock = promotion.flatMap(context.deadlocks::find);
+      if (deadlock.isPresent()) {
+        return StopReason.stopped(deadlock.get());
+      }
       if (promotion.isPresent()) {
         return StopReason.starting(
             context
@@ -381,7 +386,10 @@ record PromotionExplainer(ExplanationContext context) {
                 each ->
                     each.bare() instanceof Between between
                         && between.relation() == Relation.SCORE_NOT_SET);
-    Each each = new Each(byNode);
+    Each each =
+        new Each(
+            byNode,
+            context.past.findLeftNode(clone.primitives().findFirst().orElseThrow(), Role.PROMOTED));
     return lacksAllScores
         ? new NoPromotionScore(
             context.scores.promotionAttribute(instance(candidates(clone).get(0))), each)

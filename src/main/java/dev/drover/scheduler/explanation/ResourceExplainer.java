@@ -185,6 +185,18 @@ final class ResourceExplainer {
 
   /** Returns why the resource leaves a node, or gives up its role there and takes it again. */
   Reason explainDeparture(Role role, String node) {
+    // The answer about a restart may name only the fencing that it waits for.
+    return primitives.stream()
+        .filter(each -> each.activeOn().contains(node))
+        .filter(each -> context.placedNode(each.id()).equals(Optional.of(node)))
+        .filter(each -> role != Role.PROMOTED || context.isPromotedNext(each.id()))
+        .map(each -> context.active.explainRestart(each, role))
+        .filter(restart -> restart.all().noneMatch(Condition.STOP_REQUIRED::equals))
+        .findFirst()
+        .orElseGet(() -> explainLeaving(role, node));
+  }
+
+  private Reason explainLeaving(Role role, String node) {
     Reason reason = (role == Role.PROMOTED ? answer() : answer(main)).reason();
     return reason
         .all()

@@ -25,6 +25,7 @@ import dev.drover.scheduler.placement.ScoreHistory.Candidate;
 import dev.drover.scheduler.placement.ScoreHistory.CapacityShortage;
 import dev.drover.scheduler.placement.ScoreHistory.InstanceLimit;
 import dev.drover.scheduler.placement.ScoreHistory.ScoreTerm;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -89,7 +90,8 @@ record ScoreReader(ExplanationContext context) {
         one.key(),
         one.notes(),
         one.score().plus(other.score()),
-        Stream.concat(one.facts().stream(), other.facts().stream()).distinct().toList());
+        Stream.concat(one.facts().stream(), other.facts().stream()).distinct().toList(),
+        one.behind().isEmpty() ? other.behind() : one.behind());
   }
 
   private Part own(ResourceAssessment resource, ScoreTerm term) {
@@ -174,7 +176,10 @@ record ScoreReader(ExplanationContext context) {
               other,
               List.of(),
               context.outermost(resource).id());
-      return List.of(new Part(factor, key, List.of(), term.score(), List.of(colocation)));
+      List<Part> behind = findStrongest(origins).stream().toList();
+      List<Object> facts = new ArrayList<>(List.of(colocation));
+      behind.forEach(part -> facts.addAll(part.facts()));
+      return List.of(new Part(factor, key, List.of(), term.score(), facts, behind));
     }
     return origins.stream()
         .map(
@@ -195,6 +200,15 @@ record ScoreReader(ExplanationContext context) {
                   own.facts());
             })
         .toList();
+  }
+
+  /** Returns the largest of the terms of dependents, if it is mandatory or a user's rule. */
+  private Optional<Part> findStrongest(List<ScoreTerm> terms) {
+    return terms.stream()
+        .filter(term -> !(term.cause() instanceof Colocation))
+        .max(Comparator.comparingLong(term -> Math.abs(term.score().wide())))
+        .flatMap(term -> context.resource(term.resource()).map(owner -> own(owner, term)))
+        .filter(part -> part.score().isMandatory() || part.factor().origin() == Origin.OWN_RULE);
   }
 
   /** Returns the colocation by which the term of a dependent enters the unit of its primary. */

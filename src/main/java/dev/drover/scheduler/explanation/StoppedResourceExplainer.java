@@ -28,6 +28,7 @@ import dev.drover.scheduler.explanation.reason.Reason;
 import dev.drover.scheduler.explanation.reason.Reason.Condition;
 import dev.drover.scheduler.explanation.reason.Reason.Link;
 import dev.drover.scheduler.explanation.reason.Reason.Relation;
+import dev.drover.scheduler.explanation.reason.Reason.Shortage;
 import dev.drover.scheduler.explanation.reason.Reason.Topic;
 import dev.drover.scheduler.explanation.reason.Reason.Via;
 import dev.drover.scheduler.explanation.reason.Remedy;
@@ -276,7 +277,11 @@ record StoppedResourceExplainer(ExplanationContext context) {
                 .filter(score -> score.score().isMinusInfinity()))
         .<Object>flatMap(found -> found)
         .findFirst()
-        .map(context.facts::explain);
+        .map(
+            fact ->
+                fact instanceof Stays
+                    ? context.past.addStop(context.facts.explain(fact), primitive)
+                    : context.facts.explain(fact));
   }
 
   private Reason explainRemoved(ResourceAssessment primitive) {
@@ -372,8 +377,9 @@ record StoppedResourceExplainer(ExplanationContext context) {
           .find(primitive.id(), node)
           .ifPresent(reason -> reasons.put(node.name(), reason));
     }
-    return reasons.isEmpty()
-        ? Optional.empty()
-        : Optional.of(context.obstacles.combine(reasons, keepsEvents));
+    Reason all = context.obstacles.combine(primitive, reasons, keepsEvents);
+    return all.find(Shortage.class)
+        .map(shortage -> all.advising(Remedy.Kind.FREE_CAPACITY, primitive.baseName(), ""))
+        .or(() -> reasons.isEmpty() ? Optional.empty() : Optional.of(all));
   }
 }

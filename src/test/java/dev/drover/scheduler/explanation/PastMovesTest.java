@@ -32,6 +32,19 @@ class PastMovesTest {
       {clone: db, options: {promotable: true}, of: {primitive: pg, agent: "ocf:pacemaker:Stateful"}}, \
       {primitive: web, agent: "ocf:pacemaker:Dummy", operations: {monitor: 10s}}]}""";
 
+  private static final String A_FAILS = "fails: {resource: a, operation: monitor, code: 7}";
+
+  /** Returns three nodes with the resources given, in which a, b and c stand for primitives. */
+  private static String cluster(String resources) {
+    return """
+        {nodes: [n1, n2, n3], defaults: {resource: {resource-stickiness: 100}}, \
+        resources: [%s, {primitive: fence, agent: "stonith:fence_dummy"}]}"""
+        .formatted(
+            resources.replaceAll(
+                "\\{([abc])\\b",
+                "{primitive: $1, agent: \"ocf:pacemaker:Dummy\", operations: {monitor: 10s}"));
+  }
+
   private static DecisionExplanation after(String cluster, String... events) throws InputException {
     String text =
         "scenario: moves\ncluster: %s\nsteps:\n  - when: []\n".formatted(cluster)
@@ -123,6 +136,122 @@ class PastMovesTest {
     assertThat(why(explanation, "db"))
         .isEqualTo(
             "db is promoted on n2: it moved there at TIME, because of the rule \"The database is promoted at the primary site\".");
+  }
+
+  @Test
+  void restartNamesTheFailedProviderAtTheStartOfTheChain() throws InputException {
+    assertThat(why(after(cluster("{group: g, members: [{a}, {b}, {c}]}"), A_FAILS), "c"))
+        .isEqualTo(
+            "c runs on n1: it was restarted at TIME, because of the start of b on n1, after the monitor of a failed (not running).");
+    assertThat(
+            why(after(PAIR, "fails: {resource: VIP1, operation: monitor, code: 7}"), "peerservice"))
+        .isEqualTo(
+            "peerservice runs on pcmk1: it was restarted at TIME, because of the start of VIP1 on pcmk1, after the monitor of VIP1 failed (not running).");
+  }
+
+  @Test
+  void restartWithProviderNamesTheRuleAndTheEvent() throws InputException {
+    String readers = cluster("{a}, {b, options: {x-reads: a}}");
+    assertThat(why(after(readers, A_FAILS), "b"))
+        .isEqualTo(
+            "b runs on n2: it was restarted at TIME, because of the rule \"A reader restarts with its source\", after the monitor of a failed (not running).");
+    assertThat(why(after(readers, A_FAILS, "loses-power: n1"), "b"))
+        .isEqualTo(
+            "b runs on n2: it was restarted at TIME, because of the rule \"A reader restarts with its source\", after n1 was lost; it stays because of its `resource-stickiness`.");
+    assertThat(why(after(readers, "standby: n1"), "b"))
+        .isEqualTo(
+            "b runs on n2: it was restarted at TIME, because of the rule \"A reader restarts with its source\", after n1 was put into standby.");
+  }
+
+  @Test
+  void laterMemberNamesTheCauseOfTheFailover() throws InputException {
+    String group = cluster("{group: g, members: [{a, options: {migration-threshold: 1}}, {b}]}");
+    assertThat(why(after(group, "loses-power: n1"), "b"))
+        .isEqualTo(
+            "b runs on n2: n1 was fenced at TIME, because peer is no longer part of the cluster.");
+    assertThat(why(after(group, A_FAILS), "b"))
+        .isEqualTo(
+            "b runs on n2: it follows a: its monitor on n1 failed (not running; migration-threshold=1).");
+  }
+
+  @Test
+  void unmanagedMemberIsNamedAsTheOneThatHoldsTheOthers() throws InputException {
+    DecisionExplanation explanation =
+        after(
+            cluster("{group: g, members: [{a}, {b}]}"),
+            "resource-options: {resource: b, values: {is-managed: false}}",
+            "standby: n1");
+    assertThat(why(explanation, "a"))
+        .isEqualTo(
+            "a has to stop on n1: n1 is in standby, but b must stop first: the cluster does not manage it (is-managed=false).");
+  }
+
+  @Test
+  void cycleNamesItsActionsAndTheRule() throws InputException {
+    DecisionExplanation explanation =
+        after(cluster("{group: g, members: [{a, options: {x-reads: b}}, {b}, {c}]}"));
+    assertThat(why(explanation, "a"))
+        .isEqualTo(
+            "a does not run: the rule \"A reader restarts with its source\" closes a cycle: the start of a and the start of b wait for each other.");
+    assertThat(why(explanation, "c"))
+        .isEqualTo(
+            "c does not run: the rule \"A reader restarts with its source\" closes a cycle: the start of a and the start of b wait for each other.");
+  }
+
+  @Test
+  void holdIsNotBlamedForAStop() throws InputException {
+    DecisionExplanation explanation =
+        after(
+            cluster("{group: g, members: [{a, options: {migration-threshold: 1}}, {b}]}"),
+            "reports: {node: n1, name: backup, value: b}",
+            A_FAILS);
+    assertThat(why(explanation, "b"))
+        .isEqualTo(
+            "b does not run: it stopped, after a failed on n1 (migration-threshold=1), and stays stopped because of the rule \"A resource stays on its node during its backup\".");
+  }
+
+  @Test
+  void ruleAboutTheOtherGroupOfAPairIsNamed() throws InputException {
+    String report = "reports: {node: pcmk2, name: %s, value: ctzservice}";
+    assertThat(why(after(PAIR, report.formatted("backup"), "loses-power: pcmk1"), "Peer"))
+        .isEqualTo(
+            "VIP1 does not run: pcmk1 was fenced at TIME, and the rule \"A resource stays on its node during its backup\" holds the anti-colocated Ctz on pcmk2.");
+    assertThat(why(after(PAIR, report.formatted("rejects")), "Peer"))
+        .isEqualTo(
+            "VIP1 runs on pcmk2: its score there is the highest, because of the rule \"A resource leaves a node that rejects it\" for Ctz and the colocation `Ctz-with-Peer` with Ctz.");
+  }
+
+  @Test
+  void reasonOfTheNodeThatWasLeftIsNeverOmitted() throws InputException {
+    DecisionExplanation explanation =
+        after(
+            cluster("{a}"),
+            "loses-power: n1",
+            "reports: {node: n2, name: rejects, value: a}",
+            "standby: n3");
+    assertThat(why(explanation, "a"))
+        .isEqualTo(
+            "a does not run: n3 is in standby, the rule \"A resource leaves a node that rejects it\" bans it from n2 (a rejection), and 1 more reason.");
+  }
+
+  @Test
+  void shortageNamesWhatUsesTheCapacity() throws InputException {
+    String small =
+        cluster("{a, utilization: {cpu: 4}}, {b, utilization: {cpu: 1}, options: {priority: 1}}")
+            .replace(
+                "[n1, n2, n3]",
+                "{n1: {utilization: {cpu: 4}}}, options: {placement-strategy: utilization}");
+    assertThat(why(after(small), "a"))
+        .isEqualTo("a does not run: n1 lacks capacity (1 cpu; in use by b).");
+    assertThat(after(small).explainBriefly("a").orElseThrow().advice().toString())
+        .contains("a higher `priority`");
+    assertThat(why(after(small, "resource-options: {resource: a, values: {priority: 2}}"), "a"))
+        .startsWith("a runs on n1");
+    String two =
+        small
+            .replace("4}}},", "4}}, n2: {utilization: {cpu: 2}}},")
+            .replace("priority: 1", "priority: -1");
+    assertThat(why(after(two), "a")).isEqualTo("a runs on n1: n2 lacks capacity (2 cpu).");
   }
 
   @Test

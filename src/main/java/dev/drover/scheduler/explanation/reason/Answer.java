@@ -18,6 +18,7 @@ public record Answer(
     RESTARTS,
     MOVES,
     CANNOT_MOVE,
+    CANNOT_RESTART,
     AWAITS_FENCING_TO_RESTART,
     AWAITS_FENCING_TO_MOVE,
     STOPS,

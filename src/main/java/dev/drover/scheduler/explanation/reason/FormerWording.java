@@ -4,6 +4,7 @@ import static java.util.Map.entry;
 
 import dev.drover.scheduler.explanation.reason.NodeScore.Factor;
 import dev.drover.scheduler.explanation.reason.Reason.About;
+import dev.drover.scheduler.explanation.reason.Reason.AfterEvent;
 import dev.drover.scheduler.explanation.reason.Reason.Arrived;
 import dev.drover.scheduler.explanation.reason.Reason.Colocated;
 import dev.drover.scheduler.explanation.reason.Reason.Condition;
@@ -11,15 +12,18 @@ import dev.drover.scheduler.explanation.reason.Reason.Contest;
 import dev.drover.scheduler.explanation.reason.Reason.Each;
 import dev.drover.scheduler.explanation.reason.Reason.Effect;
 import dev.drover.scheduler.explanation.reason.Reason.FatalFailure;
+import dev.drover.scheduler.explanation.reason.Reason.HeldAfterStop;
 import dev.drover.scheduler.explanation.reason.Reason.Joint;
 import dev.drover.scheduler.explanation.reason.Reason.Link;
 import dev.drover.scheduler.explanation.reason.Reason.LocationBan;
 import dev.drover.scheduler.explanation.reason.Reason.NeedsFencing;
 import dev.drover.scheduler.explanation.reason.Reason.NegativeScore;
 import dev.drover.scheduler.explanation.reason.Reason.Noted;
+import dev.drover.scheduler.explanation.reason.Reason.Occupied;
 import dev.drover.scheduler.explanation.reason.Reason.Outscored;
 import dev.drover.scheduler.explanation.reason.Reason.OwnRule;
 import dev.drover.scheduler.explanation.reason.Reason.Pair;
+import dev.drover.scheduler.explanation.reason.Reason.Shortage;
 import dev.drover.scheduler.explanation.reason.Reason.Together;
 import dev.drover.scheduler.explanation.reason.Reason.Topic;
 import dev.drover.scheduler.explanation.reason.Reason.Via;
@@ -82,6 +86,10 @@ public enum FormerWording {
           new Row<>(RELEASE_0_2, Colocated.class, (it, words) -> words.byNode(it)),
           new Row<>(
               RELEASE_0_2, NegativeScore.class, (it, words) -> new ScoreWording(words).claim(it)),
+          new Row<>(RELEASE_0_3, AfterEvent.class, (it, words) -> words.of(it.reason())),
+          new Row<>(RELEASE_0_3, HeldAfterStop.class, (it, words) -> words.of(it.reason())),
+          new Row<>(RELEASE_0_3, Occupied.class, (it, words) -> words.of(it.separation())),
+          new Row<>(RELEASE_0_3, Shortage.class, (it, words) -> words.shortage(it)),
           new Row<>(RELEASE_0_3, FatalFailure.class, (it, words) -> words.of(it.consequence())),
           new Row<>(
               RELEASE_0_3,

@@ -48,9 +48,19 @@ public record NodeScore(String unit, String node, Score total, List<Part> parts)
    * @param key a short name for programs
    * @param notes the values on this node that led to the score
    * @param facts the facts behind it
+   * @param behind the ban or rule of a dependent that a colocation has scaled; empty if none
    */
   public record Part(
-      Factor factor, String key, List<Reason> notes, Score score, List<Object> facts) {}
+      Factor factor,
+      String key,
+      List<Reason> notes,
+      Score score,
+      List<Object> facts,
+      List<Part> behind) {
+    public Part(Factor factor, String key, List<Reason> notes, Score score, List<Object> facts) {
+      this(factor, key, notes, score, facts, List.of());
+    }
+  }
 
   /** Returns the score that the node would have without bans and stickiness. */
   public Score preference() {

@@ -27,6 +27,7 @@ final class Phrases {
       case RESTARTS -> "restarts on %2$s";
       case MOVES -> "moves from %s to %s";
       case CANNOT_MOVE -> "cannot move from %s to %s";
+      case CANNOT_RESTART -> "cannot restart on %2$s";
       case AWAITS_FENCING_TO_RESTART -> "waits for the fencing of %s before it restarts on %s";
       case AWAITS_FENCING_TO_MOVE -> "waits for the fencing of %s before it moves to %s";
       case STOPS -> "stops on %s";
@@ -146,6 +147,8 @@ final class Phrases {
       case PLACED_ON -> "%s {is|are} on %s";
       case INSTANCE_LIMIT -> "no more instances of %2$s may run on %1$s";
       case SEPARATED -> "it cannot share a node with %2$s, which runs on %1$s";
+      case FAILED_ON -> "%s failed on %s";
+      case TASK_FAILED -> "the %2$s of %1$s failed";
       case GUEST_LOST -> "the guest node %s is lost, so %s has to be stopped first";
       case RAN_WITHOUT_TICKET ->
           "%s ran there when the ticket `%s` was revoked (loss-policy=fence)";

@@ -3,6 +3,7 @@ package dev.drover.scheduler.explanation.reason;
 import dev.drover.model.Score;
 import dev.drover.model.config.ConditionExpression;
 import dev.drover.model.fact.Colocation;
+import dev.drover.model.plan.Action;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.status.ClusterMemory.Fencing;
 import dev.drover.model.status.ClusterMemory.Move;
@@ -193,6 +194,8 @@ public sealed interface Reason {
     PLACED_ON,
     INSTANCE_LIMIT,
     SEPARATED,
+    FAILED_ON,
+    TASK_FAILED,
     GUEST_LOST,
     RAN_WITHOUT_TICKET,
     SCORE_NOT_SET,
@@ -282,8 +285,16 @@ public sealed interface Reason {
     EXPLAINED_BY
   }
 
-  /** A reason for each of several nodes or resources. Equal ones share a clause. */
-  record Each(Map<String, Reason> byName) implements Reason {
+  /**
+   * A reason for each of several nodes or resources. Equal ones share a clause.
+   *
+   * @param left the node that the resource leaves or has left last; empty if none is known
+   */
+  record Each(Map<String, Reason> byName, String left) implements Reason {
+    public Each(Map<String, Reason> byName) {
+      this(byName, "");
+    }
+
     @Override
     public List<Reason> causes() {
       return List.copyOf(byName.values());
@@ -355,8 +366,25 @@ public sealed interface Reason {
   /** A part of a constraint's condition that holds. The value is that of the node's attribute. */
   record ConditionMet(ConditionExpression test, @Nullable String value) implements Reason {}
 
-  /** A node lacks these amounts of capacity. */
-  record Shortage(String node, Map<String, Integer> missing) implements Reason {}
+  /** A node lacks these amounts of capacity, of which the given resources use some. */
+  record Shortage(String node, Map<String, Integer> missing, List<String> users)
+      implements Reason {}
+
+  /** An anti-colocated resource occupies a node, because a rule or option holds it there. */
+  record Occupied(String node, String other, Reason hold) implements Reason {
+    Reason separation() {
+      return Relation.SEPARATED.of(node, other);
+    }
+  }
+
+  /** Actions wait for each other. The rule is a user's that orders two of them, or empty. */
+  record Deadlock(List<Action> cycle, String rule) implements Reason {}
+
+  /** A resource restarts with a provider, which starts again after an event. */
+  record AfterEvent(Reason reason, Reason event) implements Derived {}
+
+  /** A resource has stopped for one reason, and a hold keeps it from starting again. */
+  record HeldAfterStop(Moved stop, Reason reason) implements Derived {}
 
   /**
    * A mandatory colocation rules out a node.

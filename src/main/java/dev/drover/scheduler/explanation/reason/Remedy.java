@@ -22,7 +22,9 @@ public record Remedy(Kind kind, String name, String node) {
     CHECK_AGENT,
     AWAIT_CONDITION,
     CHECK_DATA,
-    AWAIT_DRBD
+    AWAIT_DRBD,
+    FREE_CAPACITY,
+    BREAK_CYCLE
   }
 
   /** Returns the advice of a reason and of all that it follows from. */
@@ -68,6 +70,12 @@ public record Remedy(Kind kind, String name, String node) {
       case CHECK_DATA ->
           advise(
               "before you remove `%s`, check that the data on the banned node is current: promoting outdated data loses writes");
+      case FREE_CAPACITY ->
+          advise(
+              "raise the capacity of a node, lower what %s needs, or give it a higher `priority` than the resources that use the capacity");
+      case BREAK_CYCLE ->
+          advise(
+              "remove or reverse one of the orders between the actions that wait for each other");
       case AWAIT_DRBD ->
           advise(
               "do not remove `%s` unless you have checked that the data on the banned node is current: DRBD's handler removes it after the resynchronization, and promoting outdated data loses writes");

@@ -4,6 +4,8 @@ import dev.drover.scheduler.explanation.reason.NodeScore.Factor;
 import dev.drover.scheduler.explanation.reason.NodeScore.Origin;
 import dev.drover.scheduler.explanation.reason.NodeScore.Part;
 import dev.drover.scheduler.explanation.reason.Reason.Contest;
+import dev.drover.scheduler.explanation.reason.Reason.Each;
+import dev.drover.scheduler.explanation.reason.Reason.Joint;
 import dev.drover.scheduler.explanation.reason.Reason.Link;
 import dev.drover.scheduler.explanation.reason.Reason.NegativeAgentScore;
 import dev.drover.scheduler.explanation.reason.Reason.NegativeScore;
@@ -13,8 +15,10 @@ import dev.drover.scheduler.explanation.reason.Reason.Tie;
 import dev.drover.scheduler.explanation.reason.Reason.Together;
 import dev.drover.scheduler.explanation.reason.Reason.Via;
 import dev.drover.scheduler.explanation.reason.Reason.Wins;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Puts the reasons about scores into words. Amounts are left to the table of scores. */
 record ScoreWording(Wording wording) {
@@ -38,7 +42,11 @@ record ScoreWording(Wording wording) {
               : "it scores highest there together with "
                   + (primary.link() == Link.PROMOTED_THERE ? "the promoted instance of " : "")
                   + primary.name();
-      return claim + factors(scores, together.unit());
+      String comparison = claim + factors(scores, together.unit());
+      return together
+          .find(Each.class)
+          .map(obstacles -> afterObstacles(primary, obstacles, comparison))
+          .orElse(comparison);
     } else if (reason instanceof NegativeScore negative) {
       NodeScore score = negative.score();
       List<String> parts =
@@ -71,6 +79,15 @@ record ScoreWording(Wording wording) {
     throw new IllegalArgumentException("no words for " + reason);
   }
 
+  /**
+   * Puts first what keeps a primary from other nodes. Only the state of a node needs no subject.
+   */
+  private String afterObstacles(Via primary, Each obstacles, String comparison) {
+    boolean isPlain = obstacles.causes().stream().allMatch(Wording::isPlain);
+    return wording.of(isPlain ? obstacles : new Via(primary.link(), primary.name(), obstacles))
+        + (wording.is(Wording.Length.SHORT) ? "" : Phrases.of(Joint.AMONG_THE_REST) + comparison);
+  }
+
   String claim(NegativeScore negative) {
     return wording.say(
         negative.contest() == Contest.PROMOTION
@@ -88,7 +105,7 @@ record ScoreWording(Wording wording) {
         .map(
             scores ->
                 list(
-                    scores.decisive(),
+                    withCauses(scores),
                     reason instanceof Together together
                         ? together.unit()
                         : scores.higher().unit()));
@@ -99,10 +116,22 @@ record ScoreWording(Wording wording) {
     return scores.decisive().isEmpty()
         ? ""
         : ", because of "
-            + list(scores.decisive(), unit)
+            + list(withCauses(scores), unit)
             + (against == null || wording.is(Wording.Length.SHORTER)
                 ? ""
                 : ", despite " + list(List.of(against), unit));
+  }
+
+  /** Returns the decisive factors. A colocation follows the ban or rule that it passes on. */
+  private static List<Factor> withCauses(Outscored scores) {
+    List<Factor> factors = new ArrayList<>();
+    for (Factor factor : scores.decisive()) {
+      Stream.concat(scores.higher().parts().stream(), scores.lower().parts().stream())
+          .filter(part -> part.factor().equals(factor))
+          .forEach(part -> part.behind().forEach(cause -> factors.add(cause.factor())));
+      factors.add(factor);
+    }
+    return factors;
   }
 
   /** Lists factors. The members of a group count as one, and so does the stickiness of all. */

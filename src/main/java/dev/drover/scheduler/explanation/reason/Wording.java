@@ -10,6 +10,7 @@ import dev.drover.model.status.ClusterMemory.Fencing;
 import dev.drover.model.status.ClusterMemory.Move;
 import dev.drover.scheduler.explanation.reason.Answer.State;
 import dev.drover.scheduler.explanation.reason.Reason.About;
+import dev.drover.scheduler.explanation.reason.Reason.AfterEvent;
 import dev.drover.scheduler.explanation.reason.Reason.Arrived;
 import dev.drover.scheduler.explanation.reason.Reason.Banned;
 import dev.drover.scheduler.explanation.reason.Reason.Between;
@@ -19,6 +20,7 @@ import dev.drover.scheduler.explanation.reason.Reason.Condition;
 import dev.drover.scheduler.explanation.reason.Reason.ConditionMet;
 import dev.drover.scheduler.explanation.reason.Reason.Configured;
 import dev.drover.scheduler.explanation.reason.Reason.Contradiction;
+import dev.drover.scheduler.explanation.reason.Reason.Deadlock;
 import dev.drover.scheduler.explanation.reason.Reason.Derived;
 import dev.drover.scheduler.explanation.reason.Reason.Each;
 import dev.drover.scheduler.explanation.reason.Reason.Effect;
@@ -26,6 +28,7 @@ import dev.drover.scheduler.explanation.reason.Reason.FailedAttempts;
 import dev.drover.scheduler.explanation.reason.Reason.Failure;
 import dev.drover.scheduler.explanation.reason.Reason.FailureCount;
 import dev.drover.scheduler.explanation.reason.Reason.FatalFailure;
+import dev.drover.scheduler.explanation.reason.Reason.HeldAfterStop;
 import dev.drover.scheduler.explanation.reason.Reason.Joint;
 import dev.drover.scheduler.explanation.reason.Reason.LocationBan;
 import dev.drover.scheduler.explanation.reason.Reason.MemberBanned;
@@ -34,6 +37,7 @@ import dev.drover.scheduler.explanation.reason.Reason.Moved;
 import dev.drover.scheduler.explanation.reason.Reason.NeedsFencing;
 import dev.drover.scheduler.explanation.reason.Reason.NoUsableDevice;
 import dev.drover.scheduler.explanation.reason.Reason.Noted;
+import dev.drover.scheduler.explanation.reason.Reason.Occupied;
 import dev.drover.scheduler.explanation.reason.Reason.OtherAction;
 import dev.drover.scheduler.explanation.reason.Reason.Outscored;
 import dev.drover.scheduler.explanation.reason.Reason.OwnRule;
@@ -146,7 +150,7 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
               : pair.joint() == Joint.AMONG_THE_REST && is(Length.SHORT);
       return of(pair.first()) + (omitsSecond ? "" : Phrases.of(pair.joint()) + of(pair.second()));
     } else if (reason instanceof Each each) {
-      return each(each.byName());
+      return each(each.byName(), each.left());
     }
     return obstacle(reason);
   }
@@ -181,14 +185,13 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
     } else if (reason instanceof ConditionMet met) {
       return condition(met);
     } else if (reason instanceof Shortage shortage) {
-      return shortage.missing().keySet().equals(Set.of(NodeCapacity.SERVICES))
-          ? say("%s {has|have} insufficient capacity (service limit)", shortage.node())
-          : say(
-              "%s {lacks|lack} capacity (%s)",
-              shortage.node(),
-              shortage.missing().entrySet().stream()
-                  .map(amount -> amount.getValue() + " " + amount.getKey())
-                  .collect(Collectors.joining(" and ")));
+      return note(
+          shortage(shortage),
+          shortage.users().isEmpty() ? "" : "in use by " + list(shortage.users()));
+    } else if (reason instanceof Occupied occupied) {
+      return occupied(occupied);
+    } else if (reason instanceof Deadlock deadlock) {
+      return deadlock(deadlock);
     } else if (reason instanceof Colocated colocated) {
       Via further = colocated.further();
       boolean namesId =
@@ -220,6 +223,42 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
     return event(reason);
   }
 
+  String shortage(Shortage shortage) {
+    return shortage.missing().keySet().equals(Set.of(NodeCapacity.SERVICES))
+        ? say("%s {has|have} insufficient capacity (service limit)", shortage.node())
+        : say(
+            "%s {lacks|lack} capacity (%s)",
+            shortage.node(),
+            shortage.missing().entrySet().stream()
+                .map(amount -> amount.getValue() + " " + amount.getKey())
+                .collect(Collectors.joining(" and ")));
+  }
+
+  private String occupied(Occupied occupied) {
+    Reason hold = occupied.hold();
+    String separation = of(occupied.separation());
+    return decider(hold)
+        .or(() -> hold.find(Configured.class).flatMap(set -> set.options().stream().findFirst()))
+        .map(
+            noun ->
+                is(Length.SHORTER)
+                    ? "%s holds the anti-colocated %s on %s"
+                        .formatted(noun, occupied.other(), list(List.of(occupied.node())))
+                    : separation + " and is held there by " + noun)
+        .orElse(separation);
+  }
+
+  private String deadlock(Deadlock deadlock) {
+    Stream<String> actions =
+        deadlock.cycle().stream()
+            .map(it -> "the %s of %s".formatted(it.task().text(), it.resource()));
+    String rule = deadlock.rule();
+    return (rule.isEmpty()
+            ? "the orders form a cycle"
+            : of(Topic.RULE.of(rule)) + " closes a cycle")
+        + (is(Length.SHORTEST) ? "" : ": " + list(actions.toList()) + " wait for each other");
+  }
+
   /** Words fencing and the past. */
   private String event(Reason reason) {
     if (reason instanceof NeedsFencing fencing) {
@@ -239,6 +278,12 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
       return (isRestart(moved) ? "it was restarted" : "it moved there")
           + at(moved.move().time())
           + cause(moved);
+    } else if (reason instanceof AfterEvent after) {
+      return of(after.reason()) + after(after.event());
+    } else if (reason instanceof HeldAfterStop held) {
+      String hold = of(held.reason());
+      String stay = decider(held.reason()).map("stays stopped because of "::concat).orElse(hold);
+      return is(Length.SHORTEST) ? hold : "it stopped" + cause(held.stop()) + ", and " + stay;
     } else if (reason instanceof Arrived arrived) {
       return arrival(arrived);
     } else if (reason instanceof ThereSince there) {
@@ -250,6 +295,11 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
     return new ScoreWording(this).of(reason);
   }
 
+  private String after(Reason event) {
+    Reason shown = is(Length.SHORT) && event instanceof Noted noted ? noted.reason() : event;
+    return is(Length.SHORTEST) ? "" : ", after " + of(shown);
+  }
+
   private String via(Via via, String node) {
     return say(
         Phrases.of(via.link(), is(Length.SHORT)),
@@ -259,7 +309,7 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
   }
 
   /** Gives the names with the same reason one clause, such as {@code n1 and n2 are in standby}. */
-  private String each(Map<String, Reason> byName) {
+  private String each(Map<String, Reason> byName, String left) {
     Map<String, List<String>> groups = new LinkedHashMap<>();
     byName.forEach(
         (name, reason) ->
@@ -272,6 +322,10 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
       // A plain state, such as standby, says least.
       shown.sort(
           Comparator.comparing(names -> isPlain(Objects.requireNonNull(byName.get(names.get(0))))));
+    }
+    if (former == null && length.maxClauses > 1 && shown.size() > length.maxClauses) {
+      // What made the resource leave its node is the trigger, even if it is a plain state.
+      shown.sort(Comparator.comparing(names -> !names.contains(left)));
     }
     List<String> clauses = new ArrayList<>();
     for (List<String> names : shown.subList(0, Math.min(shown.size(), length.maxClauses))) {
@@ -288,7 +342,7 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
     return join(clauses, ", and ");
   }
 
-  private static boolean isPlain(Reason reason) {
+  static boolean isPlain(Reason reason) {
     Reason bare = reason.bare();
     return bare instanceof About || bare instanceof Between || bare instanceof WasFenced;
   }
@@ -498,6 +552,8 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
   private Optional<String> decider(Reason reason) {
     if (reason instanceof Noted noted) {
       return decider(noted.reason()).map(noun -> note(noun, notes(noted.notes())));
+    } else if (reason instanceof AfterEvent after) {
+      return decider(after.reason()).map(noun -> noun + after(after.event()));
     } else if (reason instanceof OwnRule rule) {
       return Optional.of(note(of(Topic.RULE.of(rule.rule())), is(Length.SHORT) ? "" : rule.note()));
     } else if (reason instanceof LocationBan ban) {
