@@ -124,7 +124,7 @@ final class FencingCheck {
         && time.millis() < delayEnds.getOrDefault(machine.name, 0L);
   }
 
-  private boolean hasFailureThatFences(SimulatedMachine machine) {
+  boolean hasFailureThatFences(SimulatedMachine machine) {
     return cluster.changes.file().mayFence() && machine.services.hasWebFailed;
   }
 

@@ -111,6 +111,7 @@ final class RemoteNodeCauseCheck {
         before != State.STARTED
             || hasAgentFailed
             || guest.services.hasFailedToStop
+            || cluster.fencingCheck.hasFailureThatFences(guest)
             || (!guest.isRunning() && cluster.history.wasShutDownInMaintenance(guest.name))
             || cluster.fencingCheck.hadCauseSince(guest.name, since)
             || cluster.fencingCheck.wasDisturbedSince(host.name, since)
