@@ -71,9 +71,12 @@
       - CanBeFenced: far
       - AnyManagedResource: ""
       - ClusterOption: [fencing-action, reboot]
+      - Usable: n1
+      - Node: {id: n1, kind: MEMBER}
     concludes:
       - Fence: [far, reboot, the connection is unrecoverable, 2000000]
   silent:
+    - without: Usable
     - changed: {CanBeFenced: n1}
     - without: AnyManagedResource
 
