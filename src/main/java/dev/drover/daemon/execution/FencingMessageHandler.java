@@ -126,7 +126,9 @@ public final class FencingMessageHandler {
   }
 
   private void cancel(String leader, FencingAssignment assignment) {
-    if (nodeWorker.latestLeaderToken().isSameTerm(assignment.token())) {
+    // The token is later while this member stops its own resources during a takeover.
+    if (nodeWorker.latestLeaderToken().isSameTerm(assignment.token())
+        || assignmentHandler.running.containsKey(assignment)) {
       fencingService.cancelFencing(assignment.target(), "the leader no longer requests it");
     }
     assignmentHandler.fencingCancelled(leader, assignment);
