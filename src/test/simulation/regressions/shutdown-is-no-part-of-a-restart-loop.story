@@ -1,4 +1,4 @@
-# A member that did not lead misses that a shutdown was planned. Minutes later, two crashes follow.
+# A member with a read-only disk is shut down. Minutes later, two crashes follow.
 seed 3890804, members 3, workers 0, two-links, fencing-off, network-check
 25s configure-for-good n1 base+node-action-limit=1
 70s read-only-disk n1 for 215s

@@ -115,6 +115,12 @@ final class AssignedMonitors {
     String key = key(assignment);
     AssignedMonitor known = monitorsByKey.get(key);
     if (known != null && known.assignment.isSameOperation(assignment)) {
+      if (known.hasResult
+          && known.assignment.number() != assignment.number()
+          && !assignment.operation().isExpectedResult(known.lastResult)) {
+        // The service may have recovered since, as after a cleanup of a blocked resource.
+        known.stop();
+      }
       known.assignment = assignment;
       reassign(known);
       return;

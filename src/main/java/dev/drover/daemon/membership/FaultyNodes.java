@@ -23,9 +23,6 @@ public final class FaultyNodes {
   /** A daemon that exits sooner after it has connected has not recovered from the last exit. */
   private static final Duration SHORT_LIFETIME = Duration.ofSeconds(6);
 
-  /** An exit after which a daemon stays away for longer is not part of a loop. */
-  private static final Duration LONG_ABSENCE = Duration.ofMinutes(1);
-
   private static final int MAX_RESTARTS = 3;
   private static final Duration RESTART_REPORT_TIME = Duration.ofMinutes(5);
 
@@ -89,13 +86,7 @@ public final class FaultyNodes {
     Node node = node(peer);
     if (!daemonId.equals(node.daemonId)) {
       boolean hasCrashed = node.disconnectedAt != null && !node.isExitPlanned;
-      boolean wasLongAway =
-          node.disconnectedAt != null
-              && node.disconnectedAt
-                  .plus(LONG_ABSENCE)
-                  .isBefore(context.monotonicClock().instant());
-      node.exitsInARow =
-          !hasCrashed || wasLongAway ? 0 : isShortLived(node) ? node.exitsInARow + 1 : 1;
+      node.exitsInARow = !hasCrashed ? 0 : isShortLived(node) ? node.exitsInARow + 1 : 1;
       node.daemonId = daemonId;
       node.startedAt = context.monotonicClock().instant();
       if (hasCrashed && node.restarts.add(node.startedAt) && node.restarts.size() > MAX_RESTARTS) {

@@ -187,7 +187,8 @@ public final class HealthExchange implements AutoCloseable {
   /** Tells the other members that the next exit of this daemon is not a crash. */
   public void announceExit() {
     isExitPlanned = true;
-    recipients().forEach(this::sendTo);
+    MemberHealth health = new MemberHealth(daemonId, true, disk.problem(), false);
+    recipients().forEach(member -> messaging.sender().send(member, health));
   }
 
   /** Notes whether this member was asked for its vote, and cannot give it up. */

@@ -89,7 +89,9 @@ final class FencingCheck {
       } else if (!runningMachines.add(machine.name)) {
         absences.remove(machine.name);
       }
-      if (isBroken || (!machine.isRunning() && !isExcused(machine))) {
+      if (isBroken
+          || (!machine.isRunning()
+              && (!isExcused(machine) || cluster.history.wasShutDownInMaintenance(machine.name)))) {
         lastCauses.put(machine.name, time.millis());
       }
     }
