@@ -116,7 +116,7 @@ final class AssignedMonitors {
     AssignedMonitor known = monitorsByKey.get(key);
     if (known != null && known.assignment.isSameOperation(assignment)) {
       if (known.hasResult
-          && known.assignment.number() != assignment.number()
+          && !known.assignment.equals(assignment)
           && !assignment.operation().isExpectedResult(known.lastResult)) {
         // The service may have recovered since, as after a cleanup of a blocked resource.
         known.stop();

@@ -300,7 +300,8 @@ class TwoMemberFailoverTest {
       cluster.succeed("fence-confirm", acceptingLoss);
 
       cluster.awaitRunning("web", "n2");
-      cluster.assertLogged("n2 continues alone");
+      // The epoch is the simulated time in milliseconds.
+      cluster.assertLogged("n2 leads, epoch 1767600");
       cluster.boot("n1");
       cluster.awaitLog("n1 is a member");
       String rejection = cluster.send("fence-confirm", acceptingLoss).text();
