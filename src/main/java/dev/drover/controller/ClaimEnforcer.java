@@ -1,5 +1,8 @@
 package dev.drover.controller;
 
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 import dev.drover.controller.gate.ActivationLimits;
 import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.gate.SafetyGate;
@@ -59,6 +62,9 @@ public final class ClaimEnforcer {
 
   private ActivationLimits limits;
 
+  /** What this node had started when it lost its quorum; null while it has one. */
+  private @Nullable Set<String> ownServices;
+
   ClaimEnforcer(WorkingState current, OperationTracker operationTracker) {
     this.current = current;
     this.operationTracker = operationTracker;
@@ -82,10 +88,14 @@ public final class ClaimEnforcer {
             ClaimRecorder.nodeReported(status.node(report.node()), report, isFirst, limits, now));
   }
 
+  void quorumLost(List<Claim> started) {
+    ownServices = started.stream().map(Claim::resource).collect(Collectors.toSet());
+  }
+
   /** Whether the gate lets an operation start. */
   boolean permits(PlannedOperation operation, Decision decision, Instant now) {
     List<Holder> holders =
-        SafetyGate.findHolders(operation, current.state(), decision.assessment(), limits, now);
+        SafetyGate.findHolders(operation, current.state(), decision.assessment(), limits, ownServices, now);
     if (holders.isEmpty()) {
       return true;
     }
@@ -159,10 +169,10 @@ public final class ClaimEnforcer {
   }
 
   /** Returns a state in which running services have a history, even just after a cleanup. */
-  public static ClusterState withRunningServices(ClusterState state, Instant now) {
+  public static ClusterState withRunningServices(ClusterState state, Predicate<String> primitives, Instant now) {
     StatusDraft status = new StatusDraft(state);
     for (NodeState node : state.status().nodes()) {
-      for (Claim claim : Claim.of(node.flags(), any -> true)) {
+      for (Claim claim : Claim.of(node.flags(), primitives)) {
         if (claim.evidence() == Evidence.RUNNING
             && node.findHistory(claim.resource()).stream()
                 .flatMap(history -> history.operations().stream())

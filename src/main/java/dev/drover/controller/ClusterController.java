@@ -1,5 +1,7 @@
 package dev.drover.controller;
 
+import dev.drover.controller.gate.ActivationLimits;
+import java.util.Objects;
 import dev.drover.controller.OperationTracker.PendingOperation;
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.controller.protocol.LeaderToken;
@@ -214,6 +216,9 @@ public final class ClusterController {
 
   private void recordOutgoingConfiguration(Configuration next, Instant now) {
     try {
+      // A cleanup may just have erased the history of a service that is now removed.
+      ActivationLimits kept = new ActivationLimits(next);
+      current.set(ClaimEnforcer.withRunningServices(state(), name -> !kept.isConfigured(name), now));
       current.set(
           FormerStopOrder.record(state(), next, () -> transitionPlanner.plan(state(), now)));
       if ((!isPlanning || needsPlan) && !state().configuration().resources().isEmpty()) {
@@ -726,6 +731,11 @@ public final class ClusterController {
         activeTransition.basis.planAgain(transitionPlanner, state().status().memory(), now);
     waitTimer.set(other.decision().executionPolicy().timedWaits().nextDecision(), now);
     return activeTransition.basis.hasSamePlan(other);
+  }
+
+  /** Tells the safety gate that other nodes may have started anything but what a report names. */
+  public void quorumLost(NodeReport own) {
+    claims.quorumLost(Objects.requireNonNullElse(own.started(), List.of()));
   }
 
   private void giveUp(TransitionListener.Failure failure, String eventText) {

@@ -1,5 +1,6 @@
 package dev.drover.controller;
 
+import dev.drover.controller.transition.FormerStopOrder;
 import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.protocol.OperationReport;
@@ -108,6 +109,7 @@ final class NodeStateUpdates {
           default -> {}
         }
       }
+      FormerStopOrder.keep(history, node);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.drover.daemon;
 
+import dev.drover.daemon.leader.OperationDeadlines;
 import dev.drover.controller.EventLine;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.LeaderToken;
@@ -65,6 +66,7 @@ public final class ClusterMember
   private final AppliedConfigurationNotifier configurationNotifier;
   private final MessageHandlers messageHandlers = new MessageHandlers();
   private final DecisionWarmUp warmUp;
+  private final OperationDeadlines ownDeadlines = new OperationDeadlines();
   private final CompletableFuture<String> replicationFailure = new CompletableFuture<>();
   private boolean isClosed;
 
@@ -402,7 +404,9 @@ public final class ClusterMember
     context.pauses().tick();
     parts.leadershipManager.checkBlockedLog(parts.blockedLog.isBlocked());
     parts.leadershipManager.checkLeaderWithoutVote(parts.membership.reachableNodes());
-    parts.health.check();
+    parts.health.check(
+        ownDeadlines.isAnyOverdue(
+            parts.nodeWorker.executor().unfinishedOperations(), context.pauses().runningTime()));
     if (!isWithoutLog && replica() == null && parts.disk.problem() != null) {
       // No log will say so, and this member must work for the leader that announces itself.
       isWithoutLog = true;

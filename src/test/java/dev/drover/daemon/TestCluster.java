@@ -434,7 +434,21 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
     }
   }
 
-  /** Waits for a leader, and applies a configuration. */
+  /** Whether each running member has the log. A majority elects a leader before that. */
+  private boolean allMembersVote() {
+    return daemons.values().stream()
+        .filter(MemberDaemon.class::isInstance)
+        .map(daemon -> ((MemberDaemon) daemon).member())
+        .allMatch(
+            member ->
+                CompletableFuture.supplyAsync(
+                        () -> member.replica() != null && member.replica().isComplete(),
+                        member.loop())
+                    .completeOnTimeout(false, 5, TimeUnit.SECONDS)
+                    .join());
+  }
+
+  /** Waits for a leader, applies a configuration, and waits until all running members vote. */
   public void applyConfiguration(String yaml) throws Exception {
     waitUntil(
         "a configuration is taken",
@@ -446,6 +460,7 @@ public final class TestCluster extends LoggedCluster implements AutoCloseable {
             return false;
           }
         });
+    waitUntil("all running members vote", this::allMembersVote);
   }
 
   /** Whether a service is running on another node, but not on this one. */

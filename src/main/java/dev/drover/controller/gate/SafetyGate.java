@@ -1,5 +1,6 @@
 package dev.drover.controller.gate;
 
+import java.util.Set;
 import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.NodeAssessment;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Refuses each start, promotion or live migration that could make a service active on more nodes
  * than configured. It reads claims and the configuration, and no operation history. Conclusions of
- * the rules matter only where the user has waived fencing or put a node in maintenance.
+ * the rules matter only where the user has waived fencing or suspended management.
  */
 public final class SafetyGate {
   private SafetyGate() {}
@@ -24,16 +25,21 @@ public final class SafetyGate {
   /**
    * A node on which the service may be active.
    *
-   * @param claim null if the resource was configured after the node had left with running services
+   * @param claim null if the state cannot know what runs on the node
    */
   public record Holder(String node, @Nullable Claim claim) {}
 
-  /** Returns the nodes that keep an operation from starting; empty if it may start. */
+  /**
+   * Returns the nodes that keep an operation from starting; empty if it may start.
+   *
+   * @param ownServices what a node had started when it lost its quorum; null for a leader
+   */
   public static List<Holder> findHolders(
       PlannedOperation operation,
       ClusterState state,
       ClusterAssessment assessment,
       ActivationLimits limits,
+      @Nullable Set<String> ownServices,
       Instant now) {
     Claim wanted = ClaimRecorder.claimOf(operation);
     String target = ClaimRecorder.activatedNode(operation);
@@ -42,10 +48,18 @@ public final class SafetyGate {
     }
     List<Holder> holders = new ArrayList<>();
     boolean isInstanceTaken = false;
+    // Without quorum, the state may be outdated. But no leader starts what this node has not stopped.
+    boolean isOutdated =
+        ownServices != null && (wanted.isPromoted() || !ownServices.contains(wanted.resource()));
+    boolean isUnmanaged =
+        state.status().nodes().stream()
+            .anyMatch(node -> node.name().equals(target) && isUnmanagedOn(node, wanted.primitive()));
     for (NodeState node : state.status().nodes()) {
       boolean isInvolved = node.name().equals(target) || node.name().equals(operation.node());
+      boolean isUnknown =
+          (isOutdated && node.wasLost()) || (isUnmanaged && isUnmanagedOn(node, wanted.primitive()));
       for (Holder holder :
-          holdersOn(node, wanted, operation.entry().task().isMigration(), limits)) {
+          holdersOn(node, wanted, operation.entry().task().isMigration(), isUnknown, limits)) {
         Claim claim = holder.claim();
         boolean isSameInstance = claim != null && claim.resource().equals(wanted.resource());
         boolean isOtherInstance =
@@ -65,7 +79,7 @@ public final class SafetyGate {
   }
 
   private static List<Holder> holdersOn(
-      NodeState node, Claim wanted, boolean isMigration, ActivationLimits limits) {
+      NodeState node, Claim wanted, boolean isMigration, boolean isUnknown, ActivationLimits limits) {
     List<Holder> holders = new ArrayList<>();
     String primitive = wanted.primitive();
     for (Claim claim :
@@ -78,8 +92,7 @@ public final class SafetyGate {
                   && isNewSinceRemoval(primitive, node.flags()));
       // A node that is still in maintenance is left to people, and a migration adds no copy.
       boolean isLeftToPeople =
-          claim.evidence() == Claim.Evidence.UNATTENDED
-              && NodeState.lists(node.flags().get(NodeState.UNMANAGED_RESOURCES), primitive);
+          claim.evidence() == Claim.Evidence.UNATTENDED && isUnmanagedOn(node, primitive);
       boolean counts =
           claim.evidence().isManual()
               ? !isMigration && !isLeftToPeople
@@ -93,9 +106,13 @@ public final class SafetyGate {
         configured != null
             && !NodeState.lists(configured, primitive)
             && !limits.isBundlePart(primitive);
-    return holders.isEmpty() && isNew && node.hasLeftWithRunningResources()
+    return holders.isEmpty() && (isUnknown || (isNew && node.hasLeftWithRunningResources()))
         ? List.of(new Holder(node.name(), null))
         : holders;
+  }
+
+  private static boolean isUnmanagedOn(NodeState node, String primitive) {
+    return NodeState.lists(node.flags().get(NodeState.UNMANAGED_RESOURCES), primitive);
   }
 
   /** Whether the claim of a removed resource may be for the same service as another one. */

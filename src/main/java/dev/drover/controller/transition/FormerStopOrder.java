@@ -56,7 +56,7 @@ public record FormerStopOrder(InstanceTask first, InstanceTask next) {
     RecordedResourceNames names = new RecordedResourceNames(decision.decision().assessment());
     Map<Instance, List<String>> texts = new HashMap<>();
     for (FormerStopOrder pair : find(decision, names, isRemoved)) {
-      // Both get the pair, because a restart of the daemon erases the history of a running stop.
+      // Only the history of a removed resource keeps the pair, and either may be one.
       for (InstanceTask owner : List.of(pair.first, pair.next)) {
         texts
             .computeIfAbsent(owner.instance(), unseen -> new ArrayList<>())
@@ -107,6 +107,12 @@ public record FormerStopOrder(InstanceTask first, InstanceTask next) {
           }
         });
     return pairs;
+  }
+
+  /** Copies the pairs of an erased history to the one that has replaced it. */
+  public static void keep(ResourceHistory erased, NodeDraft node) {
+    node.setHistoryAttribute(
+        erased.resource(), ATTRIBUTE, erased.attributes().getOrDefault(ATTRIBUTE, ""));
   }
 
   static boolean isStoredIn(ResourceHistory history) {

@@ -152,17 +152,22 @@ public final class OperationExecutor {
 
   /** Returns the running operations and the unconfirmed results. */
   public NodeReport createReport() {
-    List<OperationAssignment> running = new ArrayList<>();
-    queues.values().forEach(queue -> running.addAll(queue.assignments()));
-    running.addAll(monitors.withoutResult());
     return new NodeReport(
         node,
         daemonStartId,
-        running,
+        unfinishedOperations(),
         List.copyOf(unconfirmedResults.values()),
         null,
         latestLeaderToken,
         lastSerial);
+  }
+
+  /** Returns the operations that are running or queued, and the monitors without a result. */
+  public List<OperationAssignment> unfinishedOperations() {
+    List<OperationAssignment> running = new ArrayList<>();
+    queues.values().forEach(queue -> running.addAll(queue.assignments()));
+    running.addAll(monitors.withoutResult());
+    return running;
   }
 
   /** Whether an operation that changes a resource is running or queued. */

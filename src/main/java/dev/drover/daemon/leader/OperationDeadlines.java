@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  * <p>An operation is overdue if its result is missing after its timeout. It may wait behind others
  * on its node, so it expires only if the node does not report either. The time never jumps.
  */
-final class OperationDeadlines {
+public final class OperationDeadlines {
   static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
   /** The first pause between two questions about an operation. Each next one is twice as long. */
@@ -87,6 +87,12 @@ final class OperationDeadlines {
     }
     waits = next;
     return outcome;
+  }
+
+  /** Follows the operations that a node runs itself, and returns whether one is overdue. */
+  public boolean isAnyOverdue(List<OperationAssignment> running, Instant now) {
+    check(running, now);
+    return !overdue(now).isEmpty();
   }
 
   /** Handles the report of a node, which shows that its operations are not forgotten. */

@@ -23,6 +23,9 @@ public final class FaultyNodes {
   /** A daemon that exits sooner after it has connected has not recovered from the last exit. */
   private static final Duration SHORT_LIFETIME = Duration.ofSeconds(6);
 
+  /** Two starts that are further apart do not belong to one series. */
+  private static final Duration MAX_LOOP_PERIOD = Duration.ofMinutes(1);
+
   private static final int MAX_RESTARTS = 3;
   private static final Duration RESTART_REPORT_TIME = Duration.ofMinutes(5);
 
@@ -86,9 +89,11 @@ public final class FaultyNodes {
     Node node = node(peer);
     if (!daemonId.equals(node.daemonId)) {
       boolean hasCrashed = node.disconnectedAt != null && !node.isExitPlanned;
-      node.exitsInARow = !hasCrashed ? 0 : isShortLived(node) ? node.exitsInARow + 1 : 1;
+      Instant now = context.monotonicClock().instant();
+      boolean isRepeated = isShortLived(node) && node.startedAt.isAfter(now.minus(MAX_LOOP_PERIOD));
+      node.exitsInARow = !hasCrashed ? 0 : isRepeated ? node.exitsInARow + 1 : 1;
       node.daemonId = daemonId;
-      node.startedAt = context.monotonicClock().instant();
+      node.startedAt = now;
       if (hasCrashed && node.restarts.add(node.startedAt) && node.restarts.size() > MAX_RESTARTS) {
         node.restarts.remove();
       }

@@ -58,6 +58,7 @@ public final class HealthExchange implements AutoCloseable {
   private volatile View view = new View(List.of(), null, Set.of());
   private volatile boolean isExitPlanned;
   private volatile boolean isVoteStuck;
+  private volatile boolean hasOverdueOperation;
   private CompletableFuture<Void> transfer = CompletableFuture.completedFuture(null);
   private @Nullable LogProgress progress;
   private int secondsWithoutSync;
@@ -99,7 +100,7 @@ public final class HealthExchange implements AutoCloseable {
     }
     hasReportedProblem = problem != null;
     boolean hasFailed = problem != null && problem.hasLasted();
-    boolean isBlocked = hasFailed && (!isLoopResponsive || isVoteStuck);
+    boolean isBlocked = hasFailed && (!isLoopResponsive || isVoteStuck || hasOverdueOperation);
     MemberHealth health = new MemberHealth(daemonId, isExitPlanned, problem, isBlocked);
     View known = view;
     known.recipients().forEach(connection -> NodeConnections.send(connection, health));
@@ -109,12 +110,17 @@ public final class HealthExchange implements AutoCloseable {
         && transfer.isDone()
         && replica != null
         && replica.isMajority(known.healthyVoters())) {
-      transfer = replica.transferLeadership(known.healthyVoters());
+      transfer = replica.resign(known.healthyVoters());
     }
   }
 
-  /** Updates what is known of all members. Called on the event loop once a second. */
-  public void check() {
+  /**
+   * Updates what is known of all members. Called on the event loop once a second.
+   *
+   * @param hasOverdueOperation whether an operation here has no result after its timeout
+   */
+  public void check(boolean hasOverdueOperation) {
+    this.hasOverdueOperation = hasOverdueOperation;
     Instant oldest = context.monotonicClock().instant().minus(REPORT_LIFETIME);
     reports.values().removeIf(report -> report.receivedAt().isBefore(oldest));
     RaftReplica replica = membership.log().replica();
@@ -126,14 +132,7 @@ public final class HealthExchange implements AutoCloseable {
     secondsWithoutCommit = awaitsCommit ? secondsWithoutCommit + 1 : 0;
     progress = now;
     disk.logWaits(secondsWithoutSync);
-    view =
-        new View(
-            recipients().flatMap(name -> messaging.connections().to(name).stream()).toList(),
-            replica,
-            membership.voters().names().stream()
-                .filter(name -> !name.equals(context.node()) && problemOf(name) == null)
-                .filter(name -> !membership.voters().reachableTime(name).isZero())
-                .collect(Collectors.toSet()));
+    updateView();
     DiskProblem problem = disk.problem();
     if (problem != null && !hadProblem) {
       context.logger().warn(problem.describe(context.node()));
@@ -146,6 +145,17 @@ public final class HealthExchange implements AutoCloseable {
             mayBlameOthers()
                 && reports.containsKey(name)
                 && reports.get(name).health().isBlocked());
+  }
+
+  private void updateView() {
+    view =
+        new View(
+            recipients().flatMap(name -> messaging.connections().to(name).stream()).toList(),
+            membership.log().replica(),
+            membership.voters().names().stream()
+                .filter(name -> !name.equals(context.node()) && problemOf(name) == null)
+                .filter(name -> !membership.voters().reachableTime(name).isZero())
+                .collect(Collectors.toSet()));
   }
 
   /**
@@ -179,6 +189,8 @@ public final class HealthExchange implements AutoCloseable {
 
   /** Tells another member which daemon runs here, so that it can count the restarts. */
   public void sendTo(String member) {
+    // The first operation of a new leader may block the event loop before its next check.
+    updateView();
     if (understandsHealth(member) && disk.problem() == null) {
       messaging.sender().send(member, new MemberHealth(daemonId, isExitPlanned, null, false));
     }

@@ -189,6 +189,9 @@ public final class LocalController implements ActionDispatcher {
     if (purpose != Purpose.PEER_FENCING) {
       UnrecordedStarts.probe(controller, report, now);
     }
+    if (purpose == Purpose.NO_QUORUM) {
+      controller.quorumLost(report);
+    }
     if (purpose == Purpose.SHUTDOWN) {
       // The report of a restarted worker resets the attribute, so the attribute is set afterwards.
       controller.changeStatus(

@@ -201,6 +201,15 @@ public final class TwoMemberFailover {
         && replica.continueAloneProblem().isEmpty();
   }
 
+  /** Returns whether the other member would win a race of fencings by its priority. */
+  boolean isFavoured(String peer) {
+    return TwoMemberFencing.isDelayed(
+        peer,
+        rules.planner(Decider.SURVIVOR),
+        replicatedState.current().state(),
+        context.clock().instant());
+  }
+
   /** Makes this member the only voter, while the other one stays online. */
   void takeVote(String peer, String reason) {
     RaftReplica replica = Objects.requireNonNull(logSelection.replica());
@@ -453,7 +462,7 @@ public final class TwoMemberFailover {
             context,
             peer,
             rules.planner(Decider.SURVIVOR),
-            known,
+            () -> replicatedState.current().state(),
             (assignment, lost, ended) ->
                 fencingService.startFencing(assignment, lost, context.node(), ended),
             this::runWhenNetworkIsReachable,

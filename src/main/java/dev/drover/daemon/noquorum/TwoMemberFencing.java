@@ -1,5 +1,7 @@
 package dev.drover.daemon.noquorum;
 
+import java.util.function.Supplier;
+import java.time.Instant;
 import dev.drover.controller.ClaimEnforcer;
 import dev.drover.controller.DecisionFailedException;
 import dev.drover.controller.TransitionPlanner;
@@ -39,7 +41,7 @@ final class TwoMemberFencing {
   private final NodeContext context;
   private final String peer;
   private final TransitionPlanner planner;
-  private final ClusterState state;
+  private final Supplier<ClusterState> knownState;
   private final FencingStarter fencingStarter;
   private final Consumer<Runnable> retryWhenReachable;
   private final BiConsumer<String, String> onPoweredOff;
@@ -55,7 +57,8 @@ final class TwoMemberFencing {
   /**
    * Creates a fencing that has not started.
    *
-   * @param state the last known state, in which the member is not lost yet
+   * @param knownState the last known state, in which the member is not lost yet. A member that
+   *     keeps restarting still commits changes
    * @param retryWhenReachable runs the next attempt once this node reaches its network
    * @param onPoweredOff receives what the device has done, and how it is known that the member is
    *     off
@@ -64,20 +67,40 @@ final class TwoMemberFencing {
       NodeContext context,
       String peer,
       TransitionPlanner planner,
-      ClusterState state,
+      Supplier<ClusterState> knownState,
       FencingStarter fencingStarter,
       Consumer<Runnable> retryWhenReachable,
       BiConsumer<String, String> onPoweredOff) {
     this.context = context;
     this.peer = peer;
     this.planner = planner;
-    // The delay of the fencing depends on where services run.
-    this.state =
-        LostNodeMarker.withMemberLost(
-            ClaimEnforcer.withRunningServices(state, context.clock().instant()), peer);
+    this.knownState = knownState;
     this.fencingStarter = fencingStarter;
     this.retryWhenReachable = retryWhenReachable;
     this.onPoweredOff = onPoweredOff;
+  }
+
+  /** The delay of the fencing depends on where services run. */
+  private static ClusterState withPeerLost(ClusterState state, String peer, Instant now) {
+    return LostNodeMarker.withMemberLost(
+        ClaimEnforcer.withRunningServices(state, any -> true, now), peer);
+  }
+
+  private static Optional<Action> findFencing(Decision decision, String peer) {
+    return decision.transition().executedActions().stream()
+        .filter(each -> each.kind() == ExecutorKind.FENCE && peer.equals(each.node()))
+        .findFirst();
+  }
+
+  /** Returns whether the rules would delay the fencing of a member, so that it wins a race. */
+  static boolean isDelayed(String peer, TransitionPlanner planner, ClusterState state, Instant now) {
+    try {
+      return findFencing(planner.plan(withPeerLost(state, peer, now), now).decision(), peer)
+          .filter(action -> !FencingActionDetails.of(action).delay().isZero())
+          .isPresent();
+    } catch (DecisionFailedException reported) {
+      return false;
+    }
   }
 
   /** Returns whether the member is being fenced, or will be again. */
@@ -90,6 +113,7 @@ final class TwoMemberFencing {
     if (isEnded) {
       return;
     }
+    ClusterState state = withPeerLost(knownState.get(), peer, context.clock().instant());
     Decision decision;
     try {
       decision = planner.plan(state, context.clock().instant()).decision();
@@ -97,10 +121,7 @@ final class TwoMemberFencing {
       context.loop().schedule(FIRST_RETRY_INTERVAL, () -> retryWhenReachable.accept(this::start));
       return;
     }
-    Optional<Action> fencingAction =
-        decision.transition().executedActions().stream()
-            .filter(each -> each.kind() == ExecutorKind.FENCE && peer.equals(each.node()))
-            .findFirst();
+    Optional<Action> fencingAction = findFencing(decision, peer);
     if (fencingAction.isEmpty()) {
       context
           .logger()

@@ -27,6 +27,9 @@ public final class VoteHandover {
   /** The time without a leader or a commit, besides three election timeouts. */
   private static final Duration STALL_TIMEOUT = Duration.ofSeconds(12);
 
+  /** The member with the higher priority asks so much earlier: only a voter wins a later split. */
+  private static final int HEAD_START_SECONDS = 5;
+
   private static final Duration RESTART_DELAY = Duration.ofSeconds(8);
 
   private final NodeContext context;
@@ -119,7 +122,8 @@ public final class VoteHandover {
             ? health.secondsWithoutCommit()
             : secondsWithoutLeader;
     Duration timeout = STALL_TIMEOUT.plus(context.site().electionTimeout().max().multipliedBy(3));
-    return Math.min(stalled, secondsInContact) >= timeout.toSeconds()
+    long overdue = Math.min(stalled, secondsInContact) - timeout.toSeconds();
+    return overdue >= HEAD_START_SECONDS || (overdue >= 0 && !failover.isFavoured(partner))
         ? "nothing was committed for %d s".formatted(timeout.toSeconds())
         : null;
   }

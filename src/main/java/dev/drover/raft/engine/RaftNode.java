@@ -37,6 +37,9 @@ public interface RaftNode extends Closeable {
   /** Makes another voter the leader. The future completes when it leads. */
   CompletableFuture<Void> transferLeadership(RaftMember successor);
 
+  /** Makes this leader a follower, even if it has not committed its first entry. */
+  CompletableFuture<Void> stepDown();
+
   /**
    * Closes the group, and opens a copy of its log in which this member is the only voter. Blocks.
    *

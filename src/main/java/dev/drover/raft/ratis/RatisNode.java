@@ -94,6 +94,12 @@ final class RatisNode implements RaftNode {
     return send(group, openGroup -> server.transferLeadership(openGroup, successor, timeout));
   }
 
+  @Override
+  public CompletableFuture<Void> stepDown() {
+    long timeout = settings.maxElectionTimeout().toMillis();
+    return send(group, openGroup -> server.transferLeadership(openGroup, null, timeout));
+  }
+
   private CompletableFuture<Void> send(
       @Nullable RatisGroupView openGroup, BlockingRequest request) {
     if (openGroup == null) {

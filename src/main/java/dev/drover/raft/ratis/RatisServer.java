@@ -1,5 +1,6 @@
 package dev.drover.raft.ratis;
 
+import org.jspecify.annotations.Nullable;
 import dev.drover.format.DurableFiles;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.ReplicaDependencies;
@@ -199,10 +200,10 @@ public final class RatisServer implements Closeable {
                 voters.stream().map(RatisConversions::toPeer).toList())));
   }
 
-  /** Waits until the new leader leads. */
-  public void transferLeadership(RatisGroupView group, RaftMember newLeader, long timeoutMillis)
+  /** Waits until the new leader leads. Without one, this member only steps down. */
+  public void transferLeadership(RatisGroupView group, @Nullable RaftMember newLeader, long timeoutMillis)
       throws IOException {
-    RaftPeerId newLeaderId = RatisConversions.toPeerId(newLeader);
+    RaftPeerId newLeaderId = newLeader == null ? null : RatisConversions.toPeerId(newLeader);
     throwIfFailed(
         server.transferLeadership(
             new TransferLeadershipRequest(

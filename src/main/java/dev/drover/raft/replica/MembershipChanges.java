@@ -71,6 +71,13 @@ record MembershipChanges(RaftNode node, GroupView group, RaftMember self) {
         failure -> whileLeading(() -> CompletableFuture.failedFuture(failure)));
   }
 
+  /** Gives up the leadership. A leader that has committed nothing yet can name no successor. */
+  CompletableFuture<Void> resign(Set<String> candidates) {
+    return group.ownTerm().isEmpty() && self.name().equals(group.leader())
+        ? node.stepDown()
+        : transferLeadership(candidates);
+  }
+
   private CompletableFuture<Void> whileLeading(Supplier<CompletableFuture<Void>> step) {
     return group.ownTerm().isPresent() ? step.get() : CompletableFuture.completedFuture(null);
   }

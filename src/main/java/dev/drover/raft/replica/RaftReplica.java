@@ -251,6 +251,11 @@ public final class RaftReplica implements AutoCloseable {
     return change(changes -> changes.transferLeadership(candidates));
   }
 
+  /** Transfers the leadership, or ends one that has not begun because this member cannot commit. */
+  public CompletableFuture<Void> resign(Set<String> candidates) {
+    return change(changes -> changes.resign(candidates));
+  }
+
   /**
    * Adds a member that has {@linkplain LogStore#join joined} with an empty log. Only the leader can
    * do this, and it may repeat it.

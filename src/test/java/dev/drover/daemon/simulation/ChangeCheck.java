@@ -95,6 +95,9 @@ final class ChangeCheck {
       position++;
       return;
     }
+    if (commits.subList(0, position).stream().anyMatch(commit -> commit.entry() == entry)) {
+      return; // The leader of the earlier log has committed it after the new log has.
+    }
     if (position < commits.size()) {
       entriesLost();
     }

@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 /** One process of a daemon, and the environment in which it runs. */
 final class DaemonProcess implements DaemonEnvironment {
   static final String EVENT_LOOP = "drover";
+  static final String AGENTS = "agents";
   private static final Instant START = Instant.parse("2026-01-05T08:00:00Z");
 
   final SimulatedMachine machine;
@@ -178,7 +179,7 @@ final class DaemonProcess implements DaemonEnvironment {
 
   @Override
   public ResourceAgent resourceAgent() {
-    VirtualThread results = threads.newThread("agents");
+    VirtualThread results = threads.newThread(AGENTS);
     return new SerialResourceAgent(
         (call, whenEnded) ->
             machine.services.run(

@@ -182,7 +182,9 @@ final class Operator {
       boolean mayBeDeferred =
           node.equals(target)
               && cluster.machine(node).site.role() == PeerRole.MEMBER
-              && !cluster.nodes.voterNames().equals(List.of(node));
+              && (!cluster.nodes.voterNames().equals(List.of(node))
+                  || cluster.machine(node).rejectsWrites()
+                  || cluster.machine(node).isDiskHung());
       process.networkThread.execute(
           () ->
               tools.handleRequest(

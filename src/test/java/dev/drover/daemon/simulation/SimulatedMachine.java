@@ -116,7 +116,9 @@ final class SimulatedMachine implements Closeable {
 
   /** Whether its daemon is blocked by the disk, or has just crashed for the third time in a row. */
   boolean cannotWork() {
-    return (process != null && process.threads.isBlocked(DaemonProcess.EVENT_LOOP))
+    return (process != null
+            && (process.threads.isBlocked(DaemonProcess.EVENT_LOOP)
+                || process.threads.isBlocked(DaemonProcess.AGENTS)))
         || (crashesInARow >= 3 && (process == null || process.isYoung()));
   }
 

@@ -128,7 +128,7 @@ final class ModelNode implements RaftNode, GroupView {
       } else if (leadership == null ? hasBeenVoter : hasCommittedOwnRemoval()) {
         // Ratis closes the log of a member that was removed while the log was open.
         hasFailed = true;
-        stepDown();
+        becomeFollower();
       }
     }
     thread.after(Duration.ofMillis(electionMillis - time.millis()), this::checkElectionTimeout);
@@ -222,11 +222,11 @@ final class ModelNode implements RaftNode, GroupView {
     if (term > log.term) {
       log.term = term;
       log.votedFor = null;
-      stepDown();
+      becomeFollower();
     }
   }
 
-  void stepDown() {
+  void becomeFollower() {
     election = null;
     ModelLeader ended = leadership;
     leadership = null;
@@ -238,7 +238,7 @@ final class ModelNode implements RaftNode, GroupView {
   }
 
   void stepDownWithoutMajority() {
-    stepDown();
+    becomeFollower();
     electionMillis += settings.electionPauseAfterStepDown().toMillis();
   }
 
@@ -349,7 +349,7 @@ final class ModelNode implements RaftNode, GroupView {
   boolean mayWrite() {
     if (raft.machines.rejectsWrites(name)) {
       hasFailed = true;
-      stepDown();
+      becomeFollower();
       listener.failed(new IOException("No space left on device"));
     }
     return !hasFailed;
@@ -413,6 +413,15 @@ final class ModelNode implements RaftNode, GroupView {
     return done;
   }
 
+  @Override
+  public CompletableFuture<Void> stepDown() {
+    if (leadership == null) {
+      return notLeader();
+    }
+    stepDownWithoutMajority();
+    return CompletableFuture.completedFuture(null);
+  }
+
   private void awaitLeader(String successor, long deadline, CompletableFuture<Void> done) {
     if (successor.equals(leader)) {
       done.complete(null);
@@ -429,7 +438,7 @@ final class ModelNode implements RaftNode, GroupView {
 
   @Override
   public void continueAsCopy(LogOrigin origin) throws IOException {
-    stepDown();
+    becomeFollower();
     log = copier.copy(origin);
     hasMajorityContact = false;
     thread.after(
@@ -449,7 +458,7 @@ final class ModelNode implements RaftNode, GroupView {
   @Override
   public void close() {
     isOpen = false;
-    stepDown();
+    becomeFollower();
   }
 
   @Override
