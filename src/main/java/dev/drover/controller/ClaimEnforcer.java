@@ -1,8 +1,5 @@
 package dev.drover.controller;
 
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Collectors;
 import dev.drover.controller.gate.ActivationLimits;
 import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.gate.SafetyGate;
@@ -40,6 +37,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the {@link SafetyGate} to transitions, reports its refusals, and shows claims to the
@@ -95,7 +95,8 @@ public final class ClaimEnforcer {
   /** Whether the gate lets an operation start. */
   boolean permits(PlannedOperation operation, Decision decision, Instant now) {
     List<Holder> holders =
-        SafetyGate.findHolders(operation, current.state(), decision.assessment(), limits, ownServices, now);
+        SafetyGate.findHolders(
+            operation, current.state(), decision.assessment(), limits, ownServices, now);
     if (holders.isEmpty()) {
       return true;
     }
@@ -169,7 +170,8 @@ public final class ClaimEnforcer {
   }
 
   /** Returns a state in which running services have a history, even just after a cleanup. */
-  public static ClusterState withRunningServices(ClusterState state, Predicate<String> primitives, Instant now) {
+  public static ClusterState withRunningServices(
+      ClusterState state, Predicate<String> primitives, Instant now) {
     StatusDraft status = new StatusDraft(state);
     for (NodeState node : state.status().nodes()) {
       for (Claim claim : Claim.of(node.flags(), primitives)) {

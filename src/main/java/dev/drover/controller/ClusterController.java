@@ -1,8 +1,7 @@
 package dev.drover.controller;
 
-import dev.drover.controller.gate.ActivationLimits;
-import java.util.Objects;
 import dev.drover.controller.OperationTracker.PendingOperation;
+import dev.drover.controller.gate.ActivationLimits;
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.protocol.NodeReport;
@@ -36,6 +35,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -218,7 +218,8 @@ public final class ClusterController {
     try {
       // A cleanup may just have erased the history of a service that is now removed.
       ActivationLimits kept = new ActivationLimits(next);
-      current.set(ClaimEnforcer.withRunningServices(state(), name -> !kept.isConfigured(name), now));
+      current.set(
+          ClaimEnforcer.withRunningServices(state(), name -> !kept.isConfigured(name), now));
       current.set(
           FormerStopOrder.record(state(), next, () -> transitionPlanner.plan(state(), now)));
       if ((!isPlanning || needsPlan) && !state().configuration().resources().isEmpty()) {

@@ -1,11 +1,11 @@
 package dev.drover.controller;
 
-import dev.drover.controller.transition.FormerStopOrder;
 import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.protocol.OperationReport;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
+import dev.drover.controller.transition.FormerStopOrder;
 import dev.drover.controller.transition.OperationHistoryWriter;
 import dev.drover.model.PacemakerState;
 import dev.drover.model.SessionState;

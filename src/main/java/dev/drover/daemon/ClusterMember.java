@@ -1,6 +1,5 @@
 package dev.drover.daemon;
 
-import dev.drover.daemon.leader.OperationDeadlines;
 import dev.drover.controller.EventLine;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.LeaderToken;
@@ -19,6 +18,7 @@ import dev.drover.daemon.core.ReplicatedState.AppliedConfigurationNotifier;
 import dev.drover.daemon.execution.NodeWorker;
 import dev.drover.daemon.leader.ActiveLeader;
 import dev.drover.daemon.leader.LeaderMessageHandler;
+import dev.drover.daemon.leader.OperationDeadlines;
 import dev.drover.daemon.messaging.MessageAuthorization;
 import dev.drover.daemon.messaging.MessageHandlers;
 import dev.drover.daemon.messaging.NodeConnections;

@@ -169,6 +169,18 @@ class RaftContractTest {
   }
 
   @Test
+  void leaderWithoutSuccessorStepsDownWhenItResigns() throws Exception {
+    TestNode leader = start(3);
+    leader.appendAndWait("one");
+
+    result(leader.replica().resign(Set.of()));
+
+    assertFails(NotLeaderAppendException.class, leader.append("no"));
+    cluster.leader().appendAndWait("two");
+    leader.awaitEntries(List.of("one", "two"));
+  }
+
+  @Test
   void staleLeaderStepsDownAndLosesItsUncertainEntry() throws Exception {
     TestNode stale = startWithRelays(3);
     long index = stale.appendAndWait("one").index();

@@ -1,6 +1,5 @@
 package dev.drover.controller.gate;
 
-import java.util.Set;
 import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.NodeAssessment;
@@ -12,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,16 +48,19 @@ public final class SafetyGate {
     }
     List<Holder> holders = new ArrayList<>();
     boolean isInstanceTaken = false;
-    // Without quorum, the state may be outdated. But no leader starts what this node has not stopped.
+    // Without quorum, the state may be outdated. But no leader starts what this node has not
+    // stopped.
     boolean isOutdated =
         ownServices != null && (wanted.isPromoted() || !ownServices.contains(wanted.resource()));
     boolean isUnmanaged =
         state.status().nodes().stream()
-            .anyMatch(node -> node.name().equals(target) && isUnmanagedOn(node, wanted.primitive()));
+            .anyMatch(
+                node -> node.name().equals(target) && isUnmanagedOn(node, wanted.primitive()));
     for (NodeState node : state.status().nodes()) {
       boolean isInvolved = node.name().equals(target) || node.name().equals(operation.node());
       boolean isUnknown =
-          (isOutdated && node.wasLost()) || (isUnmanaged && isUnmanagedOn(node, wanted.primitive()));
+          (isOutdated && node.wasLost())
+              || (isUnmanaged && isUnmanagedOn(node, wanted.primitive()));
       for (Holder holder :
           holdersOn(node, wanted, operation.entry().task().isMigration(), isUnknown, limits)) {
         Claim claim = holder.claim();
@@ -79,7 +82,11 @@ public final class SafetyGate {
   }
 
   private static List<Holder> holdersOn(
-      NodeState node, Claim wanted, boolean isMigration, boolean isUnknown, ActivationLimits limits) {
+      NodeState node,
+      Claim wanted,
+      boolean isMigration,
+      boolean isUnknown,
+      ActivationLimits limits) {
     List<Holder> holders = new ArrayList<>();
     String primitive = wanted.primitive();
     for (Claim claim :

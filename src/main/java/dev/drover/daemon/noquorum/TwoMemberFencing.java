@@ -1,7 +1,5 @@
 package dev.drover.daemon.noquorum;
 
-import java.util.function.Supplier;
-import java.time.Instant;
 import dev.drover.controller.ClaimEnforcer;
 import dev.drover.controller.DecisionFailedException;
 import dev.drover.controller.TransitionPlanner;
@@ -18,9 +16,11 @@ import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,7 +93,8 @@ final class TwoMemberFencing {
   }
 
   /** Returns whether the rules would delay the fencing of a member, so that it wins a race. */
-  static boolean isDelayed(String peer, TransitionPlanner planner, ClusterState state, Instant now) {
+  static boolean isDelayed(
+      String peer, TransitionPlanner planner, ClusterState state, Instant now) {
     try {
       return findFencing(planner.plan(withPeerLost(state, peer, now), now).decision(), peer)
           .filter(action -> !FencingActionDetails.of(action).delay().isZero())

@@ -1,6 +1,5 @@
 package dev.drover.raft.ratis;
 
-import org.jspecify.annotations.Nullable;
 import dev.drover.format.DurableFiles;
 import dev.drover.raft.RaftMember;
 import dev.drover.raft.ReplicaDependencies;
@@ -39,6 +38,7 @@ import org.apache.ratis.server.RaftServerRpcWithProxy;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.ExitUtils;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the Ratis server of this process, and sends requests to it. */
 public final class RatisServer implements Closeable {
@@ -201,8 +201,8 @@ public final class RatisServer implements Closeable {
   }
 
   /** Waits until the new leader leads. Without one, this member only steps down. */
-  public void transferLeadership(RatisGroupView group, @Nullable RaftMember newLeader, long timeoutMillis)
-      throws IOException {
+  public void transferLeadership(
+      RatisGroupView group, @Nullable RaftMember newLeader, long timeoutMillis) throws IOException {
     RaftPeerId newLeaderId = newLeader == null ? null : RatisConversions.toPeerId(newLeader);
     throwIfFailed(
         server.transferLeadership(

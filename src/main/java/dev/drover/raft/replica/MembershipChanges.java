@@ -75,7 +75,7 @@ record MembershipChanges(RaftNode node, GroupView group, RaftMember self) {
   CompletableFuture<Void> resign(Set<String> candidates) {
     return group.ownTerm().isEmpty() && self.name().equals(group.leader())
         ? node.stepDown()
-        : transferLeadership(candidates);
+        : transferLeadership(candidates).exceptionallyCompose(failure -> node.stepDown());
   }
 
   private CompletableFuture<Void> whileLeading(Supplier<CompletableFuture<Void>> step) {

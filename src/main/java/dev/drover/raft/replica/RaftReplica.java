@@ -251,7 +251,7 @@ public final class RaftReplica implements AutoCloseable {
     return change(changes -> changes.transferLeadership(candidates));
   }
 
-  /** Transfers the leadership, or ends one that has not begun because this member cannot commit. */
+  /** Transfers the leadership if possible, and otherwise steps down. */
   public CompletableFuture<Void> resign(Set<String> candidates) {
     return change(changes -> changes.resign(candidates));
   }

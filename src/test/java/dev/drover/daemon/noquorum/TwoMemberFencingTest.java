@@ -2,6 +2,7 @@ package dev.drover.daemon.noquorum;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.drover.model.status.ClusterState;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.daemon.core.DaemonLogger;
@@ -37,12 +38,13 @@ class TwoMemberFencingTest {
     InstantSource clock = InstantSource.fixed(Instant.parse("2026-05-04T10:00:00Z"));
     DaemonLogger logger = new DaemonLogger(new PrintWriter(new StringWriter()));
     List<FencingAssignment> requests = new ArrayList<>();
+    ClusterState state = ClusterFileReader.read(CLUSTER, "cluster.yaml");
     new TwoMemberFencing(
             new NodeContext(TestSites.of("a"), null, new FixedClockMachine(clock), logger),
             "b",
             SchedulerLoader.create(Path.of("rules"))::decideWithAgentCalls,
-            ClusterFileReader.read(CLUSTER, "cluster.yaml"),
-            (assignment, state, ended) -> requests.add(assignment),
+            () -> state,
+            (assignment, lost, ended) -> requests.add(assignment),
             Runnable::run,
             (action, reason) -> {})
         .start();
