@@ -1,5 +1,6 @@
 package dev.drover.controller;
 
+import dev.drover.model.config.Configuration;
 import dev.drover.controller.gate.ActivationLimits;
 import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.gate.SafetyGate;
@@ -89,7 +90,7 @@ public final class ClaimEnforcer {
   }
 
   void quorumLost(List<Claim> started) {
-    ownServices = started.stream().map(Claim::resource).collect(Collectors.toSet());
+    ownServices = started.stream().map(Claim::resource).collect(Collectors.toCollection(HashSet::new));
   }
 
   /** Whether the gate lets an operation start. */
@@ -134,6 +135,14 @@ public final class ClaimEnforcer {
   /** Updates the claim of an operation whose result is in the history. */
   void operationEnded(
       StatusDraft status, PlannedOperation operation, OperationResult result, Instant now) {
+    HistoryEntry entry = operation.entry();
+    if (ownServices != null
+        && entry.task() == Task.MONITOR
+        && entry.intervalMs() == 0
+        && result.isAsExpected(Task.MONITOR, OcfExitCode.NOT_RUNNING)) {
+      // It may have died before a cleanup, and have been started elsewhere.
+      ownServices.remove(entry.resource());
+    }
     ClaimRecorder.operationEnded(
         status.node(operation.node(), operation.remoteNode()),
         operation,
@@ -141,6 +150,19 @@ public final class ClaimEnforcer {
         operationTracker.isActivating(operation.instance()),
         limits,
         now);
+  }
+
+  /** Whether a history belongs to a resource that is not configured. */
+  boolean isRemoved(String historyName) {
+    return !limits.isConfigured(ResourceHistory.withoutInstanceNumber(historyName));
+  }
+
+  /** Restores the histories that a cleanup has erased, if a configuration removes their resources. */
+  void prepareRemovals(Configuration next, Instant now) {
+    ActivationLimits kept = new ActivationLimits(next);
+    current.set(
+        withRunningServices(
+            current.state(), name -> limits.isConfigured(name) && !kept.isConfigured(name), now));
   }
 
   /** Whether an operation stops a removed resource, after which new resources are probed again. */

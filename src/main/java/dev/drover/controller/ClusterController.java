@@ -1,7 +1,6 @@
 package dev.drover.controller;
 
 import dev.drover.controller.OperationTracker.PendingOperation;
-import dev.drover.controller.gate.ActivationLimits;
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.protocol.NodeReport;
@@ -216,10 +215,7 @@ public final class ClusterController {
 
   private void recordOutgoingConfiguration(Configuration next, Instant now) {
     try {
-      // A cleanup may just have erased the history of a service that is now removed.
-      ActivationLimits kept = new ActivationLimits(next);
-      current.set(
-          ClaimEnforcer.withRunningServices(state(), name -> !kept.isConfigured(name), now));
+      claims.prepareRemovals(next, now);
       current.set(
           FormerStopOrder.record(state(), next, () -> transitionPlanner.plan(state(), now)));
       if ((!isPlanning || needsPlan) && !state().configuration().resources().isEmpty()) {
@@ -387,7 +383,7 @@ public final class ClusterController {
       operationTracker.endRetryPauses();
     }
     ClusterState before = state();
-    current.edit(status -> NodeStateUpdates.markOnline(status, recorded, report, isNewStart, now));
+    current.edit(status -> NodeStateUpdates.markOnline(status, recorded, report, isNewStart, claims::isRemoved, now));
     claims.nodeReported(
         report, recorded == null || !recorded.flags().containsKey(NodeReport.DAEMON_START_ID), now);
     stateChangedSince(before);

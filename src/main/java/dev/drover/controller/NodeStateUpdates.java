@@ -1,5 +1,6 @@
 package dev.drover.controller;
 
+import java.util.function.Predicate;
 import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.protocol.OperationReport;
@@ -48,12 +49,15 @@ final class NodeStateUpdates {
       @Nullable NodeState recorded,
       NodeReport report,
       boolean isNewStart,
+      Predicate<String> isRemoved,
       Instant now) {
     NodeDraft node = status.node(report.node());
     if (isNewStart && hasOnlyRestartedDaemon(recorded, report)) {
       node.daemonRestarted();
     } else if (isNewStart || recorded != null && recorded.hasLeftWithRunningResources()) {
-      node.clearExceptLocked();
+      // No probe would find the service of a removed resource again.
+      boolean keptRunning = recorded != null && isSameMachineStart(recorded, report);
+      node.clearExceptLockedAnd(name -> keptRunning && isRemoved.test(name));
     }
     if (isNewStart && recorded != null && isSameMachineStart(recorded, report)) {
       recordInterruptions(node, recorded, now);

@@ -175,6 +175,7 @@ class RaftContractTest {
 
     result(leader.replica().resign(Set.of()));
 
+    leader.awaitNotification("follows null");
     assertFails(NotLeaderAppendException.class, leader.append("no"));
     cluster.leader().appendAndWait("two");
     leader.awaitEntries(List.of("one", "two"));

@@ -52,8 +52,9 @@ public final class SafetyGate {
     // stopped.
     boolean isOutdated =
         ownServices != null && (wanted.isPromoted() || !ownServices.contains(wanted.resource()));
+    // A clone is listed on all nodes if a single instance is unmanaged.
     boolean isUnmanaged =
-        state.status().nodes().stream()
+        limits.maximum(wanted.primitive(), false, now) == 1 && state.status().nodes().stream()
             .anyMatch(
                 node -> node.name().equals(target) && isUnmanagedOn(node, wanted.primitive()));
     for (NodeState node : state.status().nodes()) {
@@ -95,7 +96,7 @@ public final class SafetyGate {
           claim.primitive().equals(primitive)
               || isRenamed(claim, wanted, node.flags())
               // No probe can show there whether a new resource with other settings is that service.
-              || ((node.wasLost() || (claim.evidence().isManual() && !node.belongsToCluster()))
+              || ((node.wasLost() || isUnmanagedOn(node, primitive) || (claim.evidence().isManual() && !node.belongsToCluster()))
                   && isNewSinceRemoval(primitive, node.flags()));
       // A node that is still in maintenance is left to people, and a migration adds no copy.
       boolean isLeftToPeople =

@@ -244,7 +244,12 @@ public final class NodeDraft {
 
   /** Removes the transient attributes, and the history of all resources without a shutdown lock. */
   public void clearExceptLocked() {
-    histories.values().removeIf(history -> !isLocked(history));
+    clearExceptLockedAnd(name -> false);
+  }
+
+  /** Does the same as {@link #clearExceptLocked}, but keeps further histories. */
+  public void clearExceptLockedAnd(Predicate<String> isKept) {
+    histories.entrySet().removeIf(each -> !isLocked(each.getValue()) && !isKept.test(each.getKey()));
     if (!Claim.of(flags, any -> true).isEmpty()) {
       requestProbes();
     }

@@ -129,7 +129,7 @@ final class TwoMemberFencing {
           .warn(
               "`%s` is lost and the rules do not fence it: nothing is started here%nhint: nodes are fenced only with a device, and while a resource is managed; if it is off, run `drover fence confirm --it-is-off %1$s`"
                   .formatted(peer));
-      context.loop().schedule(MAX_RETRY_INTERVAL, this::start);
+      context.loop().schedule(MAX_RETRY_INTERVAL, () -> retryWhenReachable.accept(this::start));
       return;
     }
     planner.adoptLastDecision(null);

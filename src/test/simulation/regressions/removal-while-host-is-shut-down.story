@@ -1,0 +1,6 @@
+# The validator is removed while its host is shut down in maintenance. Its address stopped first.
+seed 1, members 2, workers 0, validator
+60s maintenance n2 for 80s
+70s shut-down n2 for 40s
+90s configure-for-good n1 base+remove
+201s expect-stopped n1 web
