@@ -157,12 +157,17 @@ public final class ClaimEnforcer {
     return !limits.isConfigured(ResourceHistory.withoutInstanceNumber(historyName));
   }
 
-  /** Restores the histories that a cleanup has erased, if a configuration removes their resources. */
+  /**
+   * Records what the next leader must know if a configuration removes resources, because this one
+   * may not see it committed. That includes histories that a cleanup has just erased.
+   */
   void prepareRemovals(Configuration next, Instant now) {
     ActivationLimits kept = new ActivationLimits(next);
     current.set(
         withRunningServices(
             current.state(), name -> limits.isConfigured(name) && !kept.isConfigured(name), now));
+    ClusterState state = current.state();
+    current.edit(status -> ClaimRecorder.configurationProposed(status, state, limits, kept));
   }
 
   /** Whether an operation stops a removed resource, after which new resources are probed again. */

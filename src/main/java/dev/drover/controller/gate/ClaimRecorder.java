@@ -307,6 +307,22 @@ public final class ClaimRecorder {
     }
   }
 
+  /** Notes the same beforehand, on all nodes, because any may still get a claim. */
+  public static void configurationProposed(
+      StatusDraft status, ClusterState state, ActivationLimits before, ActivationLimits after) {
+    if (!before.primitives().stream().allMatch(after::isConfigured)) {
+      for (NodeState node : state.status().nodes()) {
+        if (!node.name().isEmpty()
+            && Claim.of(node.flags(), name -> !before.isConfigured(name)).isEmpty()) {
+          status
+              .node(node.name())
+              .flags()
+              .put(NodeState.CONFIGURED_AT_REMOVAL, String.join(" ", before.primitives()));
+        }
+      }
+    }
+  }
+
   /** Marks the claims as current, and notes what a node that has left with services knew. */
   public static ClusterState seal(ClusterState state, ActivationLimits limits) {
     StatusDraft status = null;

@@ -90,13 +90,15 @@ public final class SafetyGate {
       ActivationLimits limits) {
     List<Holder> holders = new ArrayList<>();
     String primitive = wanted.primitive();
+    boolean isKeptByMaintenance =
+        isUnmanagedOn(node, primitive) && node.flags().containsKey(NodeState.CONFIGURED_AT_REMOVAL);
     for (Claim claim :
         Claim.of(node.flags(), name -> name.equals(primitive) || !limits.isConfigured(name))) {
       boolean isSameService =
           claim.primitive().equals(primitive)
               || isRenamed(claim, wanted, node.flags())
               // No probe can show there whether a new resource with other settings is that service.
-              || ((node.wasLost() || isUnmanagedOn(node, primitive) || (claim.evidence().isManual() && !node.belongsToCluster()))
+              || ((node.wasLost() || isKeptByMaintenance || (claim.evidence().isManual() && !node.belongsToCluster()))
                   && isNewSinceRemoval(primitive, node.flags()));
       // A node that is still in maintenance is left to people, and a migration adds no copy.
       boolean isLeftToPeople =

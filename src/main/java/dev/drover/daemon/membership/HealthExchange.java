@@ -61,9 +61,13 @@ public final class HealthExchange implements AutoCloseable {
   private volatile boolean hasOverdueOperation;
   private CompletableFuture<Void> transfer = CompletableFuture.completedFuture(null);
   private @Nullable LogProgress progress;
-  private int secondsWithoutSync;
   private int secondsWithoutCommit;
   private boolean hadProblem;
+
+  /** The progress at the last check of the health thread, and how long it has awaited a sync. */
+  private @Nullable LogProgress syncProgress;
+
+  private int secondsWithoutSync;
 
   /** Whether the last report of the health thread named a problem. */
   private boolean hasReportedProblem;
@@ -93,6 +97,7 @@ public final class HealthExchange implements AutoCloseable {
 
   /** Logs nothing, because the log may be on the same disk. */
   private void watchDisk(boolean isLoopResponsive) {
+    watchLogSyncs();
     disk.check();
     DiskProblem problem = disk.problem();
     if (problem == null && !hasReportedProblem) {
@@ -114,6 +119,17 @@ public final class HealthExchange implements AutoCloseable {
     }
   }
 
+  /** Runs on the health thread, so that a paused event loop does not keep an old problem alive. */
+  private void watchLogSyncs() {
+    RaftReplica replica = view.replica();
+    LogProgress before = syncProgress;
+    LogProgress now = replica == null ? null : replica.progress();
+    boolean awaitsSync = before != null && now != null && now.awaitsSameSync(before);
+    secondsWithoutSync = awaitsSync ? secondsWithoutSync + 1 : 0;
+    syncProgress = now;
+    disk.logWaits(secondsWithoutSync);
+  }
+
   /**
    * Updates what is known of all members. Called on the event loop once a second.
    *
@@ -126,12 +142,9 @@ public final class HealthExchange implements AutoCloseable {
     RaftReplica replica = membership.log().replica();
     LogProgress before = progress;
     LogProgress now = replica == null ? null : replica.progress();
-    boolean awaitsSync = before != null && now != null && now.awaitsSameSync(before);
     boolean awaitsCommit = before != null && now != null && now.awaitsSameCommit(before);
-    secondsWithoutSync = awaitsSync ? secondsWithoutSync + 1 : 0;
     secondsWithoutCommit = awaitsCommit ? secondsWithoutCommit + 1 : 0;
     progress = now;
-    disk.logWaits(secondsWithoutSync);
     updateView();
     DiskProblem problem = disk.problem();
     if (problem != null && !hadProblem) {
