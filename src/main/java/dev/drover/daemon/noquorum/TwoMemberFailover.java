@@ -68,6 +68,9 @@ public final class TwoMemberFailover {
   /** The nodes that this process has reached, or has given up. */
   private final Set<String> decidedNodes = new HashSet<>();
 
+  /** Whether the two were a pair at the last check. */
+  private boolean isPair;
+
   private boolean isShutdownBlocked;
   private int noLogReports;
   private boolean isAddingPartner;
@@ -360,8 +363,13 @@ public final class TwoMemberFailover {
       tryToFence(waiting);
     } else if (state instanceof PairState.Together) {
       storeContact(nodeWorker.isShutdownRequested());
-      if (isTwoMemberCluster()) {
+      boolean wasPair = isPair;
+      isPair = isTwoMemberCluster();
+      if (isPair) {
         giveUpAbsentMember();
+      }
+      if (isPair && !wasPair) {
+        nodesChanged();
       }
       leadership.resumeDeciding();
     }
