@@ -22,6 +22,9 @@ record RuleFailure(String rule, String found, String expected) {
   private static final Pattern CONDITION_ERROR =
       Pattern.compile("(?s)Error evaluating constraint '(.*)' in \\[Rule \"([^\"]+)\"");
 
+  /** What {@code ConditionRewriter} puts around a condition of an accumulate. */
+  private static final Pattern RESULT_GUARD = Pattern.compile("(?s)^(\\S+) == \\1 && \\((.*)\\)$");
+
   private static final String LESS_MEMORY =
       "rules that need less memory; a rule that joins facts without a field in common needs most";
 
@@ -47,7 +50,7 @@ record RuleFailure(String rule, String found, String expected) {
       if (condition.find()) {
         return new RuleFailure(
             condition.group(2),
-            condition.group(1),
+            RESULT_GUARD.matcher(condition.group(1)).replaceFirst("$2"),
             "a condition without an error, but it threw `" + describe(failure) + "`");
       }
     }

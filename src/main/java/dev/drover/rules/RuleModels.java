@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Properties;
 import org.drools.core.impl.RuleBaseFactory;
 import org.drools.model.AccumulatePattern;
+import org.drools.model.BetaIndexN;
 import org.drools.model.Condition;
 import org.drools.model.Constraint;
 import org.drools.model.Model;
@@ -71,13 +72,20 @@ record RuleModels(List<Rule> rules, ClassLoader loader) {
   }
 
   /**
-   * Works around an index of Drools that can lose conditions.
+   * Works around indexes of Drools that change the meaning of conditions.
    *
    * <p>Drools indexes the conditions {@code field == constant} of all rules by their constant, and
    * keeps only one condition for each constant. It treats {@code value == "true"} and {@code value
    * == true} as the same constant, so that only the later of these conditions would ever be true.
+   *
+   * <p>The index of {@code field == $variable} converts the variable to the type of the field, so
+   * that the {@code int} 1 would equal 1.5, and 2^32 + 1. Such conditions get no index.
    */
   private static final class ConditionIndexRepair {
+    /** Pairs of types of the same size, from the smallest. */
+    private static final List<Class<?>> NUMBER_TYPES =
+        List.of(int.class, Integer.class, long.class, Long.class, double.class, Double.class);
+
     /** The id of the first condition for each fact, field and constant. */
     private final Map<List<Object>, String> firstConditions = new HashMap<>();
 
@@ -87,7 +95,7 @@ record RuleModels(List<Rule> rules, ClassLoader loader) {
     }
 
     private void repair(Condition condition) {
-      if (condition instanceof Pattern<?> pattern) {
+      if (condition instanceof Pattern<?> pattern && pattern.getPatternVariable() != null) {
         repair(pattern.getPatternVariable().getType(), pattern.getConstraint());
       }
       if (condition instanceof AccumulatePattern<?> accumulate
@@ -108,7 +116,18 @@ record RuleModels(List<Rule> rules, ClassLoader loader) {
           single.setIndex(null);
         }
       }
+      if (constraint instanceof AbstractSingleConstraint single
+          && single.getIndex() instanceof BetaIndexN<?, ?> index
+          && isNarrowing(index)) {
+        single.setIndex(null);
+      }
       constraint.getChildren().forEach(child -> repair(fact, child));
+    }
+
+    private static boolean isNarrowing(BetaIndexN<?, ?> index) {
+      int field = NUMBER_TYPES.indexOf(index.getIndexedClass()) / 2;
+      return NUMBER_TYPES.contains(index.getIndexedClass())
+          && field < NUMBER_TYPES.indexOf(index.getRightReturnType()) / 2;
     }
   }
 }

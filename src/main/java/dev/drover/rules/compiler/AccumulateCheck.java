@@ -5,18 +5,26 @@ import dev.drover.rules.source.RuleFolder.RuleFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.drools.drl.ast.descr.AccumulateDescr;
+import org.drools.drl.ast.descr.AccumulateDescr.AccumulateFunctionCallDescr;
 import org.drools.drl.ast.descr.BaseDescr;
 import org.drools.drl.ast.descr.ConditionalElementDescr;
 import org.drools.drl.ast.descr.OrDescr;
 import org.drools.drl.ast.descr.PackageDescr;
 import org.drools.drl.ast.descr.PatternDescr;
 import org.drools.drl.ast.descr.RuleDescr;
+import org.jspecify.annotations.Nullable;
 
-/** Finds `or` between the facts of an `accumulate`. Drools accepts it, but the rule never fires. */
+/**
+ * Finds forms of `accumulate` that Drools accepts, but evaluates wrongly. With `or` between the
+ * facts, the rule never fires. A function gets an internal object of Drools instead of a variable
+ * from outside, or from another fact than the first function reads.
+ */
 final class AccumulateCheck {
   private static final Pattern ACCUMULATE = Pattern.compile("(?<![\\w$.])accumulate\\b");
   private static final Pattern OR = Pattern.compile("(?<![\\w$.])or\\b");
+  private static final Pattern BINDING = Pattern.compile("([\\w$]+)\\s*:");
 
   private AccumulateCheck() {}
 
@@ -25,31 +33,78 @@ final class AccumulateCheck {
     ProblemLocator locator = new ProblemLocator(file);
     List<RuleProblem> problems = new ArrayList<>();
     for (RuleDescr rule : parsed.getRules()) {
-      if (rule.getLhs() != null && hasOr(rule.getLhs(), false)) {
-        int start = locator.findCode(ACCUMULATE, rule.getStartCharacter());
-        problems.add(
-            locator.create(
-                locator.findCode(OR, start),
-                rule.getName(),
-                "or",
-                "`and` between the facts of an `accumulate`",
-                "write one rule for each side of `or` that concludes the same fact, and accumulate that fact"));
+      for (AccumulateDescr accumulate : findAll(rule.getLhs(), AccumulateDescr.class)) {
+        int start = locator.findCode(ACCUMULATE, accumulate.getStartCharacter());
+        if (!findAll(accumulate, OrDescr.class).isEmpty()) {
+          problems.add(
+              locator.create(
+                  locator.findCode(OR, start),
+                  rule.getName(),
+                  "or",
+                  "`and` between the facts of an `accumulate`",
+                  "write one rule for each side of `or` that concludes the same fact, and accumulate that fact"));
+        }
+        String call = findMisreadCall(accumulate);
+        if (call != null) {
+          problems.add(
+              locator.create(
+                  locator.findText(call, start),
+                  rule.getName(),
+                  call,
+                  "a variable that is bound inside the `accumulate`, by the fact that its first function reads",
+                  "write one `accumulate` for each fact whose values you need"));
+        }
       }
     }
     return problems;
   }
 
-  private static boolean hasOr(BaseDescr element, boolean isAccumulated) {
-    if (element instanceof PatternDescr condition) {
-      return condition.getSource() instanceof AccumulateDescr source
-          && hasOr(source, isAccumulated);
+  /** Returns the first call that would not get the value of its variable; null if there is none. */
+  private static @Nullable String findMisreadCall(AccumulateDescr accumulate) {
+    List<BaseDescr> sources = findAll(accumulate.getInput(), BaseDescr.class);
+    boolean choosesFact = findAll(accumulate.getInput(), PatternDescr.class).size() > 1;
+    for (AccumulateFunctionCallDescr call : accumulate.getFunctions()) {
+      String arguments = String.join(", ", call.getParams());
+      List<String> names = RuleTokens.of(arguments);
+      boolean needsValue = !call.getFunction().equals("count") && arguments.contains("$");
+      if (needsValue || choosesFact) {
+        sources = sources.stream().filter(source -> variables(source).anyMatch(names::contains)).toList();
+      }
+      if (needsValue && sources.isEmpty()) {
+        return call.getFunction() + "(" + arguments + ")";
+      }
+      choosesFact = false;
     }
-    if (element instanceof AccumulateDescr accumulate) {
-      return accumulate.getInput() != null && hasOr(accumulate.getInput(), true);
+    return null;
+  }
+
+  /** Returns the variables that a condition binds itself. */
+  private static Stream<String> variables(BaseDescr condition) {
+    if (condition instanceof AccumulateDescr nested) {
+      return nested.getFunctions().stream().map(call -> String.valueOf(call.getBind()));
     }
-    return (isAccumulated && element instanceof OrDescr)
-        || (element instanceof ConditionalElementDescr several
-            && several.getDescrs().stream()
-                .anyMatch(each -> hasOr((BaseDescr) each, isAccumulated)));
+    return condition instanceof PatternDescr pattern
+        ? Stream.concat(
+            Stream.ofNullable(pattern.getIdentifier()),
+            pattern.getDescrs().stream()
+                .flatMap(each -> BINDING.matcher(each.toString()).results())
+                .map(binding -> binding.group(1)))
+        : Stream.empty();
+  }
+
+  /** Returns the conditions of a class, among a condition and all conditions in it. */
+  private static <T> List<T> findAll(@Nullable BaseDescr element, Class<T> type) {
+    List<T> found = new ArrayList<>();
+    if (type.isInstance(element)) {
+      found.add(type.cast(element));
+    }
+    if (element instanceof PatternDescr pattern) {
+      found.addAll(findAll(pattern.getSource(), type));
+    } else if (element instanceof AccumulateDescr accumulate) {
+      found.addAll(findAll(accumulate.getInput(), type));
+    } else if (element instanceof ConditionalElementDescr several) {
+      several.getDescrs().forEach(each -> found.addAll(findAll((BaseDescr) each, type)));
+    }
+    return found;
   }
 }

@@ -5,6 +5,7 @@ import com.github.javaparser.ast.expr.EnclosedExpr;
 import com.github.javaparser.ast.expr.Expression;
 import com.github.javaparser.ast.expr.UnaryExpr;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.drools.mvel.parser.ast.expr.HalfBinaryExpr;
 import org.drools.mvel.parser.ast.expr.HalfPointFreeExpr;
 import org.drools.mvel.parser.ast.expr.PointFreeExpr;
@@ -25,16 +26,23 @@ final class ComparisonWalker {
   }
 
   private final Visitor visitor;
+  private final BiConsumer<Expression, Expression> onAbbreviation;
 
   /** The left side for an abbreviated comparison: {@code value} in {@code value == 1 || == 2}. */
   private @Nullable Expression comparedValue;
 
-  private ComparisonWalker(Visitor visitor) {
+  private ComparisonWalker(Visitor visitor, BiConsumer<Expression, Expression> onAbbreviation) {
     this.visitor = visitor;
+    this.onAbbreviation = onAbbreviation;
   }
 
   static void visit(Expression condition, Visitor visitor) {
-    new ComparisonWalker(visitor).visit(condition);
+    new ComparisonWalker(visitor, (left, rest) -> {}).visit(condition);
+  }
+
+  /** Passes the omitted left side of each abbreviated comparison, and the comparison itself. */
+  static void visitAbbreviations(Expression condition, BiConsumer<Expression, Expression> visitor) {
+    new ComparisonWalker((left, operator, right) -> {}, visitor).visit(condition);
   }
 
   private void visit(Expression expression) {
@@ -45,11 +53,13 @@ final class ComparisonWalker {
     } else if (expression instanceof BinaryExpr binary) {
       visitBinary(binary);
     } else if (expression instanceof HalfBinaryExpr half && comparedValue != null) {
+      onAbbreviation.accept(comparedValue, half);
       visitor.visit(comparedValue, half.getOperator().asString(), List.of(half.getRight()));
     } else if (expression instanceof PointFreeExpr keyword) {
       comparedValue = keyword.getLeft();
       visitor.visit(comparedValue, keyword.getOperator().getIdentifier(), keyword.getRight());
     } else if (expression instanceof HalfPointFreeExpr half && comparedValue != null) {
+      onAbbreviation.accept(comparedValue, half);
       visitor.visit(comparedValue, half.getOperator().getIdentifier(), half.getRight());
     }
   }

@@ -72,6 +72,9 @@ final class CompilerErrorLocator {
     problems.addAll(
         new CompilerErrorLocator(folder, vocabulary).toProblems(List.copyOf(builder.getErrors())));
     if (problems.isEmpty()) {
+      problems.addAll(new UncompilableRuleFinder(folder, vocabulary).findProblems());
+    }
+    if (problems.isEmpty()) {
       String displayPath = folder.path().toString();
       allMessages.forEach(
           message ->

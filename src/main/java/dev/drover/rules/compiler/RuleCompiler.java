@@ -97,23 +97,29 @@ public final class RuleCompiler {
       throw new InvalidRulesException(problems);
     }
     Map<String, List<String>> ruleNames = findRuleNames(selected, keyOf, files);
-    try {
-      String artifact = selected.size() == parts.all().size() ? "policy" : "edited-policy";
-      CompiledRules rules =
-          compileSources(folder, generateSources(folder, files, vocabulary, artifact), vocabulary);
-      Map<String, byte[]> classes = new TreeMap<>(rules.classes());
-      classes.putAll(declaredFacts);
-      return new CompiledRules(
-          rules.modelClasses(),
-          classes,
-          ruleNames,
-          formerNameUses.stream().map(FormerNameUse::toString).toList());
-    } catch (InvalidRulesException explained) {
-      throw explained;
-    } catch (Throwable failure) { // some invalid rules end the compiler with an Error
-      throw new InvalidRulesException(
-          CompilerErrorLocator.findProblems(folder, vocabulary, List.of(failure.toString())));
+    String artifact = selected.size() == parts.all().size() ? "policy" : "edited-policy";
+    List<String> errors = new ArrayList<>();
+    CompiledRules rules = compileParsed(files, List.of(), vocabulary, artifact, errors);
+    if (!errors.isEmpty() && strictness == Strictness.ACCEPTED_RULES) {
+      // Rewriting can uncover a mistake in a part that an earlier release ignored.
+      List<String> unchanged = new UncompilableRuleFinder(folder, vocabulary).findNames();
+      errors.clear();
+      rules = compileParsed(parse(folder, problems), unchanged, vocabulary, artifact, errors);
     }
+    problems.addAll(
+        errors.isEmpty()
+            ? ForbiddenReferenceCheck.check(folder, rules)
+            : CompilerErrorLocator.findProblems(folder, vocabulary, errors));
+    if (!problems.isEmpty()) {
+      throw new InvalidRulesException(problems);
+    }
+    Map<String, byte[]> classes = new TreeMap<>(rules.classes());
+    classes.putAll(declaredFacts);
+    return new CompiledRules(
+        rules.modelClasses(),
+        classes,
+        ruleNames,
+        formerNameUses.stream().map(FormerNameUse::toString).toList());
   }
 
   /** Assigns each parsed rule to the last part of its file that begins before it. */
@@ -205,6 +211,10 @@ public final class RuleCompiler {
     return files;
   }
 
+  static Stream<RuleDescr> rulesOf(List<DescrResource> files) {
+    return files.stream().flatMap(file -> ((PackageDescr) file.getDescr()).getRules().stream());
+  }
+
   /** Builds all parsed files together. */
   static void build(KnowledgeBuilderImpl builder, List<DescrResource> files) {
     CompositeKnowledgeBuilder batch = builder.batch();
@@ -227,60 +237,50 @@ public final class RuleCompiler {
         .as(KnowledgeBuilderConfigurationImpl.KEY);
   }
 
-  /** The Java sources that Drools generates from rules. */
-  private record JavaSources(MemoryFileSystem files, ModelWriter.Result modelResult) {}
-
   /**
-   * Generates the sources of parsed files.
+   * Generates Java from parsed files, and compiles it. The files cannot be used again.
    *
+   * @param unchanged the names of rules whose conditions are not rewritten
    * @param artifact determines the names of the generated classes
+   * @param errors receives the messages of Drools or of the Java compiler, which name no position
    */
-  private static JavaSources generateSources(
-      RuleFolder folder, List<DescrResource> files, FactVocabulary vocabulary, String artifact) {
-    ModelBuilderImpl<PackageSources> builder =
-        new ModelBuilderImpl<>(
-            PackageSources::dumpSources,
-            builderConfiguration(vocabulary),
-            new ReleaseIdImpl("dev.drover", artifact, "1"),
-            false);
-    build(builder, files);
-    if (builder.hasErrors()) {
-      List<String> messages =
-          builder.getErrors().stream().map(KnowledgeBuilderError::getMessage).toList();
-      throw new InvalidRulesException(
-          CompilerErrorLocator.findProblems(folder, vocabulary, messages));
+  static CompiledRules compileParsed(
+      List<DescrResource> files, List<String> unchanged, FactVocabulary vocabulary, String artifact, List<String> errors) {
+    try {
+      ModelBuilderImpl<PackageSources> builder =
+          new ModelBuilderImpl<>(
+              PackageSources::dumpSources,
+              builderConfiguration(vocabulary),
+              new ReleaseIdImpl("dev.drover", artifact, "1"),
+              false);
+      rulesOf(files)
+          .filter(rule -> !unchanged.contains(rule.getName()))
+          .forEach(rule -> ConditionRewriter.rewrite(rule.getLhs()));
+      build(builder, files);
+      builder.getErrors().stream().map(KnowledgeBuilderError::getMessage).forEach(errors::add);
+      return errors.isEmpty() ? compileSources(builder, vocabulary, errors) : CompiledRules.NONE;
+    } catch (Throwable failure) { // some invalid rules end the compiler with an Error
+      errors.add(failure.toString());
+      return CompiledRules.NONE;
     }
-    MemoryFileSystem sourceFiles = new MemoryFileSystem();
-    return new JavaSources(
-        sourceFiles, new ModelWriter().writeModel(sourceFiles, builder.getPackageSources()));
   }
 
   private static CompiledRules compileSources(
-      RuleFolder folder, JavaSources sources, FactVocabulary vocabulary) {
+      ModelBuilderImpl<PackageSources> builder, FactVocabulary vocabulary, List<String> errors) {
+    MemoryFileSystem sources = new MemoryFileSystem();
+    ModelWriter.Result model = new ModelWriter().writeModel(sources, builder.getPackageSources());
     MemoryFileSystem compiled = new MemoryFileSystem();
     CompilationResult result =
         JavaParserCompiler.getCompiler()
             .compile(
-                sources.modelResult().getSourceFiles().toArray(String[]::new),
-                sources.files(),
+                model.getSourceFiles().toArray(String[]::new),
+                sources,
                 compiled,
                 vocabulary.classLoader());
-    if (result.getErrors().length > 0) {
-      List<String> messages =
-          Stream.of(result.getErrors()).map(CompilationProblem::getMessage).toList();
-      throw new InvalidRulesException(
-          CompilerErrorLocator.findProblems(folder, vocabulary, messages));
-    }
+    Stream.of(result.getErrors()).map(CompilationProblem::getMessage).forEach(errors::add);
     Map<String, byte[]> classes = new TreeMap<>();
     compiled.getMap().forEach((path, bytes) -> classes.put(path.asClassName(), bytes));
-    CompiledRules rules =
-        new CompiledRules(
-            List.copyOf(sources.modelResult().getModelFiles()), classes, Map.of(), List.of());
-    List<RuleProblem> forbidden = ForbiddenReferenceCheck.check(folder, rules);
-    if (!forbidden.isEmpty()) {
-      throw new InvalidRulesException(forbidden);
-    }
-    return rules;
+    return new CompiledRules(List.copyOf(model.getModelFiles()), classes, Map.of(), List.of());
   }
 
   /** Parses a file; returns null and adds to {@code problems} if that fails. */

@@ -108,7 +108,7 @@ final class RuleConditionWalker {
   }
 
   /** Parses an expression; null if it is invalid, which the compiler reports. */
-  private static @Nullable DrlxExpression parse(String expression) {
+  static @Nullable DrlxExpression parse(String expression) {
     try {
       return DrlxParseUtil.parseExpression(expression);
     } catch (RuntimeException | Error reportedLater) {
@@ -119,7 +119,7 @@ final class RuleConditionWalker {
   /**
    * Returns the part of an expression that its variable is bound to: the left side of a comparison.
    */
-  private static Expression boundPart(Expression expression) {
+  static Expression boundPart(Expression expression) {
     return expression instanceof BinaryExpr binary && !isArithmetic(binary)
         ? boundPart(binary.getLeft())
         : expression;

@@ -2,6 +2,7 @@ package dev.drover.rules.compiler;
 
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleFolder;
+import dev.drover.rules.source.RuleFolder.RuleFile;
 import dev.drover.rules.source.RuleSourceText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,14 +36,18 @@ public final class RuleConditions {
           for (RuleDescr rule : parsed.getRules()) {
             List<WrittenCondition> written = new ArrayList<>();
             for (BaseDescr condition : rule.getLhs().getDescrs()) {
-              int start = condition.getStartCharacter();
-              String text = file.text().substring(start, condition.getEndCharacter() + 1);
-              written.add(
-                  new WrittenCondition(source.line(start), text.strip().replaceAll("\\s+", " ")));
+              int line = source.line(condition.getStartCharacter());
+              written.add(new WrittenCondition(line, textOf(condition, file)));
             }
             conditions.put(rule.getName(), written);
           }
         });
     return conditions;
+  }
+
+  /** Returns the text of a condition on one line. */
+  static String textOf(BaseDescr condition, RuleFile file) {
+    String text = file.text().substring(condition.getStartCharacter(), condition.getEndCharacter() + 1);
+    return text.strip().replaceAll("\\s+", " ");
   }
 }
