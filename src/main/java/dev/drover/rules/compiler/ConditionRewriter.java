@@ -1,17 +1,20 @@
 package dev.drover.rules.compiler;
 
+import static org.drools.mvel.parser.printer.PrintUtil.printNode;
+
 import com.github.javaparser.ast.expr.BinaryExpr;
 import com.github.javaparser.ast.expr.NameExpr;
 import dev.drover.rules.source.RuleSourceText;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.drools.drl.ast.descr.AccumulateDescr;
 import org.drools.drl.ast.descr.BaseDescr;
 import org.drools.drl.ast.descr.ConditionalElementDescr;
 import org.drools.drl.ast.descr.ExprConstraintDescr;
 import org.drools.drl.ast.descr.PatternDescr;
 import org.drools.mvel.parser.ast.expr.DrlxExpression;
-import org.drools.mvel.parser.printer.PrintUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,51 +29,73 @@ final class ConditionRewriter {
     if (element instanceof ConditionalElementDescr several) {
       several.getDescrs().forEach(each -> rewrite((BaseDescr) each));
     } else if (element instanceof PatternDescr pattern) {
-      String result = null;
+      String guard = "";
       if (pattern.getSource() instanceof AccumulateDescr accumulate) {
         rewrite(accumulate.getInput());
-        result = accumulate.getFunctions().stream().findFirst().map(call -> call.getBind()).orElse(null);
+        guard = createGuard(accumulate);
       }
-      for (BaseDescr each : pattern.getDescrs()) {
+      for (BaseDescr each : List.copyOf(pattern.getDescrs())) {
         if (each instanceof ExprConstraintDescr constraint) {
-          String text = makeExplicit(constraint.getExpression());
+          String text = complete(constraint.getExpression());
           // Drools passes a pattern's own variable first, but declares the parameters in the order
-          // of the text. It also drops a condition in which it sees no result, as in `$n in (1)`.
+          // of the text. So that variable must come first, or be no parameter.
           if (pattern.getIdentifier() != null) {
             text = replaceByThis(text, pattern.getIdentifier());
-          } else if (result != null) {
-            text = "%s == %s && (%s)".formatted(result, result, text);
+          } else if (!guard.isEmpty()) {
+            text = guard + "(" + text + ")";
           }
           constraint.setExpression(text);
+          encloseBinding(constraint, pattern);
         }
       }
     }
   }
 
   /**
-   * Completes abbreviated comparisons, and encloses bound arithmetic. Drools would compare {@code
-   * a} with 5 in {@code a > 0 && b > 1 && < 5}, and bind only {@code a} in {@code $sum : a + b}.
+   * Creates a prefix for the conditions of an accumulate that is always true. It also keeps Drools
+   * from dropping those in which it sees no result, such as {@code $n in (1, 2)}. If there are
+   * several results, a condition on only one of them would fail in a rule with {@code or}.
    */
-  private static String makeExplicit(String text) {
+  private static String createGuard(AccumulateDescr accumulate) {
+    return accumulate.getFunctions().stream()
+        .filter(call -> call.getBind() != null)
+        .limit(2)
+        .map(call -> call.getBind() + " == " + call.getBind() + " && ")
+        .collect(Collectors.joining());
+  }
+
+  /** Completes abbreviations: Drools compares {@code a} with 5 in {@code a > 0 && b > 1 && < 5}. */
+  private static String complete(String text) {
     DrlxExpression parsed = RuleConditionWalker.parse(text);
     if (parsed == null) {
       return text;
     }
-    String original = PrintUtil.printNode(parsed.getExpr());
+    String original = printNode(parsed.getExpr());
     ComparisonWalker.visitAbbreviations(
         parsed.getExpr(),
-        (left, rest) ->
-            rest.replace(
-                new NameExpr(PrintUtil.printNode(left) + " " + PrintUtil.printNode(rest))));
-    String explicit = PrintUtil.printNode(parsed.getExpr());
-    if (parsed.getBind() != null
-        && RuleConditionWalker.boundPart(parsed.getExpr()) instanceof BinaryExpr arithmetic) {
-      String bound = PrintUtil.printNode(arithmetic);
-      // Drools rejects `$sum : $a + b`, but would fail only at run time with parentheses.
-      explicit = bound.matches("\\$\\w+ .*") ? explicit : "(" + bound + ")" + explicit.substring(bound.length());
-    }
+        (left, rest) -> rest.replace(new NameExpr(printNode(left) + " " + printNode(rest))));
+    String completed = printNode(parsed.getExpr());
     String binding = parsed.getBind() == null ? "" : parsed.getBind() + " : ";
-    return explicit.equals(original) ? text : binding + explicit;
+    // The parser takes all that follows an abbreviation for its right side, even further ones.
+    return completed.equals(original) ? text : complete(binding + completed);
+  }
+
+  /**
+   * Encloses bound arithmetic: Drools binds only {@code a} in {@code $sum : a + b}. A comparison
+   * behind it becomes a condition of its own.
+   */
+  private static void encloseBinding(ExprConstraintDescr constraint, PatternDescr pattern) {
+    DrlxExpression parsed = RuleConditionWalker.parse(constraint.getExpression());
+    if (parsed != null
+        && parsed.getBind() != null
+        && RuleConditionWalker.boundPart(parsed.getExpr()) instanceof BinaryExpr arithmetic
+        // Drools rejects `$sum : $a + b`, but would fail only at run time with parentheses.
+        && !printNode(arithmetic).matches("\\$\\w+ .*")) {
+      constraint.setExpression(parsed.getBind() + " : (" + printNode(arithmetic) + ")");
+      if (!(parsed.getExpr() instanceof BinaryExpr whole && RuleConditionWalker.isArithmetic(whole))) {
+        pattern.addConstraint(new ExprConstraintDescr(printNode(parsed.getExpr())));
+      }
+    }
   }
 
   /** Replaces the variable of a pattern's fact, unless a member is read from it. */

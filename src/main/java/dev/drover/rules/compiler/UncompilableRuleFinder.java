@@ -46,12 +46,13 @@ record UncompilableRuleFinder(RuleFolder folder, FactVocabulary vocabulary) {
     for (int i = 0; i < conditions.size(); i++) {
       List<String> errors = compile(name, i + 1);
       if (!errors.isEmpty()) {
+        String text = RuleConditions.textOf(conditions.get(i), file);
         return locator.create(
             conditions.get(i).getStartCharacter(),
             rule.getName(),
-            RuleConditions.textOf(conditions.get(i), file),
+            text,
             "a condition that compiles",
-            errors.get(0).startsWith("_this ")
+            errors.get(0).startsWith("_this ") && text.contains("accumulate")
                 ? "compare the first result of an `accumulate` itself, without a method call, or put a `count` before it"
                 : "the compiler reports: " + firstLine(errors));
       }

@@ -80,7 +80,7 @@ final class ExpressionGenerator {
   }
 
   Expression predicate(int depth) {
-    int choice = random.nextInt(depth == 0 ? 14 : 19);
+    int choice = random.nextInt(depth == 0 ? 14 : 22);
     return switch (choice) {
       case 0, 1, 2, 3, 4, 5 -> compareNumbers(depth);
       case 6, 7 -> compareTexts();
