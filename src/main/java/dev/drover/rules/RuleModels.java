@@ -12,6 +12,7 @@ import org.drools.model.AccumulatePattern;
 import org.drools.model.BetaIndexN;
 import org.drools.model.Condition;
 import org.drools.model.Constraint;
+import org.drools.model.Index.ConstraintType;
 import org.drools.model.Model;
 import org.drools.model.Pattern;
 import org.drools.model.Rule;
@@ -78,13 +79,12 @@ record RuleModels(List<Rule> rules, ClassLoader loader) {
    * keeps only one condition for each constant. It treats {@code value == "true"} and {@code value
    * == true} as the same constant, so that only the later of these conditions would ever be true.
    *
-   * <p>The index of {@code field == $variable} converts the variable to the type of the field, so
-   * that the {@code int} 1 would equal 1.5, and 2^32 + 1. Such conditions get no index.
+   * <p>The index of a join can convert a number to a smaller type, so that 1 would equal 1.5, and
+   * 2^32 + 1. Such joins get no index.
    */
   private static final class ConditionIndexRepair {
-    /** Pairs of types of the same size, from the smallest. */
-    private static final List<Class<?>> NUMBER_TYPES =
-        List.of(int.class, Integer.class, long.class, Long.class, double.class, Double.class);
+    private static final Map<Class<?>, Integer> NUMBER_SIZES =
+        Map.of(int.class, 1, Integer.class, 1, long.class, 2, Long.class, 2, double.class, 3, Double.class, 3);
 
     /** The id of the first condition for each fact, field and constant. */
     private final Map<List<Object>, String> firstConditions = new HashMap<>();
@@ -118,16 +118,16 @@ record RuleModels(List<Rule> rules, ClassLoader loader) {
       }
       if (constraint instanceof AbstractSingleConstraint single
           && single.getIndex() instanceof BetaIndexN<?, ?> index
-          && isNarrowing(index)) {
+          && convertsNumbers(index)) {
         single.setIndex(null);
       }
       constraint.getChildren().forEach(child -> repair(fact, child));
     }
 
-    private static boolean isNarrowing(BetaIndexN<?, ?> index) {
-      int field = NUMBER_TYPES.indexOf(index.getIndexedClass()) / 2;
-      return NUMBER_TYPES.contains(index.getIndexedClass())
-          && field < NUMBER_TYPES.indexOf(index.getRightReturnType()) / 2;
+    private static boolean convertsNumbers(BetaIndexN<?, ?> index) {
+      int field = NUMBER_SIZES.getOrDefault(index.getIndexedClass(), 0);
+      int variable = NUMBER_SIZES.getOrDefault(index.getRightReturnType(), field);
+      return field > 0 && (index.getConstraintType() == ConstraintType.EQUAL ? field < variable : field != variable);
     }
   }
 }

@@ -93,7 +93,7 @@ final class AccumulateCheck {
   }
 
   /** Returns the conditions of a class, among a condition and all conditions in it. */
-  private static <T> List<T> findAll(@Nullable BaseDescr element, Class<T> type) {
+  static <T> List<T> findAll(@Nullable BaseDescr element, Class<T> type) {
     List<T> found = new ArrayList<>();
     if (type.isInstance(element)) {
       found.add(type.cast(element));

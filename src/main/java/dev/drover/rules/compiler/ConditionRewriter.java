@@ -10,8 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.drools.drl.ast.descr.AccumulateDescr;
+import org.drools.drl.ast.descr.AndDescr;
 import org.drools.drl.ast.descr.BaseDescr;
 import org.drools.drl.ast.descr.ConditionalElementDescr;
+import org.drools.drl.ast.descr.EvalDescr;
 import org.drools.drl.ast.descr.ExprConstraintDescr;
 import org.drools.drl.ast.descr.PatternDescr;
 import org.drools.mvel.parser.ast.expr.DrlxExpression;
@@ -28,6 +30,9 @@ final class ConditionRewriter {
   static void rewrite(@Nullable BaseDescr element) {
     if (element instanceof ConditionalElementDescr several) {
       several.getDescrs().forEach(each -> rewrite((BaseDescr) each));
+      if (element instanceof AndDescr and) {
+        keepUpdates(and.getDescrs());
+      }
     } else if (element instanceof PatternDescr pattern) {
       String guard = "";
       if (pattern.getSource() instanceof AccumulateDescr accumulate) {
@@ -48,6 +53,23 @@ final class ConditionRewriter {
           encloseBinding(constraint, pattern);
         }
       }
+    }
+  }
+
+  /**
+   * Adds an empty test behind each {@code not} or {@code exists} of several facts that follows an
+   * accumulate. If rules or alternatives part directly there, only the first gets changed results.
+   */
+  private static void keepUpdates(List<BaseDescr> conditions) {
+    boolean hasResults = false;
+    for (int i = 0; i < conditions.size(); i++) {
+      BaseDescr condition = conditions.get(i);
+      if (hasResults
+          && condition instanceof ConditionalElementDescr
+          && AccumulateCheck.findAll(condition, PatternDescr.class).size() > 1) {
+        conditions.add(++i, new EvalDescr("true"));
+      }
+      hasResults |= !AccumulateCheck.findAll(condition, AccumulateDescr.class).isEmpty();
     }
   }
 

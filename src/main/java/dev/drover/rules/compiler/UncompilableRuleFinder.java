@@ -52,8 +52,8 @@ record UncompilableRuleFinder(RuleFolder folder, FactVocabulary vocabulary) {
             rule.getName(),
             text,
             "a condition that compiles",
-            errors.get(0).startsWith("_this ") && text.contains("accumulate")
-                ? "compare the first result of an `accumulate` itself, without a method call, or put a `count` before it"
+            text.contains("accumulate") && firstLine(errors).startsWith("_this ")
+                ? "if the condition calls a method with its first result, put a `count` before that result"
                 : "the compiler reports: " + firstLine(errors));
       }
     }

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ConditionDifferentialTest {
   private static final int RULES = 100;
   private static final int MAX_REJECTED = 5;
-  private static final int SESSIONS = 6;
+  private static final int SESSIONS = 12;
   private static final String STAGE = "1-test";
 
   /** Concludes parts, which later items withdraw, so that conditions also see facts disappear. */
@@ -58,10 +58,7 @@ class ConditionDifferentialTest {
   @MethodSource("seeds")
   void rulesMatchWhatJavaFinds(long seed) {
     Random random = new Random(seed);
-    Map<String, GeneratedRule> rules = new LinkedHashMap<>();
-    for (int i = 0; i < RULES; i++) {
-      rules.put("r" + i, new RuleGenerator(random).generate());
-    }
+    Map<String, GeneratedRule> rules = RuleGenerator.generate(random, RULES);
     RuleEngine engine = compileAccepted(rules);
     Map<String, String> differences = new LinkedHashMap<>();
     for (int i = 0; i < SESSIONS; i++) {
@@ -101,7 +98,7 @@ class ConditionDifferentialTest {
         RuleFolderWriter.writeFolder(folder, STAGE + "/generated.drl", text.toString()));
   }
 
-  /** Inserts the items in two steps, and compares the matches after each. */
+  /** Inserts the items in three steps, and compares the matches after each. */
   static void compare(
       RuleEngine engine,
       Map<String, GeneratedRule> rules,
@@ -109,7 +106,7 @@ class ConditionDifferentialTest {
       Map<String, String> differences) {
     try (RuleSession session = engine.openSession()) {
       int inserted = 0;
-      for (int count : List.of(items.size() / 2, items.size())) {
+      for (int count : List.of(items.size() / 3, items.size() * 2 / 3, items.size())) {
         session.insertAll(items.subList(inserted, count));
         session.fireStage(STAGE);
         inserted = count;
@@ -159,7 +156,7 @@ class ConditionDifferentialTest {
     List<String> texts = ExpressionGenerator.TEXTS;
     List<Long> offsets = ExpressionGenerator.OFFSETS;
     List<Item> items = new ArrayList<>();
-    for (int id : IntStream.range(0, 1 + random.nextInt(6)).toArray()) {
+    for (int id : IntStream.range(0, 1 + random.nextInt(7)).toArray()) {
       items.add(
           new Item(
               id,

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -52,23 +53,39 @@ final class RuleGenerator {
   private final List<String> unusedNames = new ArrayList<>();
 
   /** Uses the same few names in varying order, so that equal text has other meanings elsewhere. */
-  RuleGenerator(Random random) {
-    this.random = random;
+  private RuleGenerator(long seed) {
+    random = new Random(seed);
     for (int i = 0; i < 100; i++) {
       unusedNames.add("$v" + i);
     }
     Collections.shuffle(unusedNames.subList(0, 4), random);
   }
 
-  GeneratedRule generate() {
+  /** Generates rules by name. Pairs begin with the same conditions, whose nodes Drools shares. */
+  static Map<String, GeneratedRule> generate(Random seeds, int count) {
+    Map<String, GeneratedRule> rules = new LinkedHashMap<>();
+    while (rules.size() < count) {
+      long shared = seeds.nextLong();
+      for (int i = 0; i < 2; i++) {
+        rules.put("r" + rules.size(), new RuleGenerator(shared).generate(seeds.nextLong()));
+      }
+    }
+    return rules;
+  }
+
+  private GeneratedRule generate(long ownSeed) {
     List<Expression> scope = new ArrayList<>();
     List<Condition> conditions = new ArrayList<>();
-    for (int count = 1 + random.nextInt(3); count > 0; count--) {
+    int shared = random.nextInt(3);
+    for (int count = shared + 1 + random.nextInt(4) / 3; count > 0; count--) {
+      if (conditions.size() == shared) {
+        random.setSeed(ownSeed);
+      }
       conditions.add(
-          switch (random.nextInt(conditions.isEmpty() ? 6 : 12)) {
-            case 0, 1, 2, 3 -> pattern(scope, true);
-            case 4, 5, 6, 7 -> accumulate(scope);
-            case 8 -> or(scope);
+          switch (random.nextInt(conditions.isEmpty() ? 6 : 14)) {
+            case 0, 1, 2 -> pattern(scope, true);
+            case 3, 4, 5, 6 -> accumulate(scope);
+            case 7, 8 -> or(scope);
             case 9 -> forall(scope);
             default -> quantified(scope, 1);
           });
@@ -93,7 +110,7 @@ final class RuleGenerator {
     }
     List<String> texts = new ArrayList<>();
     List<UnaryOperator<Stream<Map<String, Object>>>> steps = new ArrayList<>();
-    int tests = random.nextInt(3);
+    int tests = pick(List.of(0, 0, 1, 1, 2));
     while (tests + bindings > 0) {
       List<Expression> operands = concat(fields, concat(scope, scope));
       if (random.nextInt(3) == 0) {
