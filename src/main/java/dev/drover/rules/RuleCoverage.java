@@ -56,7 +56,7 @@ public final class RuleCoverage {
 
   /**
    * Returns the number of compiled parts up to the end of each condition. A comparison with the
-   * result of {@code accumulate} is a part of its own, and so is a test that Drover has added.
+   * result of {@code accumulate} is a part of its own.
    */
   static List<Integer> conditionEnds(Rule rule) {
     List<Condition> parts = rule.getView().getSubConditions();
@@ -64,7 +64,7 @@ public final class RuleCoverage {
     Set<Variable<?>> results = new HashSet<>();
     for (int i = 0; i < parts.size(); i++) {
       Condition part = parts.get(i);
-      if (part.getType() == Condition.Type.EVAL || (part instanceof Pattern<?> pattern && results.contains(pattern.getPatternVariable()))) {
+      if (part instanceof Pattern<?> pattern && results.contains(pattern.getPatternVariable())) {
         ends.set(ends.size() - 1, i + 1);
       } else if (part.getType() != Condition.Type.CONSEQUENCE) {
         ends.add(i + 1);

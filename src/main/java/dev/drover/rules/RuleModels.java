@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.atomic.AtomicLong;
 import org.drools.core.impl.RuleBaseFactory;
 import org.drools.model.AccumulatePattern;
 import org.drools.model.BetaIndexN;
@@ -16,9 +17,12 @@ import org.drools.model.Index.ConstraintType;
 import org.drools.model.Model;
 import org.drools.model.Pattern;
 import org.drools.model.Rule;
+import org.drools.model.Variable;
 import org.drools.model.constraints.AbstractSingleConstraint;
+import org.drools.model.constraints.SingleConstraint1;
 import org.drools.model.impl.ModelImpl;
 import org.drools.model.index.AlphaIndexImpl;
+import org.drools.model.patterns.PatternImpl;
 import org.drools.modelcompiler.KieBaseBuilder;
 import org.jspecify.annotations.Nullable;
 import org.kie.api.KieBase;
@@ -101,8 +105,21 @@ record RuleModels(List<Rule> rules, ClassLoader loader) {
       if (condition instanceof AccumulatePattern<?> accumulate
           && accumulate.getCondition() != null) {
         repair(accumulate.getCondition());
+        preventSharing(accumulate.getCondition());
       }
       condition.getSubConditions().forEach(this::repair);
+    }
+
+    /**
+     * Gives an accumulate nodes of its own in each rule, and in each alternative of an {@code or}.
+     * Behind shared nodes, Drools can lose or repeat a change of the result.
+     */
+    private static void preventSharing(Condition source) {
+      if (source instanceof PatternImpl<?> pattern) {
+        pattern.addConstraint(new UniqueTest<>(pattern.getPatternVariable()));
+      } else {
+        source.getSubConditions().stream().limit(1).forEach(ConditionIndexRepair::preventSharing);
+      }
     }
 
     private void repair(Class<?> fact, Constraint constraint) {
@@ -128,6 +145,20 @@ record RuleModels(List<Rule> rules, ClassLoader loader) {
       int field = NUMBER_SIZES.getOrDefault(index.getIndexedClass(), 0);
       int variable = NUMBER_SIZES.getOrDefault(index.getRightReturnType(), field);
       return field > 0 && (index.getConstraintType() == ConstraintType.EQUAL ? field < variable : field != variable);
+    }
+  }
+
+  /** A test that is always true, and equal to no other one, not even to its own copy. */
+  private static final class UniqueTest<T> extends SingleConstraint1<T> {
+    private static final AtomicLong IDS = new AtomicLong();
+
+    UniqueTest(Variable<T> fact) {
+      super("unique", fact, any -> true);
+    }
+
+    @Override
+    public String getExprId() {
+      return "unique " + IDS.incrementAndGet();
     }
   }
 }

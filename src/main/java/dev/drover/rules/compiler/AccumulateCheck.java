@@ -44,7 +44,7 @@ final class AccumulateCheck {
                   "`and` between the facts of an `accumulate`",
                   "write one rule for each side of `or` that concludes the same fact, and accumulate that fact"));
         }
-        String call = findMisreadCall(accumulate);
+        String call = findMisreadCall(accumulate, findAll(accumulate.getInput(), PatternDescr.class).size() > 1);
         if (call != null) {
           problems.add(
               locator.create(
@@ -60,9 +60,9 @@ final class AccumulateCheck {
   }
 
   /** Returns the first call that would not get the value of its variable; null if there is none. */
-  private static @Nullable String findMisreadCall(AccumulateDescr accumulate) {
+  static @Nullable String findMisreadCall(AccumulateDescr accumulate, boolean isGroup) {
     List<BaseDescr> sources = findAll(accumulate.getInput(), BaseDescr.class);
-    boolean choosesFact = findAll(accumulate.getInput(), PatternDescr.class).size() > 1;
+    boolean choosesFact = isGroup;
     for (AccumulateFunctionCallDescr call : accumulate.getFunctions()) {
       String arguments = String.join(", ", call.getParams());
       List<String> names = RuleTokens.of(arguments);

@@ -35,6 +35,7 @@ final class AllowedReferences {
       Pattern.compile(
           String.join(
               "|",
+              "dev\\.drover\\.rules\\.compiler\\.ExactComparisons",
               "java\\.time\\.format\\.DateTimeFormatter(?:Builder)?",
               "org\\.drools\\.core\\.base\\.accumulators\\.\\w+",
               "org\\.drools\\.model\\.[A-Z][\\w$]*",

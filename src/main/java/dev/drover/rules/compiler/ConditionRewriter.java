@@ -3,6 +3,7 @@ package dev.drover.rules.compiler;
 import static org.drools.mvel.parser.printer.PrintUtil.printNode;
 
 import com.github.javaparser.ast.expr.BinaryExpr;
+import com.github.javaparser.ast.expr.EnclosedExpr;
 import com.github.javaparser.ast.expr.NameExpr;
 import dev.drover.rules.source.RuleSourceText;
 import java.util.List;
@@ -16,7 +17,9 @@ import org.drools.drl.ast.descr.ConditionalElementDescr;
 import org.drools.drl.ast.descr.EvalDescr;
 import org.drools.drl.ast.descr.ExprConstraintDescr;
 import org.drools.drl.ast.descr.PatternDescr;
+import org.drools.drl.ast.descr.RuleDescr;
 import org.drools.mvel.parser.ast.expr.DrlxExpression;
+import org.drools.mvel.parser.ast.expr.PointFreeExpr;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,13 +29,16 @@ import org.jspecify.annotations.Nullable;
 final class ConditionRewriter {
   private ConditionRewriter() {}
 
-  /** Rewrites a condition and all conditions in it. */
-  static void rewrite(@Nullable BaseDescr element) {
+  static void rewrite(RuleDescr rule) {
+    AccumulateCheck.findAll(rule.getLhs(), AccumulateDescr.class).stream()
+        .skip(1)
+        .forEach(ConditionRewriter::keepExtremesCurrent);
+    rewrite(rule.getLhs());
+  }
+
+  private static void rewrite(@Nullable BaseDescr element) {
     if (element instanceof ConditionalElementDescr several) {
       several.getDescrs().forEach(each -> rewrite((BaseDescr) each));
-      if (element instanceof AndDescr and) {
-        keepUpdates(and.getDescrs());
-      }
     } else if (element instanceof PatternDescr pattern) {
       String guard = "";
       if (pattern.getSource() instanceof AccumulateDescr accumulate) {
@@ -57,19 +63,17 @@ final class ConditionRewriter {
   }
 
   /**
-   * Adds an empty test behind each {@code not} or {@code exists} of several facts that follows an
-   * accumulate. If rules or alternatives part directly there, only the first gets changed results.
+   * Turns the single fact of a minimum or maximum into a group. Drools would keep a value that no
+   * longer matches after the result of an earlier accumulate has changed.
    */
-  private static void keepUpdates(List<BaseDescr> conditions) {
-    boolean hasResults = false;
-    for (int i = 0; i < conditions.size(); i++) {
-      BaseDescr condition = conditions.get(i);
-      if (hasResults
-          && condition instanceof ConditionalElementDescr
-          && AccumulateCheck.findAll(condition, PatternDescr.class).size() > 1) {
-        conditions.add(++i, new EvalDescr("true"));
-      }
-      hasResults |= !AccumulateCheck.findAll(condition, AccumulateDescr.class).isEmpty();
+  private static void keepExtremesCurrent(AccumulateDescr accumulate) {
+    if (accumulate.getInputPattern() != null
+        && AccumulateCheck.findMisreadCall(accumulate, true) == null
+        && accumulate.getFunctions().stream().anyMatch(call -> call.getFunction().matches("min|max"))) {
+      AndDescr group = new AndDescr();
+      group.addDescr(accumulate.getInputPattern());
+      group.addDescr(new EvalDescr("true"));
+      accumulate.setInput(group);
     }
   }
 
@@ -88,7 +92,7 @@ final class ConditionRewriter {
 
   /** Completes abbreviations: Drools compares {@code a} with 5 in {@code a > 0 && b > 1 && < 5}. */
   private static String complete(String text) {
-    DrlxExpression parsed = RuleConditionWalker.parse(text);
+    DrlxExpression parsed = parse(text);
     if (parsed == null) {
       return text;
     }
@@ -107,7 +111,7 @@ final class ConditionRewriter {
    * behind it becomes a condition of its own.
    */
   private static void encloseBinding(ExprConstraintDescr constraint, PatternDescr pattern) {
-    DrlxExpression parsed = RuleConditionWalker.parse(constraint.getExpression());
+    DrlxExpression parsed = parse(constraint.getExpression());
     if (parsed != null
         && parsed.getBind() != null
         && RuleConditionWalker.boundPart(parsed.getExpr()) instanceof BinaryExpr arithmetic
@@ -118,6 +122,16 @@ final class ConditionRewriter {
         pattern.addConstraint(new ExprConstraintDescr(printNode(parsed.getExpr())));
       }
     }
+  }
+
+  /** Parses an expression so that it can be printed: {@code in (-1)} would lose its parentheses. */
+  private static @Nullable DrlxExpression parse(String text) {
+    DrlxExpression parsed = RuleConditionWalker.parse(text);
+    if (parsed != null) {
+      parsed.getExpr().findAll(PointFreeExpr.class, test -> test.getOperator().asString().equals("in") && test.getRight().size() == 1)
+          .forEach(test -> test.getRight().set(0, new EnclosedExpr(test.getRight(). get(0))));
+    }
+    return parsed;
   }
 
   /** Replaces the variable of a pattern's fact, unless a member is read from it. */

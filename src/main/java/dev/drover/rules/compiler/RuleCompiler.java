@@ -1,5 +1,7 @@
 package dev.drover.rules.compiler;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.drover.rules.compiler.FormerNameReplacer.FormerNameUse;
 import dev.drover.rules.compiler.RuleParts.Part;
 import dev.drover.rules.source.InvalidRulesException;
@@ -29,6 +31,7 @@ import org.drools.model.codegen.execmodel.JavaParserCompiler;
 import org.drools.model.codegen.execmodel.ModelBuilderImpl;
 import org.drools.model.codegen.execmodel.ModelWriter;
 import org.drools.model.codegen.execmodel.PackageSources;
+import org.drools.modelcompiler.util.EvaluationUtil;
 import org.jspecify.annotations.Nullable;
 import org.kie.api.io.ResourceType;
 import org.kie.internal.builder.CompositeKnowledgeBuilder;
@@ -255,7 +258,7 @@ public final class RuleCompiler {
               false);
       rulesOf(files)
           .filter(rule -> !unchanged.contains(rule.getName()))
-          .forEach(rule -> ConditionRewriter.rewrite(rule.getLhs()));
+          .forEach(ConditionRewriter::rewrite);
       build(builder, files);
       builder.getErrors().stream().map(KnowledgeBuilderError::getMessage).forEach(errors::add);
       return errors.isEmpty() ? compileSources(builder, vocabulary, errors) : CompiledRules.NONE;
@@ -269,6 +272,11 @@ public final class RuleCompiler {
       ModelBuilderImpl<PackageSources> builder, FactVocabulary vocabulary, List<String> errors) {
     MemoryFileSystem sources = new MemoryFileSystem();
     ModelWriter.Result model = new ModelWriter().writeModel(sources, builder.getPackageSources());
+    for (String file : model.getSourceFiles()) {
+      String source = new String(sources.getBytes(file), UTF_8);
+      source = source.replace(EvaluationUtil.class.getName() + ".", ExactComparisons.class.getName() + ".");
+      sources.write(file, source.getBytes(UTF_8));
+    }
     MemoryFileSystem compiled = new MemoryFileSystem();
     CompilationResult result =
         JavaParserCompiler.getCompiler()

@@ -64,8 +64,8 @@ final class ExpressionGenerator {
 
   static final List<String> TEXTS = List.of("a", "ab", "b", "");
 
-  /** Moves some small numbers beyond the range of an {@code int}. */
-  static final List<Long> OFFSETS = List.of(0L, 0L, 0L, 0L, 0L, 1L << 32);
+  /** Moves some small numbers beyond the range of an {@code int}, or the precision of a double. */
+  static final List<Long> OFFSETS = List.of(0L, 0L, 0L, 0L, 1L << 32, 1L << 53);
 
   private static final List<Type> NUMBERS = List.of(Type.INT, Type.LONG, Type.DOUBLE);
   private static final List<String> OPERATORS = List.of("==", "==", "!=", "<", "<=", ">", ">=");
