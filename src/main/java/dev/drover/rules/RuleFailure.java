@@ -23,7 +23,8 @@ record RuleFailure(String rule, String found, String expected) {
       Pattern.compile("(?s)Error evaluating constraint '(.*)' in \\[Rule \"([^\"]+)\"");
 
   /** What {@code ConditionRewriter} puts around a condition of an accumulate. */
-  private static final Pattern RESULT_GUARD = Pattern.compile("(?s)^(?:(\\S+) == \\1 && )+\\((.*)\\)$");
+  private static final Pattern RESULT_GUARD =
+      Pattern.compile("(?s)^(?:(\\S+) == \\1 && )+\\((.*)\\)$");
 
   private static final String LESS_MEMORY =
       "rules that need less memory; a rule that joins facts without a field in common needs most";

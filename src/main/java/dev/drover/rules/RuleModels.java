@@ -88,7 +88,19 @@ record RuleModels(List<Rule> rules, ClassLoader loader) {
    */
   private static final class ConditionIndexRepair {
     private static final Map<Class<?>, Integer> NUMBER_SIZES =
-        Map.of(int.class, 1, Integer.class, 1, long.class, 2, Long.class, 2, double.class, 3, Double.class, 3);
+        Map.of(
+            int.class,
+            1,
+            Integer.class,
+            1,
+            long.class,
+            2,
+            Long.class,
+            2,
+            double.class,
+            3,
+            Double.class,
+            3);
 
     /** The id of the first condition for each fact, field and constant. */
     private final Map<List<Object>, String> firstConditions = new HashMap<>();
@@ -144,7 +156,10 @@ record RuleModels(List<Rule> rules, ClassLoader loader) {
     private static boolean convertsNumbers(BetaIndexN<?, ?> index) {
       int field = NUMBER_SIZES.getOrDefault(index.getIndexedClass(), 0);
       int variable = NUMBER_SIZES.getOrDefault(index.getRightReturnType(), field);
-      return field > 0 && (index.getConstraintType() == ConstraintType.EQUAL ? field < variable : field != variable);
+      return field > 0
+          && (index.getConstraintType() == ConstraintType.EQUAL
+              ? field < variable
+              : field != variable);
     }
   }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.model.fact.ClusterOption;
 import dev.drover.model.fact.Online;
+import dev.drover.model.sample.Seen;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,6 +38,30 @@ class AcceptedRulesTest {
       session.fireStage("1-a");
       assertEquals(Set.of("true as text", "true", "'true'"), session.firedRules());
       assertEquals(List.of(new Online("n1")), session.facts(Online.class));
+    }
+  }
+
+  @Test
+  void ruleThatCompilesOnlyAsWrittenDoesNotKeepOthersWrong() {
+    String rules =
+        RuleFolderWriter.ruleText(
+                "misspelt", "  accumulate(Seen($n : node); $all : count($n); $al > 1)", "")
+            + RuleFolderWriter.ruleText(
+                "compares",
+                """
+                accumulate(Seen($n : node); $all : count($n))
+                accumulate(Seen(online, $o : node); $up : count($o); $all > $up)""",
+                "");
+    Path folder = RuleFolderWriter.writeFolder(temp, "1-a/a.drl", rules);
+    List<RuleProblem> warnings = new ArrayList<>();
+
+    RuleEngine accepted = RuleEngine.loadAccepted(folder, null, warnings::add);
+
+    assertEquals(List.of("misspelt"), warnings.stream().map(RuleProblem::rule).toList());
+    try (RuleSession session = accepted.openSession()) {
+      session.insertAll(List.of(new Seen("n1", true), new Seen("n2", false)));
+      session.fireStage("1-a");
+      assertEquals(Set.of("misspelt", "compares"), session.firedRules());
     }
   }
 }

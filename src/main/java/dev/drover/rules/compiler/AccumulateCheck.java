@@ -44,7 +44,9 @@ final class AccumulateCheck {
                   "`and` between the facts of an `accumulate`",
                   "write one rule for each side of `or` that concludes the same fact, and accumulate that fact"));
         }
-        String call = findMisreadCall(accumulate, findAll(accumulate.getInput(), PatternDescr.class).size() > 1);
+        String call =
+            findMisreadCall(
+                accumulate, findAll(accumulate.getInput(), PatternDescr.class).size() > 1);
         if (call != null) {
           problems.add(
               locator.create(
@@ -68,7 +70,8 @@ final class AccumulateCheck {
       List<String> names = RuleTokens.of(arguments);
       boolean needsValue = !call.getFunction().equals("count") && arguments.contains("$");
       if (needsValue || choosesFact) {
-        sources = sources.stream().filter(source -> variables(source).anyMatch(names::contains)).toList();
+        sources =
+            sources.stream().filter(source -> variables(source).anyMatch(names::contains)).toList();
       }
       if (needsValue && sources.isEmpty()) {
         return call.getFunction() + "(" + arguments + ")";

@@ -69,6 +69,7 @@ final class AllowedReferences {
                   "getImplMethodSignature")),
           Map.entry("java.lang.invoke.StringConcatFactory", Set.of("makeConcatWithConstants")),
           Map.entry("java.util.Locale", Set.of("ENGLISH", "ROOT")),
+          Map.entry("org.drools.base.reteoo.InitialFactImpl", Set.of()),
           Map.entry("org.drools.core.rule.consequence.KnowledgeHelper", Set.of("insertLogical")),
           Map.entry("org.drools.model.Drools", Set.of()),
           Map.entry("org.drools.modelcompiler.consequence.DroolsImpl", Set.of("asKnowledgeHelper")),

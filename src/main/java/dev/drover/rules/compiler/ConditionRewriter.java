@@ -10,12 +10,16 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.drools.base.reteoo.InitialFactImpl;
 import org.drools.drl.ast.descr.AccumulateDescr;
 import org.drools.drl.ast.descr.AndDescr;
 import org.drools.drl.ast.descr.BaseDescr;
 import org.drools.drl.ast.descr.ConditionalElementDescr;
 import org.drools.drl.ast.descr.EvalDescr;
+import org.drools.drl.ast.descr.ExistsDescr;
 import org.drools.drl.ast.descr.ExprConstraintDescr;
+import org.drools.drl.ast.descr.ForallDescr;
+import org.drools.drl.ast.descr.NotDescr;
 import org.drools.drl.ast.descr.PatternDescr;
 import org.drools.drl.ast.descr.RuleDescr;
 import org.drools.mvel.parser.ast.expr.DrlxExpression;
@@ -33,6 +37,8 @@ final class ConditionRewriter {
     AccumulateCheck.findAll(rule.getLhs(), AccumulateDescr.class).stream()
         .skip(1)
         .forEach(ConditionRewriter::keepExtremesCurrent);
+    AccumulateCheck.findAll(rule.getLhs(), ExistsDescr.class)
+        .forEach(ConditionRewriter::requireFact);
     rewrite(rule.getLhs());
   }
 
@@ -69,11 +75,35 @@ final class ConditionRewriter {
   private static void keepExtremesCurrent(AccumulateDescr accumulate) {
     if (accumulate.getInputPattern() != null
         && AccumulateCheck.findMisreadCall(accumulate, true) == null
-        && accumulate.getFunctions().stream().anyMatch(call -> call.getFunction().matches("min|max"))) {
+        && accumulate.getFunctions().stream()
+            .anyMatch(call -> call.getFunction().matches("min|max"))) {
       AndDescr group = new AndDescr();
       group.addDescr(accumulate.getInputPattern());
       group.addDescr(new EvalDescr("true"));
       accumulate.setInput(group);
+    }
+  }
+
+  /**
+   * Adds the fact that every session has to an {@code exists} that can be true without any fact.
+   * Drools may otherwise never evaluate the rule.
+   */
+  private static void requireFact(ConditionalElementDescr exists) {
+    BaseDescr content = exists.getDescrs().get(0);
+    List<BaseDescr> conditions =
+        content instanceof AndDescr and ? and.getDescrs() : List.of(content);
+    if (conditions.stream()
+        .allMatch(
+            each ->
+                each instanceof NotDescr
+                    || each instanceof ForallDescr
+                    || (each instanceof PatternDescr pattern
+                        && pattern.getSource() instanceof AccumulateDescr))) {
+      AndDescr group = new AndDescr();
+      group.addDescr(new PatternDescr(InitialFactImpl.class.getName()));
+      conditions.forEach(group::addDescr);
+      exists.removeDescr(content);
+      exists.addDescr(group);
     }
   }
 
@@ -118,7 +148,8 @@ final class ConditionRewriter {
         // Drools rejects `$sum : $a + b`, but would fail only at run time with parentheses.
         && !printNode(arithmetic).matches("\\$\\w+ .*")) {
       constraint.setExpression(parsed.getBind() + " : (" + printNode(arithmetic) + ")");
-      if (!(parsed.getExpr() instanceof BinaryExpr whole && RuleConditionWalker.isArithmetic(whole))) {
+      if (!(parsed.getExpr() instanceof BinaryExpr whole
+          && RuleConditionWalker.isArithmetic(whole))) {
         pattern.addConstraint(new ExprConstraintDescr(printNode(parsed.getExpr())));
       }
     }
@@ -128,8 +159,12 @@ final class ConditionRewriter {
   private static @Nullable DrlxExpression parse(String text) {
     DrlxExpression parsed = RuleConditionWalker.parse(text);
     if (parsed != null) {
-      parsed.getExpr().findAll(PointFreeExpr.class, test -> test.getOperator().asString().equals("in") && test.getRight().size() == 1)
-          .forEach(test -> test.getRight().set(0, new EnclosedExpr(test.getRight(). get(0))));
+      parsed
+          .getExpr()
+          .findAll(
+              PointFreeExpr.class,
+              test -> test.getOperator().asString().equals("in") && test.getRight().size() == 1)
+          .forEach(test -> test.getRight().set(0, new EnclosedExpr(test.getRight().get(0))));
     }
     return parsed;
   }

@@ -11,7 +11,9 @@ public final class ExactComparisons extends EvaluationUtil {
   private ExactComparisons() {}
 
   public static boolean areNumbersNullSafeEquals(@Nullable Number left, @Nullable Number right) {
-    return left instanceof Long && right instanceof Long ? left.equals(right) : EvaluationUtil.areNumbersNullSafeEquals(left, right);
+    return left instanceof Long && right instanceof Long
+        ? left.equals(right)
+        : EvaluationUtil.areNumbersNullSafeEquals(left, right);
   }
 
   public static boolean lessThanNumbers(@Nullable Number left, @Nullable Number right) {

@@ -248,7 +248,11 @@ public final class RuleCompiler {
    * @param errors receives the messages of Drools or of the Java compiler, which name no position
    */
   static CompiledRules compileParsed(
-      List<DescrResource> files, List<String> unchanged, FactVocabulary vocabulary, String artifact, List<String> errors) {
+      List<DescrResource> files,
+      List<String> unchanged,
+      FactVocabulary vocabulary,
+      String artifact,
+      List<String> errors) {
     try {
       ModelBuilderImpl<PackageSources> builder =
           new ModelBuilderImpl<>(
@@ -274,7 +278,9 @@ public final class RuleCompiler {
     ModelWriter.Result model = new ModelWriter().writeModel(sources, builder.getPackageSources());
     for (String file : model.getSourceFiles()) {
       String source = new String(sources.getBytes(file), UTF_8);
-      source = source.replace(EvaluationUtil.class.getName() + ".", ExactComparisons.class.getName() + ".");
+      source =
+          source.replace(
+              EvaluationUtil.class.getName() + ".", ExactComparisons.class.getName() + ".");
       sources.write(file, source.getBytes(UTF_8));
     }
     MemoryFileSystem compiled = new MemoryFileSystem();

@@ -47,7 +47,8 @@ public final class RuleConditions {
 
   /** Returns the text of a condition on one line. */
   static String textOf(BaseDescr condition, RuleFile file) {
-    String text = file.text().substring(condition.getStartCharacter(), condition.getEndCharacter() + 1);
+    String text =
+        file.text().substring(condition.getStartCharacter(), condition.getEndCharacter() + 1);
     return text.strip().replaceAll("\\s+", " ");
   }
 }

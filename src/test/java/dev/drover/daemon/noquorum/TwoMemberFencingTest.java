@@ -2,7 +2,6 @@ package dev.drover.daemon.noquorum;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.model.status.ClusterState;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.daemon.core.DaemonLogger;
@@ -10,6 +9,7 @@ import dev.drover.daemon.core.FixedClockMachine;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.TestSites;
 import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.model.status.ClusterState;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

@@ -28,7 +28,9 @@ final class ExpressionGenerator {
     TEXTS
   }
 
-  /** The precedence of an expression's outermost operator. Only necessary parentheses are written. */
+  /**
+   * The precedence of an expression's outermost operator. Only necessary parentheses are written.
+   */
   enum Level {
     OR,
     AND,
@@ -119,7 +121,11 @@ final class ExpressionGenerator {
     Type type = left.type.compareTo(right.type) > 0 ? left.type : right.type;
     Level level = "+-".contains(operator) ? Level.SUM : Level.PRODUCT;
     return new Expression(
-        left.textAt(level) + " " + operator + " " + right.textAt(Level.values()[level.ordinal() + 1]),
+        left.textAt(level)
+            + " "
+            + operator
+            + " "
+            + right.textAt(Level.values()[level.ordinal() + 1]),
         type,
         level,
         values -> calculate(type, left.number(values), operator, right.number(values)));

@@ -19,7 +19,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Generates the conditions of one rule, with nested loops that find their matches in plain Java. */
+/**
+ * Generates the conditions of one rule, with nested loops that find their matches in plain Java.
+ */
 final class RuleGenerator {
   /** The facts of both classes. A part is represented by the item with the same fields. */
   record Facts(List<Item> items, List<Item> parts) {}
@@ -92,11 +94,16 @@ final class RuleGenerator {
     }
     return new GeneratedRule(
         and(conditions, "\n  "),
-        scope.stream().map(Expression::text).filter(text -> !text.contains(".")).distinct().toList());
+        scope.stream()
+            .map(Expression::text)
+            .filter(text -> !text.contains("."))
+            .distinct()
+            .toList());
   }
 
   private Condition pattern(List<Expression> scope, boolean isBinding) {
-    return pattern(scope, isBinding && random.nextInt(4) == 0, isBinding ? 1 + random.nextInt(2) : 0);
+    return pattern(
+        scope, isBinding && random.nextInt(4) == 0, isBinding ? 1 + random.nextInt(2) : 0);
   }
 
   /** Generates a pattern, and adds its variables to the scope. */
@@ -131,7 +138,10 @@ final class RuleGenerator {
       String name = unusedNames.remove(0);
       int form = random.nextInt(8);
       Expression value = form < 2 ? arithmetic(fields) : pick(fields);
-      Expression test = (form == 1 || form == 2) && value.type() != Type.TEXTS ? expressions.compareWithAny(value) : null;
+      Expression test =
+          (form == 1 || form == 2) && value.type() != Type.TEXTS
+              ? expressions.compareWithAny(value)
+              : null;
       texts.add(
           name
               + " : "
@@ -148,7 +158,10 @@ final class RuleGenerator {
     scope.addAll(added);
     boolean isItem = random.nextBoolean();
     return new Condition(
-        (bindsFact ? fact + " : " : "") + (isItem ? "Item(" : "Part(") + String.join(", ", texts) + ")",
+        (bindsFact ? fact + " : " : "")
+            + (isItem ? "Item(" : "Part(")
+            + String.join(", ", texts)
+            + ")",
         (facts, values) -> {
           Stream<Map<String, Object>> matches =
               (isItem ? facts.items() : facts.parts())
@@ -163,7 +176,8 @@ final class RuleGenerator {
   /** Generates arithmetic that has the type of its first operand, as Drools requires to bind it. */
   private Expression arithmetic(List<Expression> fields) {
     Expression first = pick(fields.subList(0, 3));
-    Expression second = new ExpressionGenerator(random, fields).operand(List.of(Type.INT, first.type()));
+    Expression second =
+        new ExpressionGenerator(random, fields).operand(List.of(Type.INT, first.type()));
     return ExpressionGenerator.calculate(first, pick(List.of("+", "-", "*")), second);
   }
 
