@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.drools.core.impl.RuleBaseFactory;
 import org.drools.model.AccumulatePattern;
 import org.drools.model.BetaIndexN;
@@ -147,19 +148,21 @@ record RuleModels(List<Rule> rules, ClassLoader loader) {
       }
       if (constraint instanceof AbstractSingleConstraint single
           && single.getIndex() instanceof BetaIndexN<?, ?> index
-          && convertsNumbers(index)) {
+          && convertsNumbers(index, single.getVariables())) {
         single.setIndex(null);
       }
       constraint.getChildren().forEach(child -> repair(fact, child));
     }
 
-    private static boolean convertsNumbers(BetaIndexN<?, ?> index) {
+    /** Looks at the variables too, because Drools gives {@code 1 + $long} the type int. */
+    private static boolean convertsNumbers(BetaIndexN<?, ?> index, Variable<?>[] variables) {
       int field = NUMBER_SIZES.getOrDefault(index.getIndexedClass(), 0);
-      int variable = NUMBER_SIZES.getOrDefault(index.getRightReturnType(), field);
+      int value = NUMBER_SIZES.getOrDefault(index.getRightReturnType(), field);
       return field > 0
-          && (index.getConstraintType() == ConstraintType.EQUAL
-              ? field < variable
-              : field != variable);
+          && (value > field
+              || (value < field && index.getConstraintType() != ConstraintType.EQUAL)
+              || Stream.of(variables)
+                  .anyMatch(each -> NUMBER_SIZES.getOrDefault(each.getType(), 0) > value));
     }
   }
 

@@ -44,6 +44,7 @@ class ConditionRewriterTest {
           Map.entry("Item($v : id, id > 0 && size > 1 && < 5)", "2"),
           Map.entry("Item($v : id, id not in (-1) && size > 1 && < 5)", "2"),
           Map.entry("Item($t : time) Item($v : id, id == $t)", "2"),
+          Map.entry("Item(id == 2, $v : time) not Item(1 + $v <= id)", "2"),
           Map.entry("Item(id == 0, $v : size) not Item(time > $v)", ""),
           Map.entry("Item($v : id, time == " + LARGE + "L)", "0"),
           Map.entry("Item($v : id, id * -0.5 < 0)", "1 2"),
