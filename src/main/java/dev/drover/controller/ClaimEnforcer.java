@@ -1,6 +1,5 @@
 package dev.drover.controller;
 
-import dev.drover.model.config.Configuration;
 import dev.drover.controller.gate.ActivationLimits;
 import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.gate.SafetyGate;
@@ -13,6 +12,7 @@ import dev.drover.controller.transition.OperationHistoryWriter.HistoryEntry;
 import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.controller.transition.RecordedResourceNames;
 import dev.drover.model.Role;
+import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.NodeAssessment;
@@ -90,7 +90,8 @@ public final class ClaimEnforcer {
   }
 
   void quorumLost(List<Claim> started) {
-    ownServices = started.stream().map(Claim::resource).collect(Collectors.toCollection(HashSet::new));
+    ownServices =
+        started.stream().map(Claim::resource).collect(Collectors.toCollection(HashSet::new));
   }
 
   /** Whether the gate lets an operation start. */

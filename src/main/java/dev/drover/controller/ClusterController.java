@@ -383,7 +383,10 @@ public final class ClusterController {
       operationTracker.endRetryPauses();
     }
     ClusterState before = state();
-    current.edit(status -> NodeStateUpdates.markOnline(status, recorded, report, isNewStart, claims::isRemoved, now));
+    current.edit(
+        status ->
+            NodeStateUpdates.markOnline(
+                status, recorded, report, isNewStart, claims::isRemoved, now));
     claims.nodeReported(
         report, recorded == null || !recorded.flags().containsKey(NodeReport.DAEMON_START_ID), now);
     stateChangedSince(before);

@@ -1,6 +1,5 @@
 package dev.drover.controller;
 
-import java.util.function.Predicate;
 import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.protocol.OperationReport;
@@ -23,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and updates what nodes have reported about themselves. */

@@ -54,9 +54,10 @@ public final class SafetyGate {
         ownServices != null && (wanted.isPromoted() || !ownServices.contains(wanted.resource()));
     // A clone is listed on all nodes if a single instance is unmanaged.
     boolean isUnmanaged =
-        limits.maximum(wanted.primitive(), false, now) == 1 && state.status().nodes().stream()
-            .anyMatch(
-                node -> node.name().equals(target) && isUnmanagedOn(node, wanted.primitive()));
+        limits.maximum(wanted.primitive(), false, now) == 1
+            && state.status().nodes().stream()
+                .anyMatch(
+                    node -> node.name().equals(target) && isUnmanagedOn(node, wanted.primitive()));
     for (NodeState node : state.status().nodes()) {
       boolean isInvolved = node.name().equals(target) || node.name().equals(operation.node());
       boolean isUnknown =
@@ -98,7 +99,9 @@ public final class SafetyGate {
           claim.primitive().equals(primitive)
               || isRenamed(claim, wanted, node.flags())
               // No probe can show there whether a new resource with other settings is that service.
-              || ((node.wasLost() || isKeptByMaintenance || (claim.evidence().isManual() && !node.belongsToCluster()))
+              || ((node.wasLost()
+                      || isKeptByMaintenance
+                      || (claim.evidence().isManual() && !node.belongsToCluster()))
                   && isNewSinceRemoval(primitive, node.flags()));
       // A node that is still in maintenance is left to people, and a migration adds no copy.
       boolean isLeftToPeople =

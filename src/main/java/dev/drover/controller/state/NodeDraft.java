@@ -249,7 +249,9 @@ public final class NodeDraft {
 
   /** Does the same as {@link #clearExceptLocked}, but keeps further histories. */
   public void clearExceptLockedAnd(Predicate<String> isKept) {
-    histories.entrySet().removeIf(each -> !isLocked(each.getValue()) && !isKept.test(each.getKey()));
+    histories
+        .entrySet()
+        .removeIf(each -> !isLocked(each.getValue()) && !isKept.test(each.getKey()));
     if (!Claim.of(flags, any -> true).isEmpty()) {
       requestProbes();
     }

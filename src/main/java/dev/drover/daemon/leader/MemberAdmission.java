@@ -58,7 +58,10 @@ public final class MemberAdmission {
     }
     // It keeps that log until its disk has been fast for a while.
     boolean hasOlderLog = status.isLogOpen() && status.epoch() < replica.epoch();
-    if (isVoter(replica, status) || hasDiskProblem.test(from) || status.asksToJoin() || hasOlderLog) {
+    if (isVoter(replica, status)
+        || hasDiskProblem.test(from)
+        || status.asksToJoin()
+        || hasOlderLog) {
       // The member's own copy of the log does not show which member leads.
       activeLeader.announceLeadership(from);
     }

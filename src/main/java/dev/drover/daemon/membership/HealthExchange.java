@@ -37,6 +37,9 @@ public final class HealthExchange implements AutoCloseable {
   /** The time after which an event loop counts as blocked if the disk has failed. */
   private static final Duration BLOCKED_LOOP_TIMEOUT = Duration.ofSeconds(5);
 
+  /** A leader resigns so long after that timeout. Together they exceed the limit of a decision. */
+  private static final int BLOCKED_LEADER_SECONDS = 13;
+
   private record Report(MemberHealth health, Instant receivedAt) {}
 
   /**
@@ -68,6 +71,7 @@ public final class HealthExchange implements AutoCloseable {
   private @Nullable LogProgress syncProgress;
 
   private int secondsWithoutSync;
+  private int secondsWithBlockedLoop;
 
   /** Whether the last report of the health thread named a problem. */
   private boolean hasReportedProblem;
@@ -92,7 +96,25 @@ public final class HealthExchange implements AutoCloseable {
   public void start() {
     BooleanSupplier isLoopResponsive =
         new HealthCheck(context.loop(), context.monotonicClock(), BLOCKED_LOOP_TIMEOUT);
-    thread.repeat(INTERVAL, () -> watchDisk(isLoopResponsive.getAsBoolean()));
+    thread.repeat(INTERVAL, () -> watch(isLoopResponsive.getAsBoolean()));
+  }
+
+  private void watch(boolean isLoopResponsive) {
+    watchDisk(isLoopResponsive);
+    secondsWithBlockedLoop = isLoopResponsive ? 0 : secondsWithBlockedLoop + 1;
+    // The log would keep this leader, which renews no lease: all watchdogs would reset their nodes.
+    if (secondsWithBlockedLoop >= BLOCKED_LEADER_SECONDS) {
+      resign();
+    }
+  }
+
+  private void resign() {
+    View known = view;
+    RaftReplica replica = known.replica();
+    // If all disks hang, as with shared storage, no successor could be elected.
+    if (transfer.isDone() && replica != null && replica.isMajority(known.healthyVoters())) {
+      transfer = replica.resign(known.healthyVoters());
+    }
   }
 
   /** Logs nothing, because the log may be on the same disk. */
@@ -107,15 +129,9 @@ public final class HealthExchange implements AutoCloseable {
     boolean hasFailed = problem != null && problem.hasLasted();
     boolean isBlocked = hasFailed && (!isLoopResponsive || isVoteStuck || hasOverdueOperation);
     MemberHealth health = new MemberHealth(daemonId, isExitPlanned, problem, isBlocked);
-    View known = view;
-    known.recipients().forEach(connection -> NodeConnections.send(connection, health));
-    RaftReplica replica = known.replica();
-    // If all disks hang, as with shared storage, no successor could be elected.
-    if (hasFailed
-        && transfer.isDone()
-        && replica != null
-        && replica.isMajority(known.healthyVoters())) {
-      transfer = replica.resign(known.healthyVoters());
+    view.recipients().forEach(connection -> NodeConnections.send(connection, health));
+    if (hasFailed) {
+      resign();
     }
   }
 
