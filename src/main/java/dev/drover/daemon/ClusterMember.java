@@ -59,6 +59,7 @@ public final class ClusterMember
         CommandSocketServer.Handler,
         AutoCloseable {
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(1);
 
   private final NodeContext context;
   private final NodeRuntime runtime;
@@ -596,7 +597,20 @@ public final class ClusterMember
     return CompletableFuture.supplyAsync(
             parts.leadershipTransfer::transferBeforeRestart, context.loop())
         .thenCompose(transferred -> transferred)
-        .thenCompose(transferred -> awaitIdle());
+        .thenCompose(transferred -> awaitIdle())
+        .thenCompose(idle -> awaitConfirmedResults())
+        .thenCompose(confirmed -> awaitIdle());
+  }
+
+  /** A result that is lost with this process would count as an interrupted operation. */
+  private CompletableFuture<Void> awaitConfirmedResults() {
+    Instant end = context.monotonicClock().instant().plus(CONFIRMATION_TIMEOUT);
+    return context
+        .loop()
+        .waitUntil(
+            () ->
+                parts.nodeWorker.executor().createReport().unconfirmedResults().isEmpty()
+                    || context.monotonicClock().instant().isAfter(end));
   }
 
   /** Completes when an operator wants this node to leave the cluster. */

@@ -45,6 +45,8 @@ final class TwoMemberFencing {
   private final FencingStarter fencingStarter;
   private final Consumer<Runnable> retryWhenReachable;
   private final BiConsumer<String, String> onPoweredOff;
+  private @Nullable ClusterState basis;
+  private @Nullable ClusterState lostState;
   private Duration retryInterval = FIRST_RETRY_INTERVAL;
 
   /** Why the rules have the member fenced; empty if they do not. */
@@ -86,6 +88,16 @@ final class TwoMemberFencing {
         ClaimEnforcer.withRunningServices(state, any -> true, now), peer);
   }
 
+  /** Returns the same object while nothing has changed, so that no retry is recorded as new. */
+  private ClusterState stateWithPeerLost() {
+    ClusterState known = knownState.get();
+    if (known != basis || lostState == null) {
+      basis = known;
+      lostState = withPeerLost(known, peer, context.clock().instant());
+    }
+    return lostState;
+  }
+
   private static Optional<Action> findFencing(Decision decision, String peer) {
     return decision.transition().executedActions().stream()
         .filter(each -> each.kind() == ExecutorKind.FENCE && peer.equals(each.node()))
@@ -114,7 +126,7 @@ final class TwoMemberFencing {
     if (isEnded) {
       return;
     }
-    ClusterState state = withPeerLost(knownState.get(), peer, context.clock().instant());
+    ClusterState state = stateWithPeerLost();
     Decision decision;
     try {
       decision = planner.plan(state, context.clock().instant()).decision();
