@@ -302,6 +302,8 @@ public final class NodeDraft {
   public void markShutDown(Set<String> running) {
     markOffline();
     forgetThatPacemakerIsStopped();
+    // a daemon that shuts down stops its watchdog
+    flags.remove(NodeState.SELF_FENCING_TIME);
     toState().history().forEach(history -> claimIfUnattended(history, false));
     if (running.isEmpty()) {
       clearExceptLocked();
@@ -311,8 +313,6 @@ public final class NodeDraft {
         .entrySet()
         .removeIf(each -> !running.contains(each.getKey()) && !isLocked(each.getValue()));
     attributes.remove("shutdown");
-    // a daemon that shuts down stops its watchdog
-    flags.remove(NodeState.SELF_FENCING_TIME);
     flags.put(NodeState.LEFT_RUNNING, "1");
   }
 

@@ -49,6 +49,7 @@ public final class NodeWorker implements AutoCloseable {
   private volatile @Nullable PacemakerState pacemaker;
   private boolean isShutdownRequested;
   private boolean isShutdownAllowed;
+  private boolean hasClaimsAtShutdown;
   private boolean isShutdownRecorded;
 
   /** Whether the leader may count this node as offline, although it has not asked to shut down. */
@@ -227,9 +228,15 @@ public final class NodeWorker implements AutoCloseable {
     return shutdownConfirmed.isDone();
   }
 
-  /** Whether this node decides for itself, and has not stopped all its services. */
+  /** Whether this node decides for itself, and services may still run on it. */
   public boolean hasLeftServicesWithoutLeader() {
-    return localListener != null && !startRecords.resources().isEmpty();
+    return localListener != null && (hasClaimsAtShutdown || !startRecords.resources().isEmpty());
+  }
+
+  /** Allows a shutdown without a leader. Claims include services that people may have started. */
+  public void allowShutdownAlone(boolean hasClaims) {
+    hasClaimsAtShutdown = hasClaims;
+    allowShutdown();
   }
 
   /**

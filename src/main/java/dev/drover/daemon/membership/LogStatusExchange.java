@@ -141,7 +141,7 @@ public final class LogStatusExchange {
     boolean hasOlderLog =
         replica != null
             && status.epoch() < replica.epoch()
-            && context.site().replicatedNodes() != null;
+            && (context.site().replicatedNodes() != null || context.site().members().size() > 2);
     if (replica != null && (!status.isLogOpen() || hasOlderLog)) {
       send(from);
     }

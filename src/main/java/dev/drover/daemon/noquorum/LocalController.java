@@ -289,7 +289,11 @@ public final class LocalController implements ActionDispatcher {
   @Override
   public void confirmShutdown(String node) {
     if (purpose == Purpose.SHUTDOWN && !isEnded && node.equals(context.node())) {
-      context.loop().execute(nodeWorker::allowShutdown);
+      boolean hasClaims =
+          state().status().nodes().stream()
+              .anyMatch(
+                  own -> own.name().equals(node) && !Claim.of(own.flags(), any -> true).isEmpty());
+      context.loop().execute(() -> nodeWorker.allowShutdownAlone(hasClaims));
     }
   }
 

@@ -89,8 +89,9 @@ final class Search implements Callable<Integer> {
   @Option(
       names = "--story",
       paramLabel = "FILE",
-      description = "Replay this story instead of seeds.")
-  @Nullable Path storyFile;
+      arity = "1..*",
+      description = "Replay these stories instead of seeds.")
+  List<Path> storyFiles = new ArrayList<>();
 
   @Option(names = "--help", usageHelp = true, description = "Show this help.")
   boolean showsHelp;
@@ -107,8 +108,10 @@ final class Search implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    if (storyFile != null) {
-      run(storyFile.toString(), Story.parse(Files.readString(storyFile)), Duration.ZERO);
+    if (!storyFiles.isEmpty()) {
+      for (Path file : storyFiles) {
+        run(file.toString(), Story.parse(Files.readString(file)), Duration.ZERO);
+      }
       return Math.min(1, violations.get());
     }
     long start = System.nanoTime();

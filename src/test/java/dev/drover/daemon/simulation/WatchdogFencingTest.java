@@ -69,6 +69,19 @@ class WatchdogFencingTest {
   }
 
   @Test
+  void memberThatShutsDownAloneIsResetIfAServiceMayHaveBeenStartedByHand() {
+    try (ScriptedCluster cluster = startThreeMembers()) {
+      cluster.apply(cluster.configuration().replace("{priority: 10}", "{is-managed: false}"));
+      cluster.awaitIdle();
+      cluster.begin(Step.Kind.ISOLATE, "n3");
+      cluster.machine("n3").shutDown();
+
+      cluster.awaitLog("n3: the daemon ends");
+      cluster.assertLogged("n3: watchdog: stays armed");
+    }
+  }
+
+  @Test
   void memberThatRegainsQuorumInTimeIsNotReset() {
     try (ScriptedCluster cluster = startThreeMembers()) {
       cluster.cutPower("n3");
