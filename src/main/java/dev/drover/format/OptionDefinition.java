@@ -45,7 +45,8 @@ public record OptionDefinition(
     if (text.isEmpty()) {
       return Optional.empty();
     }
-    if (accepts(text) && !type.wasRejected(text)) {
+    if (accepts(text)
+        && (type != OptionType.BOOLEAN || text.equals(text.toLowerCase(Locale.ROOT)))) {
       return Optional.of(text);
     }
     return switch (type) {
@@ -133,11 +134,6 @@ public record OptionDefinition(
      */
     public boolean wasAccepted(String value) {
       return this == DURATION && !accepts(value) && SIGNED_DURATION.accepts(value);
-    }
-
-    /** Returns whether the first release rejected a valid value. */
-    public boolean wasRejected(String value) {
-      return this == BOOLEAN && !value.equals(value.toLowerCase(Locale.ROOT));
     }
 
     /**

@@ -80,7 +80,6 @@ public final class ClusterObserver {
         new NodeConditionCollector(
             context,
             dependencies.localNode().condition(),
-            messaging.protocolVersions(),
             messaging.pendingRequests(),
             () -> dependencies.leadershipManager().activeLeader() != null);
     this.autostartCollector =

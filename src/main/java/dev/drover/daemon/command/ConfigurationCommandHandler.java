@@ -272,7 +272,7 @@ final class ConfigurationCommandHandler {
 
   private Configuration read(ConfigurationFile file) {
     Configuration configuration = configurationReader.read(file.name(), file.text());
-    compatibilityCheck.check(file.name(), file.text(), configuration);
+    compatibilityCheck.check(file.name(), file.text());
     ReplicatedState.View present = replicatedState.current();
     new RemoteNodeCheck(
             context.site().members().stream().map(SiteConfiguration.Member::name).toList(),

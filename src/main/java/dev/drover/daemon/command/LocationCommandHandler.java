@@ -36,8 +36,6 @@ import java.util.Optional;
  * follows on the next lines. On the event loop only.
  */
 final class LocationCommandHandler {
-  /** Members keep the end of an override since this version of the protocol. */
-  private static final int VERSION_WITH_END = 1;
 
   /** Members keep the role of an override since this version of the protocol. */
   private static final int VERSION_WITH_ROLE = 2;
@@ -72,7 +70,8 @@ final class LocationCommandHandler {
       return;
     }
     if (location.duration() != null) {
-      requireVersion(VERSION_WITH_END, "--for");
+      protocolVersions.requireSupported(
+          context.site().members().stream().map(SiteConfiguration.Member::name).toList());
     }
     if (location.role() != null) {
       requireVersion(VERSION_WITH_ROLE, "--promoted");

@@ -4,7 +4,6 @@ import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.diagnosis.NodeCondition;
-import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.messaging.PendingRequests;
 import java.time.Duration;
 import java.util.Comparator;
@@ -20,8 +19,6 @@ import java.util.function.Supplier;
  * without waiting for them. On the event loop only.
  */
 final class NodeConditionCollector {
-  /** Nodes answer the question since this version of the protocol. */
-  private static final int REQUIRED_PROTOCOL_VERSION = 1;
 
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
@@ -30,7 +27,6 @@ final class NodeConditionCollector {
 
   private final NodeContext context;
   private final Supplier<NodeCondition> ownCondition;
-  private final NodeProtocolVersions protocolVersions;
   private final PendingRequests pendingRequests;
   private final BooleanSupplier isLeader;
   private final Map<String, NodeCondition> conditions = new HashMap<>();
@@ -43,12 +39,10 @@ final class NodeConditionCollector {
   NodeConditionCollector(
       NodeContext context,
       Supplier<NodeCondition> ownCondition,
-      NodeProtocolVersions protocolVersions,
       PendingRequests pendingRequests,
       BooleanSupplier isLeader) {
     this.context = context;
     this.ownCondition = ownCondition;
-    this.protocolVersions = protocolVersions;
     this.pendingRequests = pendingRequests;
     this.isLeader = isLeader;
   }
@@ -68,7 +62,6 @@ final class NodeConditionCollector {
     List<String> nodes =
         listed.stream()
             .filter(node -> !node.equals(context.node()))
-            .filter(node -> protocolVersions.isUnderstoodBy(node, REQUIRED_PROTOCOL_VERSION))
             .sorted(Comparator.comparing(node -> lastRequests.getOrDefault(node, 0L)))
             .limit(MAX_REQUESTS)
             .toList();

@@ -23,9 +23,6 @@ import java.util.stream.Collectors;
  */
 final class NodeStopHandler {
 
-  /** Nodes understand the request since this version of the protocol. */
-  private static final int REQUIRED_PROTOCOL_VERSION = 1;
-
   /** Longer than a daemon needs to request its shutdown after it was told to stop. */
   private static final Duration REQUEST_TIME = Duration.ofSeconds(10);
 
@@ -115,16 +112,6 @@ final class NodeStopHandler {
     }
     String node = nodes.get(0);
     List<String> others = nodes.subList(1, nodes.size());
-    if (!dependencies
-        .messaging()
-        .protocolVersions()
-        .isUnderstoodBy(node, REQUIRED_PROTOCOL_VERSION)) {
-      problems.put(
-          node,
-          "it is unreachable or runs an older release\nhint: run `systemctl stop drover` on that node");
-      stopNext(others, problems, request);
-      return;
-    }
     dependencies
         .messaging()
         .pendingRequests()

@@ -4,7 +4,6 @@ import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.membership.ReachableNodes;
-import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.messaging.PendingRequests;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
@@ -22,8 +21,6 @@ import java.util.function.Consumer;
  * time. On the event loop only.
  */
 final class NodeSurvey {
-  /** Nodes answer questions about agents since this version of the protocol. */
-  private static final int REQUIRED_PROTOCOL_VERSION = 1;
 
   /** Longer than a node needs to look for files in a few directories, or to run an agent. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -33,22 +30,17 @@ final class NodeSurvey {
 
   private final NodeEventLoop loop;
   private final ReachableNodes reachableNodes;
-  private final NodeProtocolVersions protocolVersions;
   private final PendingRequests pendingRequests;
 
   NodeSurvey(CommandDependencies dependencies) {
     this.loop = dependencies.context().loop();
     this.reachableNodes = dependencies.membership().reachableNodes();
-    this.protocolVersions = dependencies.messaging().protocolVersions();
     this.pendingRequests = dependencies.messaging().pendingRequests();
   }
 
   /** Returns the nodes that can answer now, sorted by name. */
   List<String> answeringNodes() {
-    return reachableNodes.names().stream()
-        .filter(node -> protocolVersions.isUnderstoodBy(node, REQUIRED_PROTOCOL_VERSION))
-        .sorted()
-        .toList();
+    return reachableNodes.names().stream().sorted().toList();
   }
 
   /** Returns the nodes of a configuration that can answer now. */

@@ -132,8 +132,7 @@ final class ObservationSurvey {
             .toList();
     if (!unreachable.isEmpty()) {
       collector.addUnchecked(
-          "the agents and units on %s: unreachable, or running the first release"
-              .formatted(FindingText.names(unreachable)));
+          "the agents and units on %s: unreachable".formatted(FindingText.names(unreachable)));
     }
     if (!silentNodes.isEmpty()) {
       collector.addUnchecked(

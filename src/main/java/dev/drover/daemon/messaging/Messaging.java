@@ -27,6 +27,9 @@ public record Messaging(
         connections,
         sender,
         new PendingRequests(context.loop(), sender, responseTimeout),
-        new NodeProtocolVersions(context.node(), () -> context.site().replicatedNodes() != null));
+        new NodeProtocolVersions(
+            context.node(),
+            () -> context.site().replicatedNodes() != null,
+            context.logger()::warn));
   }
 }

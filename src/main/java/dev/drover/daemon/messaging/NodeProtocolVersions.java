@@ -3,15 +3,20 @@ package dev.drover.daemon.messaging;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.MessageCodec;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks which version of {@link MessageCodec} each node understands. A node that has sent none
- * counts as version 0. On the event loop only.
+ * counts as {@link #OLDEST_VERSION}. On the event loop only.
  */
 public final class NodeProtocolVersions {
+  /** The oldest version that running nodes may have, which is that of release 0.2.0. */
+  public static final int OLDEST_VERSION = 1;
+
   /** The version since which the list of nodes can be replicated. */
   public static final int NODE_LIST_VERSION = 2;
 
@@ -20,19 +25,22 @@ public final class NodeProtocolVersions {
 
   private final String self;
   private final BooleanSupplier isNodeListReplicated;
+  private final Consumer<String> warnings;
   private final Map<String, Integer> versions = new HashMap<>();
 
   public NodeProtocolVersions(String self) {
-    this(self, () -> false);
+    this(self, () -> false, warning -> {});
   }
 
   /**
    * Creates an instance for which all nodes understand a replicated list of nodes once there is
    * one.
    */
-  NodeProtocolVersions(String self, BooleanSupplier isNodeListReplicated) {
+  NodeProtocolVersions(
+      String self, BooleanSupplier isNodeListReplicated, Consumer<String> warnings) {
     this.self = self;
     this.isNodeListReplicated = isNodeListReplicated;
+    this.warnings = warnings;
   }
 
   /** Records the sender's version if the message contains it. */
@@ -45,7 +53,11 @@ public final class NodeProtocolVersions {
   }
 
   private void recordVersion(String sender, @Nullable Integer version) {
+    boolean wasSupported = isUnderstoodBy(sender, OLDEST_VERSION);
     versions.put(sender, version == null ? 0 : version);
+    if (wasSupported && !isUnderstoodBy(sender, OLDEST_VERSION)) {
+      warnings.accept(describeUnsupported(sender));
+    }
   }
 
   /** Returns whether a node understands the messages of a version. */
@@ -54,11 +66,34 @@ public final class NodeProtocolVersions {
         ? version <= MessageCodec.VERSION
         : version
             <= versions.getOrDefault(
-                node, isNodeListReplicated.getAsBoolean() ? NODE_LIST_VERSION : 0);
+                node, isNodeListReplicated.getAsBoolean() ? NODE_LIST_VERSION : OLDEST_VERSION);
   }
 
   /** Returns whether a node has reported a version before the given one. */
   public boolean hasReportedOlder(String node, int version) {
     return versions.getOrDefault(node, version) < version;
+  }
+
+  /** Returns those of some nodes that may not understand a version. */
+  public List<String> nodesBefore(int version, List<String> nodes) {
+    return nodes.stream().filter(node -> !isUnderstoodBy(node, version)).toList();
+  }
+
+  /**
+   * Rejects a change while a member is too old. That member still takes part in the cluster,
+   * because it would be fenced otherwise.
+   *
+   * @throws IllegalArgumentException if a member has a version before {@link #OLDEST_VERSION}
+   */
+  public void requireSupported(List<String> members) {
+    List<String> unsupported = nodesBefore(OLDEST_VERSION, members);
+    if (!unsupported.isEmpty()) {
+      throw new IllegalArgumentException(
+          describeUnsupported(String.join(", ", unsupported)) + "\nhint: upgrade it first");
+    }
+  }
+
+  private static String describeUnsupported(String nodes) {
+    return nodes + " runs an older release than 0.2.0, which is no longer supported";
   }
 }

@@ -120,18 +120,6 @@ public final class ClusterFileReader {
   }
 
   /**
-   * Returns the words that the first release rejects although they are valid, such as {@code True}.
-   *
-   * @throws InputException if the text is invalid
-   */
-  public static List<InputProblem> findRecentWords(String text, String source)
-      throws InputException {
-    ProblemCollector problems = ProblemCollector.forStoredText(source);
-    read(text, problems);
-    return problems.recentWords();
-  }
-
-  /**
    * Reads the cluster below a YAML node. The result is valid only if no problem was found.
    *
    * @param start the initial state of all members, which overrides that in the file; null to keep

@@ -127,13 +127,6 @@ public final class ConditionReader {
     Map<String, String> lasting = parts(mapReader.node("lasting"), "a duration", DURATION_KEYS);
     Map<String, String> during =
         parts(mapReader.node("during"), "a date specification", DATE_SPECIFICATION_KEYS);
-    YamlNode.Entry zone =
-        mapReader.node("during") instanceof YamlNode.Mapping fields
-            ? fields.entries().get(ConditionExpression.DateTest.ZONE)
-            : null;
-    if (zone != null) {
-      problems.addRecentWord(zone.keyPosition(), ConditionExpression.DateTest.ZONE, null);
-    }
     boolean hasSpecification = mapReader.hasKey("during");
     boolean hasRange = after != null && (before != null || mapReader.hasKey("lasting"));
     if (hasSpecification == (after != null || before != null)

@@ -299,24 +299,15 @@ public final class MapReader {
   }
 
   @Nullable Boolean booleanValue(String key) {
-    Boolean value =
-        parseValue(
-            key,
-            OptionType.BOOLEAN.expectation(),
-            text ->
-                switch (text.toLowerCase(Locale.ROOT)) {
-                  case "true", "yes", "on" -> Optional.of(true);
-                  case "false", "no", "off" -> Optional.of(false);
-                  default -> Optional.empty();
-                });
-    if (value != null && node(key) instanceof YamlNode.Scalar text) {
-      String formerWord = text.value().toLowerCase(Locale.ROOT);
-      if (!formerWord.equals(text.value())) {
-        problems.addRecentWord(
-            text.position(), text.value(), SpellingSuggestion.didYouMean(formerWord));
-      }
-    }
-    return value;
+    return parseValue(
+        key,
+        OptionType.BOOLEAN.expectation(),
+        text ->
+            switch (text.toLowerCase(Locale.ROOT)) {
+              case "true", "yes", "on" -> Optional.of(true);
+              case "false", "no", "off" -> Optional.of(false);
+              default -> Optional.empty();
+            });
   }
 
   public boolean booleanValue(String key, boolean defaultValue) {

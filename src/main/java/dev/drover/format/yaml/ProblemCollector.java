@@ -20,7 +20,6 @@ public final class ProblemCollector {
   private final Predicate<InputProblem> isIgnored;
   private final List<InputProblem> problems = new ArrayList<>();
   private final List<InputProblem> warnings = new ArrayList<>();
-  private final List<InputProblem> recentWords = new ArrayList<>();
 
   public ProblemCollector(String source) {
     this(source, false, problem -> false);
@@ -66,18 +65,6 @@ public final class ProblemCollector {
     }
   }
 
-  /** Remembers a valid word that the first release rejects. */
-  void addRecentWord(TextPosition position, String word, @Nullable String suggestion) {
-    recentWords.add(
-        new InputProblem(
-            source,
-            position.line(),
-            position.column(),
-            word,
-            "a value that release 0.1.0 can read",
-            suggestion));
-  }
-
   public void add(YamlNode node, String expected) {
     add(node.position(), node.displayText(), expected, null);
   }
@@ -119,11 +106,6 @@ public final class ProblemCollector {
   /** Returns what a stored text contains although a new one must not. */
   List<InputProblem> warnings() {
     return List.copyOf(warnings);
-  }
-
-  /** Returns the valid words that the first release rejects. */
-  List<InputProblem> recentWords() {
-    return List.copyOf(recentWords);
   }
 
   public void throwIfAny() throws InputException {

@@ -3,7 +3,6 @@ package dev.drover.format.yaml;
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition;
 import dev.drover.format.OptionDefinition.OptionScope;
-import dev.drover.format.SpellingSuggestion;
 import dev.drover.format.configuration.OptionMistake;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.Score;
@@ -11,7 +10,6 @@ import dev.drover.model.config.SettingSet;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -92,14 +90,10 @@ public final class SettingReader {
               Optional<OptionDefinition> option = catalogue.find(name, scopes);
               if (option.isPresent()) {
                 checkValue(option.get(), value, mapReader.valuePosition(name));
-                values.put(name, value);
-              } else if (OptionCatalogue.isCustom(name)) {
-                problems.addRecentWord(keyPosition(mapReader, name), name, null);
-                values.put(name, value);
-              } else {
+              } else if (!OptionCatalogue.isCustom(name)) {
                 addUnknownOption(mapReader, name, scopes);
-                values.put(name, value);
               }
+              values.put(name, value);
             });
     return values;
   }
@@ -125,10 +119,6 @@ public final class SettingReader {
   void checkValue(OptionDefinition option, String value, TextPosition position) {
     checkInstanceCount(option.name(), value, position);
     if (option.accepts(value)) {
-      if (option.type().wasRejected(value)) {
-        problems.addRecentWord(
-            position, value, SpellingSuggestion.didYouMean(value.toLowerCase(Locale.ROOT)));
-      }
       return;
     }
     OptionMistake mistake = OptionMistake.ofValue(option, value);

@@ -108,12 +108,6 @@ class TypingMistakesTest {
             .get(0)
             .values()
             .get("is-managed"));
-    assertEquals(
-        List.of(
-            "c:5:27: found `False`, expected a value that release 0.1.0 can read"
-                + System.lineSeparator()
-                + "hint: did you mean `false`?"),
-        ClusterFileReader.findRecentWords(text, "c").stream().map(Object::toString).toList());
   }
 
   @Test
