@@ -262,11 +262,12 @@ final class WorkerSessions {
     if (recorded == SessionState.LOST && isMachineChanging(name)) {
       return;
     }
-    // During a migration no connection starts, but the services on the node must be probed.
+    // During a migration or maintenance no connection starts, but the node must be probed.
     boolean isAdopted =
         recorded != SessionState.SHUT_DOWN
             && !node.attributes().containsKey("shutdown")
-            && MigrationPhase.of(current.state().configuration()) == MigrationPhase.STARTED;
+            && (MigrationPhase.of(current.state().configuration()) == MigrationPhase.STARTED
+                || isConnectionUnmanaged(name));
     if (hasReturnedToServices || isAdopted || (recorded != null && recorded.isInUse())) {
       if (recorded == SessionState.LOST) {
         current.edit(status -> records(name).forgetFailures(status));
@@ -284,6 +285,14 @@ final class WorkerSessions {
       current.messageQueued();
       dispatcher.confirmShutdown(name);
     }
+  }
+
+  private boolean isConnectionUnmanaged(String name) {
+    String machine = remoteNodes.machines().get(name);
+    return (machine == null || !records(machine).hosts().isEmpty())
+        && current.state().status().nodes().stream()
+            .allMatch(
+                node -> NodeState.lists(node.flags().get(NodeState.UNMANAGED_RESOURCES), name));
   }
 
   /** An earlier leader may have begun the operation. */

@@ -107,7 +107,10 @@ public final class ClaimRecorder {
     if (task == Task.MONITOR && entry.intervalMs() == 0) {
       // The probe of a renamed resource also settles the claim of its former name.
       Claim.of(flags, other -> !limits.isConfigured(other)).stream()
-          .filter(other -> !other.digest().isEmpty() && SafetyGate.isRenamed(other, claim, flags))
+          .filter(
+              other ->
+                  (!other.digest().isEmpty() && SafetyGate.isRenamed(other, claim, flags))
+                      || (!other.evidence().isObserved() && areNewResourcesProbed(node, limits)))
           .filter(other -> !node.historyNames().contains(other.resource()))
           .forEach(other -> Claim.release(flags, other.resource()));
     }
@@ -127,6 +130,15 @@ public final class ClaimRecorder {
     if (next != null) {
       next.addTo(flags);
     }
+  }
+
+  /** Whether a removed resource may have a new name, and a node was probed for each such name. */
+  private static boolean areNewResourcesProbed(NodeDraft node, ActivationLimits limits) {
+    Set<String> names = limits.primitives();
+    names.removeIf(name -> !SafetyGate.isNewSinceRemoval(name, node.flags()));
+    return node.flags().containsKey(NodeState.CONFIGURED_AT_REMOVAL)
+        && !names.isEmpty()
+        && node.historyNames().containsAll(names);
   }
 
   private static boolean wasOnlyProbed(NodeDraft node, Claim claim) {

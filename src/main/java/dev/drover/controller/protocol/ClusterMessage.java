@@ -281,7 +281,9 @@ public sealed interface ClusterMessage {
       /** The sender will not continue alone with this log. */
       GRANT,
       /** The requester will never use the grant. */
-      RELEASE
+      RELEASE,
+      /** The sender's log ends with its own removal, so the receiver has every committed entry. */
+      REMOVED
     }
 
     public VoteMessage with(Step next) {

@@ -278,7 +278,7 @@ public final class ClusterObserver {
   public Votes votes() {
     List<String> listed =
         context.site().members().stream().map(SiteConfiguration.Member::name).toList();
-    List<String> loggedVoters = dependencies.membership().voters().names();
+    List<String> loggedVoters = dependencies.membership().voters().namesWithLeavingPartner();
     List<String> voters = loggedVoters.isEmpty() ? listed : loggedVoters;
     long reachable =
         voters.stream()

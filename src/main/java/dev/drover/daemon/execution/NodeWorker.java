@@ -230,7 +230,7 @@ public final class NodeWorker implements AutoCloseable {
 
   /** Whether this node decides for itself, and services may still run on it. */
   public boolean hasLeftServicesWithoutLeader() {
-    return localListener != null && (hasClaimsAtShutdown || !startRecords.resources().isEmpty());
+    return hasClaimsAtShutdown || (localListener != null && !startRecords.resources().isEmpty());
   }
 
   /** Allows a shutdown without a leader. Claims include services that people may have started. */

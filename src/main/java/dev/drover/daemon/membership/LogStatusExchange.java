@@ -156,10 +156,7 @@ public final class LogStatusExchange {
   private boolean blocksElectionOf(ClusterMessage.LogStatus other) {
     RaftReplica replica = logSelection.replica();
     return replica != null
-        && replica.isTwoMemberCluster()
-        && logSelection.intendedVoters() == 2
-        && !logSelection.isMember()
-        && !logSelection.isJoining()
+        && logSelection.isBeingRemovedFromPair()
         && !hasLeader.getAsBoolean()
         && other.isLogOpen()
         && !other.asksToJoin()

@@ -342,6 +342,31 @@ public final class StartupLogSelection implements OpenLog {
         : store.folder().readContact(store.dependencies().bootId());
   }
 
+  /** Returns whether this member's log has the beginning of its removal from a pair. */
+  public boolean isBeingRemovedFromPair() {
+    return replica != null
+        && replica.isTwoMemberCluster()
+        && intendedVoters() == 2
+        && !isMember()
+        && !isJoining();
+  }
+
+  /** Stores that the other of two members has not continued a log without this one. */
+  public void recordContactIn(String logId) throws IOException {
+    LogIdentity own =
+        ownLog()
+            .filter(
+                log -> log.id().toString().equals(logId) && store.obstacle().apply(log).isEmpty())
+            .orElse(null);
+    String bootId = store.dependencies().bootId();
+    if (own != null
+        && isMember()
+        && !bootId.isEmpty()
+        && storedPeerContact() == PeerContactSinceBoot.NONE) {
+      store.folder().writeContact(PeerContactSinceBoot.ESTABLISHED, own.id(), bootId);
+    }
+  }
+
   /** Stores that this member has had no contact, if its log meets a condition. */
   public void forgetContactIf(Predicate<LogIdentity> condition) throws IOException {
     LogIdentity own = ownLog().filter(condition).orElse(null);

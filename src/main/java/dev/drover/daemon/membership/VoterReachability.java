@@ -43,6 +43,17 @@ public final class VoterReachability implements NodeLossConfirmation.Voters {
         : openReplica.members().stream().map(voter -> voter.name()).toList();
   }
 
+  /** Also returns one of two members that is being removed, because that needs its vote. */
+  public List<String> namesWithLeavingPartner() {
+    RaftReplica openReplica = log.replica();
+    return openReplica != null && openReplica.isOnlyVoter()
+        ? site.get().members().stream()
+            .map(SiteConfiguration.Member::name)
+            .filter(openReplica::hasVote)
+            .toList()
+        : names();
+  }
+
   @Override
   public boolean isMajority(Set<String> names) {
     RaftReplica openReplica = log.replica();

@@ -259,7 +259,7 @@ public final class LeaderLossHandler {
                       .formatted(context.node())
                   : "the cluster has no leader, and this member has not received the configuration: %s shuts down and leaves %s running%nhint: stop them by hand, or power the machine off, before you confirm that it is off"
                       .formatted(context.node(), String.join(", ", started)));
-      nodeWorker.allowShutdown();
+      nodeWorker.allowShutdownAlone(!started.isEmpty());
       return;
     }
     if (before != null) {

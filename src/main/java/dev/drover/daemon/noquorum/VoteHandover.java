@@ -80,6 +80,9 @@ public final class VoteHandover {
     if (grant != null) {
       others.forEach(other -> sender.send(other, grant));
     }
+    if (leadership.leader() == null && membership.log().isBeingRemovedFromPair()) {
+      others.forEach(other -> sender.send(other, new VoteMessage(Step.REMOVED, logId, 0)));
+    }
     forgetContact();
     String partner = others.stream().filter(failover::isPartner).findFirst().orElse(null);
     boolean isInContact = partner != null && health.isRunning(partner);
@@ -145,6 +148,11 @@ public final class VoteHandover {
       switch (message.step()) {
         case REQUEST -> requestReceived(from, message);
         case GRANT -> grantReceived(from, message);
+        case REMOVED -> {
+          if (failover.isPartner(from) && health.isDiskWritable()) {
+            membership.log().recordContactIn(message.logId());
+          }
+        }
         case RELEASE -> {
           if (message.with(Step.GRANT).equals(promise.grantIn(message.logId()))) {
             promise.delete();

@@ -250,8 +250,12 @@ public record NodeState(
   /** Returns the resources that may be active by their histories, or by their claims. */
   public Set<String> activeOrClaimedResources(Configuration configuration) {
     Set<String> resources = new TreeSet<>(activeResources());
-    // Nothing would release the claim of a removed resource that has no history.
-    Claim.of(flags, primitive -> configuration.findResource(primitive).isPresent())
+    // Nothing would release other claims of a removed resource that has no history.
+    Claim.of(flags, any -> true).stream()
+        .filter(
+            claim ->
+                claim.evidence().isManual()
+                    || configuration.findResource(claim.primitive()).isPresent())
         .forEach(claim -> resources.add(claim.resource()));
     return resources;
   }

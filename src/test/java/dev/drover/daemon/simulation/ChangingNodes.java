@@ -95,6 +95,7 @@ final class ChangingNodes {
     list.names().stream()
         .filter(next::wasRemoved)
         .forEach(name -> removals.merge(name, 1, Integer::sum));
+    list.names().stream().filter(name -> !next.keeps(name, list)).forEach(cluster.history::removed);
     list = next;
     cluster.progress.disturbed();
     NodeList.Change running = next.change();

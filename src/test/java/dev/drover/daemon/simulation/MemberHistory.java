@@ -126,6 +126,11 @@ final class MemberHistory {
     bootsWithContact.remove(name);
   }
 
+  /** Notes that a node was removed. If it is added again, it begins without a log. */
+  void removed(String name) {
+    formerVoters.remove(name);
+  }
+
   boolean isWiped(String name) {
     return wipedMembers.contains(name);
   }
