@@ -7,6 +7,7 @@ import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.format.report.ClusterStatusReport.Part;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
+import dev.drover.model.StoredName;
 import dev.drover.transport.peer.NodeList;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,8 +30,18 @@ public sealed interface OperatorRequest {
   /** A request as it is sent. */
   record Encoded(String verb, CommandArguments arguments) {}
 
-  /** Encodes the request with the oldest verb that expresses it, so that older leaders know it. */
-  Encoded encode();
+  /**
+   * Encodes the request with the oldest verb that expresses it, so that older leaders know it. A
+   * record without a {@link Verb} overrides this, and has a method {@code read}.
+   */
+  default Encoded encode() {
+    return new Encoded(verbOf(getClass()), ArgumentBinding.write(this));
+  }
+
+  /** Returns the {@link Verb} of a request. */
+  static String verbOf(Class<? extends OperatorRequest> type) {
+    return type.getAnnotation(Verb.class).value();
+  }
 
   /**
    * Shows the cluster's status.
@@ -105,42 +117,22 @@ public sealed interface OperatorRequest {
    *
    * @param isForDisplay whether the text is only printed; clients of 0.2.0 parse it otherwise
    */
-  record ShowConfiguration(boolean isForDisplay) implements OperatorRequest {
+  @Verb(ShowConfiguration.VERB)
+  record ShowConfiguration(@StoredName("display") boolean isForDisplay) implements OperatorRequest {
     public static final String VERB = "config-show";
 
     public ShowConfiguration() {
       this(false);
     }
-
-    @Override
-    public Encoded encode() {
-      return new Encoded(VERB, NONE.withFlag("display", isForDisplay));
-    }
-
-    public static ShowConfiguration read(CommandArguments arguments) {
-      return new ShowConfiguration(arguments.has("display"));
-    }
   }
 
   /** Shows the index of the configuration after all earlier changes are committed. */
-  record ConfirmConfigurationIndex() implements OperatorRequest {
-    public static final String VERB = "config-index-confirmed";
-
-    @Override
-    public Encoded encode() {
-      return new Encoded(VERB, NONE);
-    }
-  }
+  @Verb("config-index-confirmed")
+  record ConfirmConfigurationIndex() implements OperatorRequest {}
 
   /** Shows the log index of the latest change of the configuration. */
-  record ShowConfigurationIndex() implements OperatorRequest {
-    public static final String VERB = "config-index";
-
-    @Override
-    public Encoded encode() {
-      return new Encoded(VERB, NONE);
-    }
-  }
+  @Verb("config-index")
+  record ShowConfigurationIndex() implements OperatorRequest {}
 
   /**
    * A configuration file that an operator sends.
@@ -149,23 +141,11 @@ public sealed interface OperatorRequest {
    * @param isRestored whether the file comes from a backup, so that checks of new input do not
    *     apply
    */
-  record ConfigurationFile(String name, String text, boolean isForced, boolean isRestored) {
-
-    private CommandArguments arguments() {
-      return NONE.with("name", name)
-          .with("text", text)
-          .withFlag("force", isForced)
-          .withFlag("restored", isRestored);
-    }
-
-    private static ConfigurationFile read(CommandArguments arguments) {
-      return new ConfigurationFile(
-          arguments.require("name"),
-          arguments.require("text"),
-          arguments.has("force"),
-          arguments.has("restored"));
-    }
-  }
+  record ConfigurationFile(
+      String name,
+      String text,
+      @StoredName("force") boolean isForced,
+      @StoredName("restored") boolean isRestored) {}
 
   /**
    * Shows what a configuration file would change.
@@ -199,7 +179,7 @@ public sealed interface OperatorRequest {
     @Override
     public Encoded encode() {
       CommandArguments arguments =
-          file.arguments()
+          ArgumentBinding.write(file)
               .with("removed", removals().isEmpty() ? null : removals())
               .withFlag(FOR_ADMINISTRATORS, isForAdministrators)
               .withFlag("own-checks", runsOwnChecks);
@@ -242,7 +222,7 @@ public sealed interface OperatorRequest {
                 .withRole(readRole(arguments.get(i + ".role"))));
       }
       return new PreviewConfiguration(
-          ConfigurationFile.read(arguments),
+          ArgumentBinding.read(ConfigurationFile.class, arguments),
           changes,
           arguments.has(FOR_ADMINISTRATORS),
           arguments.has("own-checks"));
@@ -281,11 +261,12 @@ public sealed interface OperatorRequest {
 
     @Override
     public Encoded encode() {
-      return new Encoded(VERB, file.arguments().with("expected", expectedIndex));
+      return new Encoded(VERB, ArgumentBinding.write(file).with("expected", expectedIndex));
     }
 
     public static ApplyConfiguration read(CommandArguments arguments) {
-      return new ApplyConfiguration(ConfigurationFile.read(arguments), arguments.expectedIndex());
+      return new ApplyConfiguration(
+          ArgumentBinding.read(ConfigurationFile.class, arguments), arguments.expectedIndex());
     }
   }
 
@@ -320,10 +301,17 @@ public sealed interface OperatorRequest {
       return kind == Kind.LOCATION ? "PLACE" : kind.name();
     }
 
+    /** Returns the kind that arguments name, even if the others are invalid. */
+    public static Optional<Kind> findKind(CommandArguments arguments) {
+      return findKind(arguments.get("kind"));
+    }
+
+    private static Optional<Kind> findKind(@Nullable String name) {
+      return Stream.of(Kind.values()).filter(kind -> sentName(kind).equals(name)).findFirst();
+    }
+
     private static Kind readKind(String name) {
-      return Stream.of(Kind.values())
-          .filter(kind -> sentName(kind).equals(name))
-          .findFirst()
+      return findKind(name)
           .orElseThrow(
               () ->
                   new IllegalArgumentException(
@@ -403,30 +391,15 @@ public sealed interface OperatorRequest {
    *
    * @param node the only node on which to do so; null for all nodes
    */
-  record CleanUpResource(String resource, @Nullable String node) implements OperatorRequest {
-    public static final String VERB = "cleanup";
-
-    @Override
-    public Encoded encode() {
-      return new Encoded(VERB, NONE.with("resource", resource).with("node", node));
-    }
-
-    public static CleanUpResource read(CommandArguments arguments) {
-      return new CleanUpResource(arguments.require("resource"), arguments.get("node"));
-    }
-  }
+  @Verb("cleanup")
+  record CleanUpResource(String resource, @Nullable String node) implements OperatorRequest {}
 
   /** Exports the replicated state with all nodes, for a migration from or to Pacemaker. */
+  @Verb("migration-state")
   record ExportMigrationState() implements OperatorRequest {
-    public static final String VERB = "migration-state";
 
     /** The flag of an exported node with the milliseconds since its boot, if they are known. */
     public static final String UPTIME = "uptime";
-
-    @Override
-    public Encoded encode() {
-      return new Encoded(VERB, NONE);
-    }
   }
 
   /**
@@ -435,52 +408,28 @@ public sealed interface OperatorRequest {
    * @param isForced whether resources may be started, stopped or moved
    * @param isSimulation whether to check and show the result, and change nothing
    */
-  record FinishMigration(boolean isForced, boolean isSimulation) implements OperatorRequest {
-    public static final String VERB = "migration-finish";
+  @Verb("migration-finish")
+  record FinishMigration(
+      @StoredName("force") boolean isForced, @StoredName("simulate") boolean isSimulation)
+      implements OperatorRequest {
 
     /** The exit code while operations are pending, after which the command may be repeated. */
     public static final int BUSY = 75;
-
-    @Override
-    public Encoded encode() {
-      return new Encoded(VERB, NONE.withFlag("force", isForced).withFlag("simulate", isSimulation));
-    }
-
-    public static FinishMigration read(CommandArguments arguments) {
-      return new FinishMigration(arguments.has("force"), arguments.has("simulate"));
-    }
   }
 
   /** Ends the present waits that rules have concluded for a resource. */
-  record SkipWaits(String resource) implements OperatorRequest {
-    public static final String VERB = "skip-wait";
-
-    @Override
-    public Encoded encode() {
-      return new Encoded(VERB, NONE.with("resource", resource));
-    }
-
-    public static SkipWaits read(CommandArguments arguments) {
-      return new SkipWaits(arguments.require("resource"));
-    }
-  }
+  @Verb("skip-wait")
+  record SkipWaits(String resource) implements OperatorRequest {}
 
   /**
    * Confirms that a node is off.
    *
    * @param isLossAccepted whether changes may be lost that only that node knows
    */
-  record ConfirmPoweredOff(String node, boolean isLossAccepted) implements OperatorRequest {
+  @Verb(ConfirmPoweredOff.VERB)
+  record ConfirmPoweredOff(String node, @StoredName("lose") boolean isLossAccepted)
+      implements OperatorRequest {
     public static final String VERB = "fence-confirm";
-
-    @Override
-    public Encoded encode() {
-      return new Encoded(VERB, NONE.with("node", node).withFlag("lose", isLossAccepted));
-    }
-
-    public static ConfirmPoweredOff read(CommandArguments arguments) {
-      return new ConfirmPoweredOff(arguments.require("node"), arguments.has("lose"));
-    }
   }
 
   /**
@@ -554,65 +503,34 @@ public sealed interface OperatorRequest {
   }
 
   /** Shows all attributes of a node. */
+  @Verb(ShowAttributes.VERB)
   record ShowAttributes(String node) implements OperatorRequest {
     public static final String VERB = "attribute-show";
-
-    @Override
-    public Encoded encode() {
-      return new Encoded(VERB, NONE.with("node", node));
-    }
-
-    public static ShowAttributes read(CommandArguments arguments) {
-      return new ShowAttributes(arguments.require("node"));
-    }
   }
 
   /** Lists the agents of all nodes. */
-  record ListAgents() implements OperatorRequest {
-    public static final String VERB = "agent-list";
-
-    @Override
-    public Encoded encode() {
-      return new Encoded(VERB, NONE);
-    }
-  }
+  @Verb("agent-list")
+  record ListAgents() implements OperatorRequest {}
 
   /** Shows the metadata of an agent, as it prints them. */
-  record ShowAgentMetadata(String agent) implements OperatorRequest {
-    public static final String VERB = "agent-metadata";
-
-    @Override
-    public Encoded encode() {
-      return new Encoded(VERB, NONE.with("agent", agent));
-    }
-
-    public static ShowAgentMetadata read(CommandArguments arguments) {
-      return new ShowAgentMetadata(arguments.require("agent"));
-    }
-  }
+  @Verb("agent-metadata")
+  record ShowAgentMetadata(String agent) implements OperatorRequest {}
 
   /**
    * Changes the state of a ticket.
    *
    * @param state {@code granted}, {@code revoked} or {@code standby}
    */
+  @Verb("ticket-set")
   record SetTicket(String ticket, String state) implements OperatorRequest {
-    public static final String VERB = "ticket-set";
-
-    @Override
-    public Encoded encode() {
-      return new Encoded(VERB, NONE.with("ticket", ticket).with("state", state));
-    }
 
     private static final List<String> STATES = List.of("granted", "revoked", "standby");
 
-    public static SetTicket read(CommandArguments arguments) {
-      String state = arguments.require("state");
+    public SetTicket {
       if (!STATES.contains(state)) {
         throw new IllegalArgumentException(
             "`%s`: expected one of %s".formatted(state, String.join(", ", STATES)));
       }
-      return new SetTicket(arguments.require("ticket"), state);
     }
   }
 
@@ -668,14 +586,8 @@ public sealed interface OperatorRequest {
    * Asks whether all members understand policies. A leader that does not know this command does
    * not.
    */
-  record CheckPolicySupport() implements OperatorRequest {
-    public static final String VERB = "policy-support";
-
-    @Override
-    public Encoded encode() {
-      return new Encoded(VERB, NONE);
-    }
-  }
+  @Verb("policy-support")
+  record CheckPolicySupport() implements OperatorRequest {}
 
   /** Explains why a resource or node is as it is. */
   record ExplainSubject(String subject, boolean isJson) implements OperatorRequest {
@@ -728,17 +640,9 @@ public sealed interface OperatorRequest {
   }
 
   /** Fetches a version of the rules that recordings of the receiving member refer to. */
+  @Verb(ShowRecordedRules.VERB)
   record ShowRecordedRules(String member, String version) implements OperatorRequest {
     public static final String VERB = "recording-rules";
-
-    @Override
-    public Encoded encode() {
-      return new Encoded(VERB, NONE.with("member", member).with("version", version));
-    }
-
-    public static ShowRecordedRules read(CommandArguments arguments) {
-      return new ShowRecordedRules(arguments.require("member"), arguments.require("version"));
-    }
   }
 
   /**
@@ -793,57 +697,25 @@ public sealed interface OperatorRequest {
   }
 
   /** Cancels the change of nodes that is in progress. A node that is being added is removed. */
-  record CancelNodeChange(boolean isForced) implements OperatorRequest {
-    public static final String VERB = "nodes-cancel";
-
-    @Override
-    public Encoded encode() {
-      return new Encoded(VERB, NONE.withFlag("force", isForced));
-    }
-  }
+  @Verb("nodes-cancel")
+  record CancelNodeChange(@StoredName("force") boolean isForced) implements OperatorRequest {}
 
   /** Returns the list of nodes as data. The text says what a change in progress waits for. */
-  record ShowNodes() implements OperatorRequest {
-    public static final String VERB = "nodes-show";
-
-    @Override
-    public Encoded encode() {
-      return new Encoded(VERB, NONE);
-    }
-  }
+  @Verb("nodes-show")
+  record ShowNodes() implements OperatorRequest {}
 
   /** Shows the present state with the rules in use, for a simulation. */
-  record ShowState() implements OperatorRequest {
-    public static final String VERB = "state-show";
-
-    @Override
-    public Encoded encode() {
-      return new Encoded(VERB, NONE);
-    }
-  }
+  @Verb("state-show")
+  record ShowState() implements OperatorRequest {}
 
   /** Exports what a backup contains. */
-  record ExportState() implements OperatorRequest {
-    public static final String VERB = "state-export";
-
-    @Override
-    public Encoded encode() {
-      return new Encoded(VERB, NONE);
-    }
-  }
+  @Verb("state-export")
+  record ExportState() implements OperatorRequest {}
 
   /** Asks a fencing device whether it works, from the member that receives the request. */
+  @Verb(TestDevice.VERB)
   record TestDevice(String device) implements OperatorRequest {
     public static final String VERB = "fence-test";
-
-    @Override
-    public Encoded encode() {
-      return new Encoded(VERB, NONE.with("device", device));
-    }
-
-    public static TestDevice read(CommandArguments arguments) {
-      return new TestDevice(arguments.require("device"));
-    }
   }
 
   private static @Nullable Role readRole(@Nullable String role) {

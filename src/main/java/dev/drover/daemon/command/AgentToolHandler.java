@@ -1,5 +1,6 @@
 package dev.drover.daemon.command;
 
+import dev.drover.controller.protocol.ArgumentBinding;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.CommandArguments;
@@ -57,19 +58,23 @@ public final class AgentToolHandler {
     this.reachableNodes = reachableNodes;
     register("set", ChangeAttribute::readSet, attributes::change);
     register("delete", ChangeAttribute::readDelete, attributes::change);
-    register("ban", BanResource::read, attributes::ban);
+    register("ban", bound(BanResource.class), attributes::ban);
     registerQuery("get", ReadAttribute::read, attributes::read);
-    registerQuery("get-all", ListAttributeValues::read, attributes::listValues);
-    registerQuery("get-meta", ReadMetaOption::read, attributes::readMetaOption);
-    registerQuery("quorum", arguments -> new ShowQuorum(), queries::showQuorum);
-    registerQuery("partition", arguments -> new ListReachableNodes(), queries::listReachableNodes);
-    registerQuery("nodes", arguments -> new ListNodes(), queries::listNodes);
-    registerQuery("node-number", ShowNodeNumber::read, queries::showNodeNumber);
+    registerQuery("get-all", bound(ListAttributeValues.class), attributes::listValues);
+    registerQuery("get-meta", bound(ReadMetaOption.class), attributes::readMetaOption);
+    registerQuery("quorum", bound(ShowQuorum.class), queries::showQuorum);
+    registerQuery("partition", bound(ListReachableNodes.class), queries::listReachableNodes);
+    registerQuery("nodes", bound(ListNodes.class), queries::listNodes);
+    registerQuery("node-number", bound(ShowNodeNumber.class), queries::showNodeNumber);
     registerQuery("status", ShowClusterStatus::read, queries::showStatus);
-    registerQuery("plan", arguments -> new ShowPlannedActions(), queries::showPlannedActions);
-    registerQuery("locate", LocateResource::read, queries::locate);
-    registerQuery("operations", ListOperations::read, queries::listOperations);
-    registerQuery("cib", QueryCib::read, queries::queryCib);
+    registerQuery("plan", bound(ShowPlannedActions.class), queries::showPlannedActions);
+    registerQuery("locate", bound(LocateResource.class), queries::locate);
+    registerQuery("operations", bound(ListOperations.class), queries::listOperations);
+    registerQuery("cib", bound(QueryCib.class), queries::queryCib);
+  }
+
+  private static <R> Function<CommandArguments, R> bound(Class<R> type) {
+    return arguments -> ArgumentBinding.read(type, arguments);
   }
 
   private <C> void register(String kind, Function<CommandArguments, C> reader, Handler<C> handler) {

@@ -2,6 +2,7 @@ package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.CommandArguments;
 import dev.drover.executor.tools.AgentToolRequestParser;
+import dev.drover.model.StoredName;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -138,18 +139,10 @@ final class AgentToolRequests {
   }
 
   /** Asks for a meta option of a resource. */
-  record ReadMetaOption(String resource, String name) {
-    static ReadMetaOption read(CommandArguments arguments) {
-      return new ReadMetaOption(arguments.require("resource"), arguments.require("name"));
-    }
-  }
+  record ReadMetaOption(String resource, String name) {}
 
   /** Asks for the values of a transient attribute on all nodes. */
-  record ListAttributeValues(String name) {
-    static ListAttributeValues read(CommandArguments arguments) {
-      return new ListAttributeValues(arguments.require("name"));
-    }
-  }
+  record ListAttributeValues(String name) {}
 
   /** Asks whether there is quorum. */
   record ShowQuorum() {}
@@ -161,22 +154,14 @@ final class AgentToolRequests {
   record ListNodes() {}
 
   /** Asks for the number of a node. */
-  record ShowNodeNumber(String node) {
-    static ShowNodeNumber read(CommandArguments arguments) {
-      return new ShowNodeNumber(arguments.require("node"));
-    }
-  }
+  record ShowNodeNumber(String node) {}
 
   /**
    * Asks for the cluster's state as a CIB.
    *
    * @param xpath selects elements; null for the whole CIB
    */
-  record QueryCib(@Nullable String xpath) {
-    static QueryCib read(CommandArguments arguments) {
-      return new QueryCib(arguments.get("value"));
-    }
-  }
+  record QueryCib(@StoredName("value") @Nullable String xpath) {}
 
   /**
    * Asks for the state of nodes and resources.
@@ -193,23 +178,11 @@ final class AgentToolRequests {
   record ShowPlannedActions() {}
 
   /** Asks where a resource runs. */
-  record LocateResource(String resource) {
-    static LocateResource read(CommandArguments arguments) {
-      return new LocateResource(arguments.require("resource"));
-    }
-  }
+  record LocateResource(String resource) {}
 
   /** Asks for the recorded operations of a node. */
-  record ListOperations(String node) {
-    static ListOperations read(CommandArguments arguments) {
-      return new ListOperations(arguments.require("node"));
-    }
-  }
+  record ListOperations(String node) {}
 
   /** Keeps a resource away from a node, until an operator clears that. */
-  record BanResource(String resource, String node) {
-    static BanResource read(CommandArguments arguments) {
-      return new BanResource(arguments.require("resource"), arguments.require("node"));
-    }
-  }
+  record BanResource(String resource, String node) {}
 }

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command;
 
+import dev.drover.controller.protocol.ArgumentBinding;
 import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.CommandArguments;
@@ -148,6 +149,7 @@ final class CommandHandlers {
   }
 
   void testDevice(CommandRequest command, Consumer<CommandResponse> respond) {
-    deviceTester.run(TestDevice.read(new CommandArguments(command.arguments())), respond);
+    deviceTester.run(
+        ArgumentBinding.read(TestDevice.class, new CommandArguments(command.arguments())), respond);
   }
 }

@@ -1,11 +1,13 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
+import dev.drover.controller.protocol.CommandArguments;
 import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ShowRecording;
-import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.daemon.command.check.OperatingSettings;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerIdentity;
@@ -68,13 +70,12 @@ final class CommandPermissions {
 
   /** Other options of resources and the cluster could, for example, switch fencing off. */
   static OperatorRole roleForOverride(Map<String, String> arguments) {
-    String kind = arguments.getOrDefault("kind", "");
+    Kind kind = OverrideConfiguration.findKind(new CommandArguments(arguments)).orElse(null);
+    String name = arguments.getOrDefault("name", "");
     boolean isAboutPlacement =
-        kind.equals("PLACE")
-            || (kind.equals(ConfigurationOverride.Kind.NODE_ATTRIBUTE.name())
-                && !OperatingSettings.isAboutFencing(arguments.getOrDefault("name", "")))
-            || (kind.equals(ConfigurationOverride.Kind.RESOURCE_OPTION.name())
-                && OperatingSettings.isStateOption(arguments.getOrDefault("name", "")));
+        kind == Kind.LOCATION
+            || (kind == Kind.NODE_ATTRIBUTE && !OperatingSettings.isAboutFencing(name))
+            || (kind == Kind.RESOURCE_OPTION && OperatingSettings.isStateOption(name));
     return isAboutPlacement ? OperatorRole.OPERATE : OperatorRole.ADMINISTER;
   }
 

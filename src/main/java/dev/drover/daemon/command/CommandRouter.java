@@ -1,5 +1,6 @@
 package dev.drover.daemon.command;
 
+import dev.drover.controller.protocol.ArgumentBinding;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.CommandArguments;
@@ -290,7 +291,7 @@ public final class CommandRouter {
   private ClusterMessage.@Nullable CommandResponse confirmPoweredOff(
       ClusterMessage.CommandRequest command) {
     ConfirmPoweredOff confirmation =
-        ConfirmPoweredOff.read(new CommandArguments(command.arguments()));
+        ArgumentBinding.read(ConfirmPoweredOff.class, new CommandArguments(command.arguments()));
     return handlers.leaderlessConfirmation.confirm(
         confirmation.node(), command.requester(), confirmation.isLossAccepted());
   }

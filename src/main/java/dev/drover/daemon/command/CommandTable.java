@@ -1,8 +1,10 @@
 package dev.drover.daemon.command;
 
+import dev.drover.controller.protocol.ArgumentBinding;
 import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.CommandArguments;
+import dev.drover.controller.protocol.OperatorRequest;
 import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ApplyRules;
 import dev.drover.controller.protocol.OperatorRequest.CancelNodeChange;
@@ -94,29 +96,17 @@ final class CommandTable {
     onLeader(ShowStatus.VERB, READ, ShowStatus::read, all -> all.status::show);
     onLeader(ExplainSubject.VERB, READ, ExplainSubject::read, all -> all.explanations::explain);
     onLeader(ShowEvents.VERB, READ, ShowEvents::read, all -> all::showEvents);
-    onLeader(ShowConfiguration.VERB, READ, ShowConfiguration::read, all -> all.configuration::show);
+    onLeader(ShowConfiguration.class, READ, all -> all.configuration::show);
     onLeader(
         CommandPermissions.SHOW_MASKED_CONFIGURATION,
         READ,
-        ShowConfiguration::read,
+        arguments -> ArgumentBinding.read(ShowConfiguration.class, arguments),
         all -> all.configuration::showMasked);
-    onLeader(
-        ShowConfigurationIndex.VERB,
-        READ,
-        arguments -> new ShowConfigurationIndex(),
-        all -> all.configuration::showIndex);
-    onLeader(
-        ConfirmConfigurationIndex.VERB,
-        OPERATE,
-        arguments -> new ConfirmConfigurationIndex(),
-        all -> all.configuration::confirmIndex);
-    onLeader(ShowAttributes.VERB, READ, ShowAttributes::read, all -> all.attributes::show);
-    onLeader(ListAgents.VERB, READ, arguments -> new ListAgents(), all -> all.agentCatalogue::list);
-    onLeader(
-        ShowAgentMetadata.VERB,
-        READ,
-        ShowAgentMetadata::read,
-        all -> all.agentCatalogue::showMetadata);
+    onLeader(ShowConfigurationIndex.class, READ, all -> all.configuration::showIndex);
+    onLeader(ConfirmConfigurationIndex.class, OPERATE, all -> all.configuration::confirmIndex);
+    onLeader(ShowAttributes.class, READ, all -> all.attributes::show);
+    onLeader(ListAgents.class, READ, all -> all.agentCatalogue::list);
+    onLeader(ShowAgentMetadata.class, READ, all -> all.agentCatalogue::showMetadata);
     // With masked passwords, a preview would contain restarts because of them.
     onLeader(
         PreviewConfiguration.VERB,
@@ -160,43 +150,26 @@ final class CommandTable {
         OPERATE,
         ChangeLocation::readClear,
         all -> all.locations::change);
-    onLeader(CleanUpResource.VERB, OPERATE, CleanUpResource::read, all -> all.cleanup::cleanUp);
+    onLeader(CleanUpResource.class, OPERATE, all -> all.cleanup::cleanUp);
     onLeader(
         SetAttribute.VERB,
         CommandPermissions::roleForAttribute,
         SetAttribute::read,
         all -> all.attributes::set);
-    onLeader(
-        ConfirmPoweredOff.VERB,
-        ADMINISTER,
-        ConfirmPoweredOff::read,
-        all -> all.fencingConfirmation::confirm);
+    onLeader(ConfirmPoweredOff.class, ADMINISTER, all -> all.fencingConfirmation::confirm);
     onLeader(StopNodes.VERB, ADMINISTER, StopNodes::read, all -> all.nodeStops::stop);
-    onLeader(
-        ExportMigrationState.VERB,
-        ADMINISTER,
-        arguments -> new ExportMigrationState(),
-        all -> all.migration::export);
-    onLeader(FinishMigration.VERB, ADMINISTER, FinishMigration::read, all -> all.migration::finish);
-    onLeader(ShowNodes.VERB, READ, arguments -> new ShowNodes(), all -> all.nodeChanges::show);
+    onLeader(ExportMigrationState.class, ADMINISTER, all -> all.migration::export);
+    onLeader(FinishMigration.class, ADMINISTER, all -> all.migration::finish);
+    onLeader(ShowNodes.class, READ, all -> all.nodeChanges::show);
     onLeader(ChangeNodes.VERB, ADMINISTER, ChangeNodes::read, all -> all.nodeChanges::change);
-    onLeader(
-        CancelNodeChange.VERB,
-        ADMINISTER,
-        arguments -> new CancelNodeChange(arguments.has("force")),
-        all -> all.nodeChanges::cancel);
-    onLeader(SkipWaits.VERB, ADMINISTER, SkipWaits::read, all -> all.waits::skip);
-    onLeader(SetTicket.VERB, ADMINISTER, SetTicket::read, all -> all.tickets::set);
+    onLeader(CancelNodeChange.class, ADMINISTER, all -> all.nodeChanges::cancel);
+    onLeader(SkipWaits.class, ADMINISTER, all -> all.waits::skip);
+    onLeader(SetTicket.class, ADMINISTER, all -> all.tickets::set);
     onLeader(PreviewRules.VERB, ADMINISTER, PreviewRules::read, all -> all.rulesUpdate::preview);
     onLeader(ApplyRules.VERB, ADMINISTER, ApplyRules::read, all -> all.rulesUpdate::apply);
-    onLeader(
-        CheckPolicySupport.VERB,
-        ADMINISTER,
-        arguments -> new CheckPolicySupport(),
-        all -> all.rulesUpdate::checkPolicySupport);
-    onLeader(ShowState.VERB, OPERATE, arguments -> new ShowState(), all -> all.exporter::show);
-    onLeader(
-        ExportState.VERB, ADMINISTER, arguments -> new ExportState(), all -> all.exporter::export);
+    onLeader(CheckPolicySupport.class, ADMINISTER, all -> all.rulesUpdate::checkPolicySupport);
+    onLeader(ShowState.class, OPERATE, all -> all.exporter::show);
+    onLeader(ExportState.class, ADMINISTER, all -> all.exporter::export);
     onLeader(
         AgentToolHandler.VERB, ADMINISTER, AgentToolRequests::check, all -> all.agentTools::handle);
 
@@ -214,6 +187,12 @@ final class CommandTable {
   }
 
   private CommandTable() {}
+
+  private static <C extends OperatorRequest> void onLeader(
+      Class<C> type, Permission permission, Function<CommandHandlers, Handler<C>> handler) {
+    Function<CommandArguments, C> reader = arguments -> ArgumentBinding.read(type, arguments);
+    onLeader(OperatorRequest.verbOf(type), permission, reader, handler);
+  }
 
   private static <C> void onLeader(
       String verb,

@@ -2,6 +2,8 @@ package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ExplainSubject;
+import dev.drover.controller.protocol.OperatorRequest.ShowAttributes;
+import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.daemon.recording.RecordingMask;
 import dev.drover.format.report.JsonMasking;
@@ -37,10 +39,10 @@ final class ReaderResponseMasking {
       return response;
     }
     return switch (command) {
-      case "attribute-show" ->
+      case ShowAttributes.VERB ->
           CommandResponse.of(
               response.exitCode(), maskAttributes(secrets(state).maskText(response.text())));
-      case ShowStatus.VERB, ExplainSubject.VERB, "events" ->
+      case ShowStatus.VERB, ExplainSubject.VERB, ShowEvents.VERB ->
           CommandResponse.of(
               response.exitCode(), JsonMasking.mask(response.text(), secrets(state)));
       default -> response; // the leader masks the configuration

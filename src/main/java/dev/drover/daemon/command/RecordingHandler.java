@@ -1,5 +1,6 @@
 package dev.drover.daemon.command;
 
+import dev.drover.controller.protocol.ArgumentBinding;
 import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.CommandArguments;
@@ -127,7 +128,8 @@ final class RecordingHandler {
   }
 
   void showRules(CommandRequest request, Consumer<CommandResponse> respond) {
-    ShowRecordedRules command = ShowRecordedRules.read(new CommandArguments(request.arguments()));
+    ShowRecordedRules command =
+        ArgumentBinding.read(ShowRecordedRules.class, new CommandArguments(request.arguments()));
     answer(command.member(), request, respond, () -> encode(folder.readRules(command.version())));
   }
 

@@ -1,15 +1,25 @@
 package dev.drover.controller.protocol;
 
+import static java.util.Map.entry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ApplyRules;
+import dev.drover.controller.protocol.OperatorRequest.CancelNodeChange;
 import dev.drover.controller.protocol.OperatorRequest.ChangeLocation;
+import dev.drover.controller.protocol.OperatorRequest.ChangeNodes;
+import dev.drover.controller.protocol.OperatorRequest.CheckPolicySupport;
 import dev.drover.controller.protocol.OperatorRequest.CleanUpResource;
 import dev.drover.controller.protocol.OperatorRequest.ConfigurationFile;
+import dev.drover.controller.protocol.OperatorRequest.ConfirmConfigurationIndex;
 import dev.drover.controller.protocol.OperatorRequest.ConfirmPoweredOff;
 import dev.drover.controller.protocol.OperatorRequest.ExplainSubject;
+import dev.drover.controller.protocol.OperatorRequest.ExportMigrationState;
+import dev.drover.controller.protocol.OperatorRequest.ExportState;
+import dev.drover.controller.protocol.OperatorRequest.FinishMigration;
+import dev.drover.controller.protocol.OperatorRequest.ListAgents;
+import dev.drover.controller.protocol.OperatorRequest.ListRecordings;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.PreviewRules;
@@ -17,21 +27,32 @@ import dev.drover.controller.protocol.OperatorRequest.SetAttribute;
 import dev.drover.controller.protocol.OperatorRequest.SetTicket;
 import dev.drover.controller.protocol.OperatorRequest.ShowAgentMetadata;
 import dev.drover.controller.protocol.OperatorRequest.ShowAttributes;
+import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
+import dev.drover.controller.protocol.OperatorRequest.ShowConfigurationIndex;
 import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
+import dev.drover.controller.protocol.OperatorRequest.ShowNodes;
+import dev.drover.controller.protocol.OperatorRequest.ShowRecordedRules;
+import dev.drover.controller.protocol.OperatorRequest.ShowRecording;
+import dev.drover.controller.protocol.OperatorRequest.ShowState;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
+import dev.drover.controller.protocol.OperatorRequest.SkipWaits;
 import dev.drover.controller.protocol.OperatorRequest.StopNodes;
 import dev.drover.controller.protocol.OperatorRequest.TestDevice;
+import dev.drover.controller.protocol.OperatorRequest.VerifyConfiguration;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.format.report.ClusterStatusReport.Part;
 import dev.drover.model.Role;
 import dev.drover.model.Score;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +60,65 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows that commands are sent and read as in all releases. */
 class OperatorRequestTest {
+  private static final ConfigurationFile FILE = new ConfigurationFile("c", "", false, true);
+  private static final Map<String, OperatorRequest> SAMPLES =
+      Map.ofEntries(
+          entry("status {as=xml}", ShowStatus.XML),
+          entry("events {after=0}", new ShowEvents(0, false)),
+          entry("config-show {}", new ShowConfiguration(false)),
+          entry("config-show {display=yes}", new ShowConfiguration(true)),
+          entry("config-index-confirmed {}", new ConfirmConfigurationIndex()),
+          entry("config-index {}", new ShowConfigurationIndex()),
+          entry(
+              "config-plan {for-administrators=yes, name=c, own-checks=yes, restored=yes, text=}",
+              new PreviewConfiguration(FILE, List.of(), true, true)),
+          entry(
+              "config-verify {as=json, suppress.0=x}", new VerifyConfiguration(true, List.of("x"))),
+          entry(
+              "config-apply {expected=-1, name=c, restored=yes, text=}",
+              new ApplyConfiguration(FILE, -1)),
+          entry(
+              "amend {kind=CLUSTER_OPTION, name=x, subject=}",
+              new OverrideConfiguration(
+                  new ConfigurationOverride(Kind.CLUSTER_OPTION, "", "x", null))),
+          entry(
+              "locate {kind=PLACE, name=a, subject=web}",
+              new ChangeLocation(new LocationRequest("web", "a", null, null, null), false)),
+          entry("cleanup {resource=web}", new CleanUpResource("web", null)),
+          entry("cleanup {node=a, resource=web}", new CleanUpResource("web", "a")),
+          entry("migration-state {}", new ExportMigrationState()),
+          entry("migration-finish {force=yes}", new FinishMigration(true, false)),
+          entry("migration-finish {simulate=yes}", new FinishMigration(false, true)),
+          entry("skip-wait {resource=web}", new SkipWaits("web")),
+          entry("fence-confirm {node=a}", new ConfirmPoweredOff("a", false)),
+          entry("fence-confirm {lose=yes, node=a}", new ConfirmPoweredOff("a", true)),
+          entry("node-stop {nodes=a}", new StopNodes(List.of("a"), false, false)),
+          entry(
+              "attribute-set {dampening=0, name=x, node=a}",
+              new SetAttribute("a", "x", null, Duration.ZERO)),
+          entry("attribute-show {node=a}", new ShowAttributes("a")),
+          entry("agent-list {}", new ListAgents()),
+          entry("agent-metadata {agent=lsb:web}", new ShowAgentMetadata("lsb:web")),
+          entry("ticket-set {state=granted, ticket=t}", new SetTicket("t", "granted")),
+          entry("policy-apply {expected=3}", new ApplyRules(Map.of(), 3, false)),
+          entry("policy-plan {}", new PreviewRules(Map.of(), false)),
+          entry("policy-support {}", new CheckPolicySupport()),
+          entry("why {subject=web}", new ExplainSubject("web", false)),
+          entry(
+              "recording-list {member=a, since=5}",
+              new ListRecordings("a", Instant.ofEpochMilli(5))),
+          entry("recording-show {member=a, number=2}", new ShowRecording("a", 2, false)),
+          entry("recording-show-masked {member=a, number=2}", new ShowRecording("a", 2, true)),
+          entry("recording-rules {member=a, version=6c}", new ShowRecordedRules("a", "6c")),
+          entry(
+              "nodes-change {force=yes, leaving=a, skip-offline=yes}",
+              new ChangeNodes("a", null, true, true)),
+          entry("nodes-cancel {force=yes}", new CancelNodeChange(true)),
+          entry("nodes-show {}", new ShowNodes()),
+          entry("state-show {}", new ShowState()),
+          entry("state-export {}", new ExportState()),
+          entry("fence-test {device=power}", new TestDevice("power")));
+
   private static CommandArguments arguments(String... namesAndValues) {
     Map<String, String> values = new HashMap<>();
     for (int i = 0; i < namesAndValues.length; i += 2) {
@@ -73,7 +153,8 @@ class OperatorRequestTest {
   void missingArgumentIsNamed() {
     IllegalArgumentException rejected =
         assertThrows(
-            IllegalArgumentException.class, () -> CleanUpResource.read(arguments("node", "a")));
+            IllegalArgumentException.class,
+            () -> ArgumentBinding.read(CleanUpResource.class, arguments("node", "a")));
     assertEquals("missing argument `resource`", rejected.getMessage());
   }
 
@@ -86,9 +167,7 @@ class OperatorRequestTest {
 
   private static <R extends OperatorRequest> void assertSent(
       String expected, R request, Function<CommandArguments, R> reader) {
-    assertEquals(
-        expected,
-        request.encode().verb() + " " + new TreeMap<>(request.encode().arguments().values()));
+    assertEquals(expected, format(request));
     assertEquals(request, reader.apply(request.encode().arguments()));
   }
 
@@ -112,13 +191,6 @@ class OperatorRequestTest {
         new ApplyConfiguration(file, 4),
         ApplyConfiguration::read);
     assertSent(
-        "cleanup {node=a, resource=web}", new CleanUpResource("web", "a"), CleanUpResource::read);
-    assertSent(
-        "fence-confirm {lose=yes, node=a}",
-        new ConfirmPoweredOff("a", true),
-        ConfirmPoweredOff::read);
-    assertSent("fence-test {device=power}", new TestDevice("power"), TestDevice::read);
-    assertSent(
         "node-stop {force=yes, nodes=a b}",
         new StopNodes(List.of("a", "b"), false, true),
         StopNodes::read);
@@ -127,13 +199,6 @@ class OperatorRequestTest {
         "attribute-set {dampening=1000, name=x, node=a, value=1}",
         new SetAttribute("a", "x", "1", Duration.ofSeconds(1)),
         SetAttribute::read);
-    assertSent("attribute-show {node=a}", new ShowAttributes("a"), ShowAttributes::read);
-    assertSent(
-        "agent-metadata {agent=lsb:web}",
-        new ShowAgentMetadata("lsb:web"),
-        ShowAgentMetadata::read);
-    assertSent(
-        "ticket-set {state=granted, ticket=t}", new SetTicket("t", "granted"), SetTicket::read);
     assertSent(
         "policy-plan {a.drl=rule, force=yes}",
         new PreviewRules(Map.of("a.drl", "rule"), true),
@@ -179,5 +244,38 @@ class OperatorRequestTest {
         "locate {kind=PLACE, name=a, role=Promoted, subject=web, value=INFINITY}",
         new ChangeLocation(new LocationRequest("web", "a", move, Role.PROMOTED, null), false),
         ChangeLocation::read);
+  }
+
+  @Test
+  void everyRequestKeepsItsEncoding() {
+    assertEquals(
+        Set.of(OperatorRequest.class.getPermittedSubclasses()),
+        SAMPLES.values().stream().map(Object::getClass).collect(Collectors.toSet()),
+        "add a sample of each new request");
+    SAMPLES.forEach((sent, request) -> assertEquals(sent, format(request)));
+  }
+
+  private static String format(OperatorRequest request) {
+    return request.encode().verb() + " " + new TreeMap<>(request.encode().arguments().values());
+  }
+
+  @Test
+  void boundRequestsAreReadAsTheyWereSent() {
+    for (OperatorRequest request : SAMPLES.values()) {
+      if (request.getClass().isAnnotationPresent(Verb.class)) {
+        CommandArguments sent = request.encode().arguments().with("of-a-later-release", "1");
+        assertEquals(request, ArgumentBinding.read(request.getClass(), sent));
+      }
+    }
+  }
+
+  @Test
+  void recordRejectsAnInvalidArgument() {
+    CommandArguments sent = arguments("ticket", "t", "state", "lost");
+    assertEquals(
+        "`lost`: expected one of granted, revoked, standby",
+        assertThrows(
+                IllegalArgumentException.class, () -> ArgumentBinding.read(SetTicket.class, sent))
+            .getMessage());
   }
 }
