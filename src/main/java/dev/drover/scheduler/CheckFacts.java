@@ -18,6 +18,7 @@ import dev.drover.model.fact.ConfiguredAgent;
 import dev.drover.model.fact.DeviceForNode;
 import dev.drover.model.fact.LocationCondition;
 import dev.drover.model.fact.LocationPreference;
+import dev.drover.model.fact.OverriddenAttribute;
 import dev.drover.model.fact.Voters;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.task.Task;
@@ -77,6 +78,7 @@ final class CheckFacts {
     }
     all.addAgentsAndOperations();
     all.addDevices();
+    state.configuration().nodes().forEach(all::addOverrides);
     all.addLocationConditions();
     return List.copyOf(all.facts);
   }
@@ -88,6 +90,13 @@ final class CheckFacts {
             .map(NodeConfig::name)
             .toList();
     facts.add(new Voters(members, List.of(), true));
+  }
+
+  private void addOverrides(NodeConfig node) {
+    node.attributes().stream()
+        .filter(set -> set.id().equals(LocationConstraint.COMMAND_ID))
+        .flatMap(set -> set.values().keySet().stream())
+        .forEach(name -> facts.add(new OverriddenAttribute(node.name(), name)));
   }
 
   private void addAgentsAndOperations() {

@@ -2,7 +2,12 @@ package dev.drover.verification;
 
 import dev.drover.model.AgentId;
 import dev.drover.model.config.Secrets;
+import dev.drover.model.fact.MissingAgent;
+import dev.drover.model.fact.ParameterMistake;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 
 /**
@@ -17,4 +22,17 @@ public record Observations(
   /** Nothing is known but the cluster state. */
   public static final Observations NONE =
       new Observations(List.of(), List.of("agents and units"), Secrets.WITHOUT_METADATA);
+
+  /**
+   * Returns the missing agents and wrong parameters that were not observed before a change. Without
+   * any, no built-in check blocks the change, so the rules need not run.
+   */
+  public Optional<Observations> mistakesSince(Observations before) {
+    List<Object> added = new ArrayList<>(facts);
+    added.removeIf(fact -> !(fact instanceof MissingAgent || fact instanceof ParameterMistake));
+    added.removeAll(Set.copyOf(before.facts));
+    return added.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Observations(added, unchecked, isPrivate));
+  }
 }

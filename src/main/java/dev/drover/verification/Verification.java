@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Holds what the checks have found in a cluster, sorted and without secrets.
+ * Holds what the checks have found in a cluster, the worst first, and without secrets.
  *
  * @param findings those that are not suppressed
  * @param unchecked a line for each thing that could not be checked
@@ -34,7 +34,8 @@ public record Verification(
   private static final String UNUSED = "unused-suppression";
 
   private static final Comparator<Finding> ORDER =
-      Comparator.comparing(Finding::subjectKind)
+      Comparator.comparing(Finding::severity)
+          .thenComparing(Finding::subjectKind)
           .thenComparing(Finding::subject, NaturalOrder.NAMES)
           .thenComparing(Finding::check)
           .thenComparing(Finding::toString);
@@ -129,7 +130,13 @@ public record Verification(
         secrets.maskText(finding.remedy()),
         finding.command().stream().map(secrets::maskText).toList(),
         finding.part(),
-        finding.partName());
+        finding.partName(),
+        finding.severity());
+  }
+
+  /** Returns the findings of some severities. */
+  public List<Finding> select(Finding.Severity... severities) {
+    return findings.stream().filter(each -> List.of(severities).contains(each.severity())).toList();
   }
 
   /** Returns the findings that an earlier verification did not report. */

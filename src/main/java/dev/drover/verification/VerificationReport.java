@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -63,26 +65,58 @@ public record VerificationReport(
     return PrintableText.of(String.join("\n", lines));
   }
 
-  /** Describes each of the first findings in up to three lines, and counts the others. */
+  /**
+   * Describes the first findings, and counts the others. Advice that a check repeats is described
+   * once.
+   */
   public static List<String> describe(
       List<Finding> findings, StatePositionFinder positions, int limit) {
-    List<String> texts = new ArrayList<>();
-    for (Finding finding : findings.subList(0, Math.min(limit, findings.size()))) {
-      String place = positions.locate(finding).map(position -> " at " + position).orElse("");
-      String hint = hint(finding);
-      texts.add(
-          PrintableText.of(
-              "warning: %s\n  [%s]%s%s"
-                  .formatted(
-                      headline(finding),
-                      finding.check(),
-                      place,
-                      hint.isEmpty() ? "" : "\nhint: " + hint)));
+    Map<Object, List<Finding>> groups = new LinkedHashMap<>();
+    for (Finding finding : findings) {
+      Object key = finding.severity() == Finding.Severity.ADVICE ? finding.check() : finding;
+      groups.computeIfAbsent(key, first -> new ArrayList<>()).add(finding);
     }
-    if (findings.size() > limit) {
-      texts.add("warning: %d more findings are not listed".formatted(findings.size() - limit));
+    List<String> texts = new ArrayList<>();
+    groups.values().stream().limit(limit).forEach(group -> texts.add(describe(group, positions)));
+    int unlisted = groups.values().stream().skip(limit).mapToInt(List::size).sum();
+    if (unlisted > 0) {
+      texts.add("warning: %d more findings are not listed".formatted(unlisted));
     }
     return texts;
+  }
+
+  private static String describe(List<Finding> group, StatePositionFinder positions) {
+    Finding first = group.get(0);
+    String text = "warning: %s\n  [%s]".formatted(headline(first), first.check());
+    text += positions.locate(first).map(position -> " at " + position).orElse("");
+    text += first.severity() == Finding.Severity.WARNING ? "" : " (" + severity(first) + ")";
+    List<String> others = group.stream().skip(1).map(Finding::subject).toList();
+    if (!others.isEmpty()) {
+      text += "\n  and %d more like it: %s".formatted(others.size(), FindingText.names(others));
+    }
+    return PrintableText.of(text + hintLine(first));
+  }
+
+  /** Explains why a change with these new findings is rejected; empty if none of them blocks it. */
+  public static Optional<String> rejection(List<Finding> added, StatePositionFinder positions) {
+    List<String> lines = new ArrayList<>();
+    for (Finding finding : listed(added)) {
+      if (finding.severity() == Finding.Severity.BLOCKS_CHANGE) {
+        String place = positions.locate(finding).map(position -> position + ": ").orElse("");
+        lines.add(
+            "%s%s [%s]%s".formatted(place, headline(finding), finding.check(), hintLine(finding)));
+      }
+    }
+    String text = String.join("\n", lines) + "\nhint: use `--force` to apply the change anyway";
+    return lines.isEmpty() ? Optional.empty() : Optional.of(PrintableText.of(text));
+  }
+
+  private static String severity(Finding finding) {
+    return finding.severity().name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  private static String hintLine(Finding finding) {
+    return hint(finding).isEmpty() ? "" : "\nhint: " + hint(finding);
   }
 
   private static String headline(Finding finding) {
@@ -128,6 +162,7 @@ public record VerificationReport(
 
   private void write(JsonObjectWriter json, Finding finding) throws IOException {
     json.writeText("id", finding.check());
+    json.writeText("severity", severity(finding));
     json.writeText("kind", finding.subjectKind().name().toLowerCase(Locale.ROOT));
     writeUnlessEmpty(json, "subject", finding.subject());
     json.writeText("problem", finding.problem());

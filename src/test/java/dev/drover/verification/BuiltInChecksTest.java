@@ -7,6 +7,7 @@ import dev.drover.cli.Drover;
 import dev.drover.format.InputException;
 import dev.drover.model.fact.AdvisedTimeout;
 import dev.drover.model.fact.Finding;
+import dev.drover.model.fact.MigratedAgent;
 import dev.drover.model.fact.MissingAgent;
 import dev.drover.model.fact.ParameterMistake;
 import dev.drover.model.fact.ReportedUnit;
@@ -45,6 +46,8 @@ class BuiltInChecksTest {
   private static final String NO_ORDER = ORDER + "{order: [db-clone, site]}";
   private static final String PROXY =
       "resource: {clone: proxy, of: {primitive: p, agent: \"lsb:p\", options: {migration-threshold: 0}, operations: {monitor: 5s}}}";
+  private static final String NEEDS_PACEMAKER = "agent-needs-pacemaker";
+  private static final MigratedAgent MIGRATED = new MigratedAgent("ip", List.of(), List.of());
   private static final Voters PAIR = new Voters(List.of("a", "b"), List.of(), false);
   private static final Voters WITH_WITNESS = new Voters(List.of("a", "b"), List.of("w"), false);
 
@@ -281,7 +284,9 @@ class BuiltInChecksTest {
                   PROXY,
                   "{colocate: site, with: proxy, score: INFINITY}")
               .butNot(PROXY, "{colocate: site, with: proxy, score: 10}"),
-          reports("no-migration-threshold", "site", ", migration-threshold: 5 => ").fixed(),
+          reports("no-migration-threshold", "site", ", migration-threshold: 5 => ")
+              .fixed()
+              .unless(ofWeb("migration-threshold: 1")),
           reports(
                   "moves-back-and-forth",
                   "web",
@@ -369,6 +374,46 @@ class BuiltInChecksTest {
                   "ocf:test:address => ocf:heartbeat:LVM-activate",
                   "ip: 192.0.2.1 => vg_access_mode: lvmlockd")
               .unless("lvmlockd => system_id"),
+          reports(NEEDS_PACEMAKER, "ip", "192.0.2.1 => 'lrm://'").butNot(MIGRATED),
+          reports(NEEDS_PACEMAKER, "off-a", "fence_apc => fence_scsi")
+              .unless("list: a => list: a, key: 1"),
+          reports(NEEDS_PACEMAKER, "off-a", "fence_apc => external/ec2").unless("ec2 => sbd"),
+          reports(NEEDS_PACEMAKER, "ip", "address => booth-site").butNot(),
+          reports(
+                  NEEDS_PACEMAKER,
+                  "ip",
+                  "address => ClusterMon",
+                  "ip: 192.0.2.1 => extra_options: -r -E x")
+              .unless("-E x => -n"),
+          reports(NEEDS_PACEMAKER, "ip", "address => drbd", MIGRATED).butNot("address => drbd"),
+          reports(NEEDS_PACEMAKER, "ip", "address => storage-mon", MIGRATED)
+              .butNot("address => storage-mon"),
+          reports(NEEDS_PACEMAKER, "ip", "address => SAPHana", MIGRATED)
+              .unless("Hana => HanaTopology"),
+          reports(NEEDS_PACEMAKER, "ip", new MigratedAgent("ip", List.of("crm"), List.of()))
+              .butNot(MIGRATED),
+          reports(
+                  NEEDS_PACEMAKER,
+                  "ip",
+                  new MigratedAgent("ip", List.of(), List.of("corosync-cfgtool")))
+              .butNot(MIGRATED),
+          reports(
+                  "agent-missing",
+                  "ip",
+                  new MissingAgent("ip", "a", ""),
+                  new MissingAgent("ip", "b", ""))
+              .butNot(),
+          reports("moves-back", "site", "{locate: site, on: a, score: 500}")
+              .fixed()
+              .unless("500 => 200")
+              .unless("{locate: site, on: b, score: 300}")
+              .unless(ban("site", "b", "")),
+          reports("moves-back", "site", "{locate: web, on: a, score: INFINITY}").fixed(),
+          reports(
+                  "health-exemption-ignored",
+                  "db",
+                  "primitive: db => primitive: db\n      options: {allow-unhealthy-nodes: true}")
+              .fixed(),
           reports("needs-sbd", "off-a", "fence_apc => fence_sbd").butNot(IPMI),
           reports("needs-sbd", "", "option: have-watchdog: true").butNot(WATCHDOG),
           reports(

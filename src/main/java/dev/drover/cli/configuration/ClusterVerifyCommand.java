@@ -175,7 +175,8 @@ public final class ClusterVerifyCommand implements Callable<Integer> {
     return SchedulerLoader.loadInBackground(rulesFolder, spec.commandLine().getErr());
   }
 
-  private static Verification verify(
+  /** Runs the checks on this machine. */
+  public static Verification verify(
       Scheduler scheduler,
       ClusterState state,
       Observations observations,

@@ -105,9 +105,9 @@ final class FileStore implements ConfigurationStore {
     return parameterCheck == null
         ? new LocalParameterCheck.Outcome("", List.of())
         : parameterCheck.check(
-            configuration.name(),
             new ConfigurationText(configuration.name(), text).readState().configuration(),
-            configuration.readState().configuration());
+            configuration.readState(),
+            this::decide);
   }
 
   @Override

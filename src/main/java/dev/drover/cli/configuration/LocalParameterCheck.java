@@ -1,16 +1,20 @@
 package dev.drover.cli.configuration;
 
 import dev.drover.cli.common.AgentCatalogue;
-import dev.drover.daemon.command.check.ChangedResources;
-import dev.drover.daemon.command.check.ParameterProblemFinder.ParameterProblem;
+import dev.drover.daemon.command.check.ObservationCollector;
+import dev.drover.format.StatePositionFinder;
 import dev.drover.format.xml.AgentMetadata;
 import dev.drover.format.xml.InvalidMetadataException;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
+import dev.drover.model.status.ClusterState;
+import dev.drover.simulator.preview.DecisionFunction;
+import dev.drover.verification.Verification;
+import dev.drover.verification.VerificationReport;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -33,31 +37,34 @@ final class LocalParameterCheck {
   record Outcome(String error, List<String> warnings) {}
 
   /** Checks the new and changed resources of a file. */
-  Outcome check(String file, Configuration before, Configuration after) {
-    ChangedResources changed = ChangedResources.find(before, after);
-    Map<String, Set<AgentMetadata>> metadata = new HashMap<>();
+  Outcome check(Configuration before, ClusterState after, DecisionFunction rules) {
+    ObservationCollector former = new ObservationCollector(before);
+    ObservationCollector present = new ObservationCollector(after.configuration());
+    Set<String> changed = present.agentsWithMetadata();
+    changed.retainAll(ObservationCollector.changedAgents(before, after.configuration()));
     List<String> warnings = new ArrayList<>();
-    for (String name : changed.agents()) {
+    for (String name : changed) {
       AgentId agent = AgentId.parse(name);
       if (!agents.isInstalled(agent)) {
         warnings.add("`%s` is not installed here: its parameters were not checked".formatted(name));
         continue;
       }
       try {
-        metadata.put(name, Set.of(agents.readMetadata(agent)));
+        AgentMetadata metadata = agents.readMetadata(agent);
+        former.addMetadata(name, metadata);
+        present.addMetadata(name, metadata);
       } catch (InvalidMetadataException invalid) {
         warnings.add("`%s` has no usable metadata: %s".formatted(name, invalid.getMessage()));
       }
     }
-    List<ParameterProblem> problems = new ArrayList<>(changed.findProblems(metadata));
-    // A problem that a resource had before is no reason to reject a change of something else.
-    problems.removeAll(
-        ChangedResources.find(/* before= */ after, /* after= */ before).findProblems(metadata));
-    return new Outcome(
-        problems.isEmpty()
-            ? ""
-            : ChangedResources.describe(file, "", problems)
-                + "\nhint: use `--force` to accept unknown parameters",
-        warnings);
+    Instant now = FileStore.timeOf(after);
+    Optional<String> rejection =
+        present
+            .collect("")
+            .mistakesSince(former.collect(""))
+            .map(added -> Verification.of(rules.decide(after, now), after, now, added, List.of()))
+            .flatMap(
+                found -> VerificationReport.rejection(found.findings(), StatePositionFinder.NONE));
+    return new Outcome(rejection.orElse(""), warnings);
   }
 }

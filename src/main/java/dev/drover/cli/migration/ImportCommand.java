@@ -79,6 +79,8 @@ final class ImportCommand implements Callable<Integer> {
           "Accept a CIB of a stopped cluster, nodes that do not run Drover yet or have rebooted since the export, SBD, DLM, and unknown agents and parameters.")
   private boolean isForced;
 
+  @Mixin private MigrationCheck check = new MigrationCheck();
+
   @Spec private CommandSpec spec;
 
   @Override
@@ -148,7 +150,7 @@ final class ImportCommand implements Callable<Integer> {
     return new ConfigurationFile(PrepareCommand.CLUSTER_FILE, text, isForced, false);
   }
 
-  private void checkExport(PacemakerExport export) throws IOException {
+  private void checkExport(PacemakerExport export) throws IOException, InputException {
     if (!export.isInMaintenance()) {
       throw MigratingCluster.rejection(
           "%s: Pacemaker is not in maintenance, so stopping it would stop the services%nhint: run `crm_attribute --name maintenance-mode --update true`, and export the CIB again"
@@ -164,7 +166,7 @@ final class ImportCommand implements Callable<Integer> {
           "%s: Pacemaker was still starting or stopping a resource%nhint: run `crm_resource --wait`, and export the CIB again"
               .formatted(cibFile));
     }
-    MigrationCheck.of(export, spec.commandLine().getErr()).requireNoBlockers();
+    MigrationCheck.requireNoBlockers(check.run(export, spec.commandLine().getErr()));
   }
 
   /** Returns the operator's file with the changes that the CIB has had since it was created. */

@@ -2,48 +2,54 @@ package dev.drover.cli.migration;
 
 import dev.drover.cli.common.LocalAgents;
 import dev.drover.cli.common.SchedulerLoader;
+import dev.drover.cli.configuration.ClusterVerifyCommand;
 import dev.drover.cli.configuration.LocalObservations;
+import dev.drover.executor.PacemakerToolCheck;
+import dev.drover.format.InputException;
 import dev.drover.format.StatePositionFinder;
+import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.ConfigurationSettings.Section;
+import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.Finding;
+import dev.drover.model.fact.MigratedAgent;
 import dev.drover.model.status.ClusterState;
+import dev.drover.rules.source.Policy;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.verification.Observations;
 import dev.drover.verification.Verification;
 import dev.drover.verification.VerificationReport;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.time.Instant;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Objects;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
 
-/**
- * The findings of {@code cluster verify} about a CIB, sorted by what they mean for a migration.
- *
- * @param blockers what resets or fences a node when Corosync stops
- * @param unsupported what would not work under Drover
- * @param warnings dangers under either cluster manager
- */
-record MigrationCheck(List<Finding> blockers, List<Finding> unsupported, List<Finding> warnings) {
-  private static final Set<String> BLOCKING = Set.of("needs-dlm", "needs-sbd");
-  private static final Set<String> UNSUPPORTED =
-      Set.of("bundle-with-resource", "agent-missing", "parameter-unknown");
+/** Runs the checks of {@code cluster verify} on a CIB that is to be migrated. */
+final class MigrationCheck {
   private static final int MAX_FINDINGS = 100;
 
+  @Option(names = "--rules", paramLabel = "DIR", description = "A policy whose checks run, too.")
+  private @Nullable Path policy;
+
   /**
-   * Checks a CIB with the built-in rules and the agents of this machine.
+   * Checks a CIB with the agents of this machine.
    *
-   * @param facts what is known beyond the CIB, such as the voters
+   * @param known what is known beyond the CIB, such as the voters
    */
-  static MigrationCheck of(PacemakerExport export, PrintWriter err, Object... facts)
-      throws IOException {
-    Supplier<Scheduler> scheduler = SchedulerLoader.loadInBackground(null, err);
+  Verification run(PacemakerExport export, PrintWriter err, Object... known) throws InputException {
+    if (policy != null && !Policy.isAt(policy)) {
+      // The checks in a copy of earlier rules would block nothing.
+      throw new InputException(
+          policy.toString(), "no manifest", "a policy", "run `drover policy upgrade`");
+    }
+    Supplier<Scheduler> scheduler = SchedulerLoader.loadInBackground(policy, err);
     Configuration configuration =
         ConfigurationSettings.replaceSets(
             export.state().configuration(),
@@ -54,34 +60,33 @@ record MigrationCheck(List<Finding> blockers, List<Finding> unsupported, List<Fi
     ClusterState state = new ClusterState(configuration, export.state().status());
     LocalAgents agents = LocalAgents.inUsualFolders();
     Observations local = LocalObservations.collect(configuration, agents);
-    Observations observations =
-        new Observations(
-            Stream.concat(local.facts().stream(), Stream.of(facts)).toList(),
-            local.unchecked(),
-            local.isPrivate());
-    Instant now = Instant.now();
-    MigrationCheck check =
-        new MigrationCheck(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-    for (Finding finding :
-        Verification.of(scheduler.get().decide(state, now), state, now, observations, List.of())
-            .findings()) {
-      (BLOCKING.contains(finding.check())
-              ? check.blockers
-              : UNSUPPORTED.contains(finding.check()) ? check.unsupported : check.warnings)
-          .add(finding);
-    }
+    List<Object> facts = new ArrayList<>(local.facts());
+    facts.addAll(List.of(known));
     configuration
         .allResources()
-        .forEach(
-            resource -> check.unsupported.addAll(PacemakerDependencies.find(resource, agents)));
-    return check;
+        .filter(each -> each.agent() != null)
+        .forEach(each -> facts.add(inspect(each, agents)));
+    Observations observations = new Observations(facts, local.unchecked(), local.isPrivate());
+    return ClusterVerifyCommand.verify(scheduler.get(), state, observations, List.of());
   }
 
-  /** Refuses a live migration with SBD or DLM. */
-  void requireNoBlockers() throws IOException {
+  private static MigratedAgent inspect(ResourceConfig resource, LocalAgents agents) {
+    AgentId agent = Objects.requireNonNull(resource.agent());
+    if (agent.provider() == null || !agents.isInstalled(agent)) {
+      return new MigratedAgent(resource.id(), List.of(), List.of());
+    }
+    Path file = agents.ocfRoot().resolve(Path.of("resource.d", agent.provider(), agent.type()));
+    return new MigratedAgent(
+        resource.id(),
+        PacemakerToolCheck.findUnsupportedCalls(file),
+        PacemakerToolCheck.findCorosyncCalls(file));
+  }
+
+  static void requireNoBlockers(Verification found) throws IOException {
+    List<Finding> blockers = found.select(Finding.Severity.BLOCKS_MIGRATION);
     if (!blockers.isEmpty()) {
       throw MigratingCluster.rejection(
-          "nothing was changed: SBD and DLM block a live migration, because stopping Corosync can reset a node that uses them%n%s%nhint: remove them under Pacemaker first, or stop the whole cluster and use `--force`"
+          "nothing was changed: these findings block a live migration%n%s%nhint: fix them under Pacemaker first, or stop the whole cluster and use `--force`"
               .formatted(describe(blockers)));
     }
   }

@@ -16,8 +16,11 @@ import dev.drover.model.NodeKind;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.Finding;
+import dev.drover.model.fact.Finding.Severity;
+import dev.drover.model.fact.FindingText;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
+import dev.drover.verification.Verification;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -44,7 +47,7 @@ import picocli.CommandLine.Spec;
     name = "prepare",
     description = {
       "List what cannot be carried over from a Pacemaker cluster, and create the cluster file and a directory for each node.",
-      "No machine is contacted. The exit code is 1 if SBD or DLM blocks a live migration."
+      "No machine is contacted. The exit code is 1 if a finding, such as SBD or DLM, blocks a live migration."
     },
     footerHeading = "%nExample:%n",
     footer = "  drover migrate prepare cluster.xml corosync.conf --output migrated")
@@ -108,6 +111,8 @@ final class PrepareCommand implements Callable<Integer> {
 
   @Mixin private DaysOption days = new DaysOption();
 
+  @Mixin private MigrationCheck check = new MigrationCheck();
+
   @Spec private CommandSpec spec;
 
   @Override
@@ -133,7 +138,11 @@ final class PrepareCommand implements Callable<Integer> {
     NewClusterNodes clusterNodes = createNodes(name, nodes);
     String clusterFile = export.clusterFile();
     ClusterFileReader.readStored(clusterFile, "the cluster file of " + cibFile, mistake -> {});
-    MigrationCheck check = MigrationCheck.of(export, err, nodes.voters());
+    Verification found = check.run(export, err, nodes.voters());
+    List<Finding> toChange =
+        isForced
+            ? found.select(Severity.BLOCKS_CHANGE, Severity.BLOCKS_MIGRATION, Severity.BROKEN)
+            : found.select(Severity.BLOCKS_CHANGE, Severity.BROKEN);
     Path folder = outputFolder == null ? Path.of(name) : outputFolder;
     List<String> differences = new ArrayList<>(corosync.differences());
     if (!corosync.witnessHost().isEmpty()) {
@@ -173,21 +182,27 @@ final class PrepareCommand implements Callable<Integer> {
     printList(
         "Not in the cluster file, but carried over by `drover migrate import`", listState(export));
     printFindings(
-        "Change these before the import, under Pacemaker or in " + CLUSTER_FILE,
-        isForced
-            ? Stream.concat(check.blockers().stream(), check.unsupported().stream()).toList()
-            : check.unsupported());
+        "Change these before the import, under Pacemaker or in " + CLUSTER_FILE, toChange);
     printFindings(
         "Other findings of `drover cluster verify` (until the import, add `-f %s` to their commands)"
             .formatted(folder.resolve(CLUSTER_FILE)),
-        check.warnings());
+        found.select(Severity.DANGER, Severity.WARNING, Severity.ADVICE));
     if (!isForced) {
-      check.requireNoBlockers();
+      MigrationCheck.requireNoBlockers(found);
     }
     if (isDryRun) {
-      print("Nothing blocks the migration. No files were created.");
+      print(
+          (toChange.isEmpty() ? "Nothing blocks the migration. " : "") + "No files were created.");
     } else {
       create(folder, clusterNodes, clusterFile);
+    }
+    if (!toChange.isEmpty()) {
+      List<String> parts =
+          toChange.stream()
+              .map(each -> (each.subject() + " [" + each.check() + "]").strip())
+              .toList();
+      print(
+          "Before the import, change what does not work under Drover: " + FindingText.names(parts));
     }
     return ExitCode.OK.number();
   }

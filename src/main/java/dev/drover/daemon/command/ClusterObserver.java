@@ -218,10 +218,6 @@ public final class ClusterObserver {
         .toList();
   }
 
-  AutostartCollector autostartCollector() {
-    return autostartCollector;
-  }
-
   private List<OtherNode> otherNodes() {
     Stream<OtherNode> members =
         context.site().members().stream()

@@ -60,8 +60,8 @@ final class CommandHandlers {
     explanations = new ExplanationHandler(context, replicatedState, rules, queryThread);
     migration = new MigrationHandler(dependencies, survey, appender);
     exporter = new StateExporter(replicatedState, rules, queryThread);
-    AgentParameterCheck parameterCheck = new AgentParameterCheck(survey);
-    recordings = new RecordingHandler(context, rules.recorder(), parameterCheck);
+    PrivateParameterSurvey privateParameters = new PrivateParameterSurvey(survey);
+    recordings = new RecordingHandler(context, rules.recorder(), privateParameters);
     locations =
         new LocationCommandHandler(
             context,
@@ -82,9 +82,7 @@ final class CommandHandlers {
                     context.site().members().stream().map(SiteConfiguration.Member::name).toList(),
                 versions),
             versions,
-            new AgentAvailabilityCheck(survey),
-            parameterCheck,
-            observer.autostartCollector(),
+            privateParameters,
             verification,
             locations,
             migration,

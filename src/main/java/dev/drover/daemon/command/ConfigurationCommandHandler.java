@@ -9,7 +9,6 @@ import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfigurationIndex;
-import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.controller.protocol.ResponseData.ConfigurationState;
 import dev.drover.controller.state.ClusterStateMachine;
 import dev.drover.controller.state.ClusterStateSnapshot;
@@ -38,9 +37,7 @@ import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Shows and changes the cluster's configuration. On the event loop only. */
 final class ConfigurationCommandHandler {
@@ -55,9 +52,7 @@ final class ConfigurationCommandHandler {
   private final ClusterStateMachine.ConfigurationReader configurationReader;
   private final ClusterFileCompatibilityCheck compatibilityCheck;
   private final NodeProtocolVersions versions;
-  private final AgentAvailabilityCheck agentCheck;
-  private final AgentParameterCheck parameterCheck;
-  private final AutostartCollector autostartCollector;
+  private final PrivateParameterSurvey privateParameters;
   private final VerificationHandler verification;
   private final LocationCommandHandler locations;
   private final MigrationHandler migration;
@@ -70,9 +65,7 @@ final class ConfigurationCommandHandler {
       ClusterStateMachine.ConfigurationReader configurationReader,
       ClusterFileCompatibilityCheck compatibilityCheck,
       NodeProtocolVersions versions,
-      AgentAvailabilityCheck agentCheck,
-      AgentParameterCheck parameterCheck,
-      AutostartCollector autostartCollector,
+      PrivateParameterSurvey privateParameters,
       VerificationHandler verification,
       LocationCommandHandler locations,
       MigrationHandler migration,
@@ -83,9 +76,7 @@ final class ConfigurationCommandHandler {
     this.configurationReader = configurationReader;
     this.compatibilityCheck = compatibilityCheck;
     this.versions = versions;
-    this.agentCheck = agentCheck;
-    this.parameterCheck = parameterCheck;
-    this.autostartCollector = autostartCollector;
+    this.privateParameters = privateParameters;
     this.verification = verification;
     this.locations = locations;
     this.migration = migration;
@@ -122,7 +113,7 @@ final class ConfigurationCommandHandler {
     }
     Configuration file =
         configurationReader.read(snapshot.configurationName(), snapshot.configurationText());
-    parameterCheck.findPrivate(
+    privateParameters.findPrivate(
         file,
         request.requestedBy(),
         isPrivate -> {
@@ -147,31 +138,7 @@ final class ConfigurationCommandHandler {
     ClusterState after = stateWith(configuration, command.overrideChanges(), request);
     List<ConfigurationOverride> overrides = overridesWith(command.overrideChanges());
     Decision decision = decide(after);
-    checkAgents(
-        command.file(),
-        configuration,
-        request,
-        warnings ->
-            autostartCollector.findWarnings(
-                request.state().configuration(),
-                configuration,
-                request.requestedBy(),
-                unitWarnings ->
-                    verification.describeNewFindings(
-                        command,
-                        overrides,
-                        after,
-                        decision,
-                        request,
-                        findings ->
-                            request
-                                .respond()
-                                .accept(
-                                    ChangePreview.responseFor(
-                                        decision,
-                                        Stream.of(warnings, unitWarnings, findings)
-                                            .flatMap(List::stream)
-                                            .toList())))));
+    verification.preview(command, overrides, after, decision, request);
   }
 
   private ClusterState stateWith(
@@ -234,11 +201,12 @@ final class ConfigurationCommandHandler {
             file.text(),
             request.requestedBy(),
             context.currentTimeMillis());
-    checkAgents(
+    privateParameters.forget();
+    verification.guard(
         file,
-        configuration,
+        stateWith(configuration, List.of(), request),
         request,
-        warnings ->
+        () ->
             migration.guard(
                 () -> configuration,
                 List.of(),
@@ -250,24 +218,6 @@ final class ConfigurationCommandHandler {
                       .prepareConfiguration(configuration, context.clock().instant());
                   logEntryAppender.append(entry, request.respond());
                 }));
-  }
-
-  /**
-   * Rejects a configuration if no node has an agent, or if an agent does not have a parameter.
-   *
-   * @param onAccepted receives the warnings if the configuration is accepted
-   */
-  private void checkAgents(
-      ConfigurationFile file,
-      Configuration configuration,
-      LeaderCommandContext request,
-      Consumer<List<String>> onAccepted) {
-    agentCheck.check(
-        configuration,
-        file.isForced(),
-        request,
-        warnings ->
-            parameterCheck.check(file, configuration, request, () -> onAccepted.accept(warnings)));
   }
 
   private Configuration read(ConfigurationFile file) {

@@ -7,13 +7,11 @@ import dev.drover.daemon.diagnosis.SingleNodeServices;
 import dev.drover.daemon.execution.AgentQuestionHandler;
 import dev.drover.daemon.execution.InstalledAgentInventory;
 import dev.drover.executor.UnitName;
-import dev.drover.executor.local.AutostartFinder;
 import dev.drover.executor.systemd.UnitDefinitions;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.fact.FindingText;
-import dev.drover.model.fact.StartsAtBoot;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.verification.Observations;
 import java.util.ArrayList;
@@ -24,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Lists what the checks need to know from the nodes, and turns the answers into facts. */
 final class ObservationSurvey {
@@ -35,6 +34,9 @@ final class ObservationSurvey {
   private final List<String> nodes;
   private final List<Question> questions = new ArrayList<>();
 
+  /** These have no limit, because an agent is rejected only if every node lacks it. */
+  private final List<Question> inventory = new ArrayList<>();
+
   /**
    * Creates a survey without questions.
    *
@@ -44,29 +46,31 @@ final class ObservationSurvey {
     this.nodes = nodes;
   }
 
-  /** Adds the questions which agents are missing, and which services start at boot. */
-  void askAboutInstallation(Configuration configuration) {
-    Set<String> agents = new ObservationCollector(configuration).agents();
-    Set<String> services = SingleNodeServices.find(configuration).keySet();
-    for (String node : nodes) {
-      if (!agents.isEmpty()) {
-        questions.add(new Question(node, InstalledAgentInventory.COMMAND, asArguments(agents)));
-      }
-      if (!services.isEmpty()) {
-        addQuestionAbout(services, node, AgentQuestionHandler.AUTOSTART_COMMAND);
-      }
+  /** Adds the question which of some services start at boot. */
+  void askAboutBoot(Set<String> services) {
+    if (!services.isEmpty()) {
+      nodes.forEach(
+          node -> addQuestionAbout(services, node, AgentQuestionHandler.AUTOSTART_COMMAND));
     }
   }
 
-  /** Adds the questions about the units and metadata of some agents of a configuration. */
+  /** Adds the questions whether some agents are installed, and about their units and metadata. */
   void askAboutAgents(Configuration configuration, Predicate<String> isWanted) {
     ObservationCollector all = new ObservationCollector(configuration);
+    List<String> wanted = all.agents().stream().filter(isWanted).toList();
+    if (!wanted.isEmpty()) {
+      nodes.forEach(
+          node ->
+              inventory.add(
+                  new Question(node, InstalledAgentInventory.COMMAND, asArguments(wanted))));
+    }
     List<String> units =
-        all.agents().stream()
-            .filter(isWanted.and(ObservationSurvey::isUnit))
+        wanted.stream()
+            .filter(ObservationSurvey::isUnit)
             .map(ObservationSurvey::unitOf)
             .distinct()
             .toList();
+    List<String> agents = all.agentsWithMetadata().stream().filter(isWanted).toList();
     for (String node : nodes) {
       for (int i = 0; i < units.size(); i += UnitDefinitions.MAX_UNITS) {
         addQuestionAbout(
@@ -74,9 +78,7 @@ final class ObservationSurvey {
             node,
             AgentQuestionHandler.UNITS_COMMAND);
       }
-    }
-    List<String> agents = all.agentsWithMetadata().stream().filter(isWanted).toList();
-    for (String node : nodes) {
+
       agents.forEach(
           agent ->
               questions.add(
@@ -108,7 +110,7 @@ final class ObservationSurvey {
   }
 
   List<Question> questions() {
-    return questions.subList(0, Math.min(MAX_QUESTIONS, questions.size()));
+    return Stream.concat(inventory.stream(), questions.stream().limit(MAX_QUESTIONS)).toList();
   }
 
   /** Evaluates the answers for a configuration. */
@@ -117,7 +119,7 @@ final class ObservationSurvey {
     ObservationCollector collector = new ObservationCollector(configuration);
     collector.addSite(site);
     Set<String> silentNodes = new TreeSet<>();
-    for (Question question : questions) {
+    for (Question question : Stream.concat(inventory.stream(), questions.stream()).toList()) {
       CommandResponse answer = answers.get(question);
       if (answer != null) {
         add(question, answer, configuration, collector);
@@ -156,28 +158,17 @@ final class ObservationSurvey {
           collector.addMetadata(
               question.arguments().getOrDefault(AgentQuestionHandler.AGENT, ""), answer.text());
       case AgentQuestionHandler.AUTOSTART_COMMAND ->
-          SingleNodeServices.find(configuration)
-              .forEach(
-                  (service, resource) -> {
-                    if (answer.text().lines().anyMatch(service::equals)) {
-                      collector.addFact(
-                          new StartsAtBoot(
-                              resource, node, AutostartFinder.disableCommand(service)));
-                    }
-                  });
+          SingleNodeServices.startedAtBoot(
+                  configuration, Map.of(node, answer.text().lines().toList()))
+              .forEach(collector::addFact);
       default -> {
         UnitDefinitions units = new UnitDefinitions(answer.text());
-        collector.agents().stream()
-            .filter(ObservationSurvey::isUnit)
-            .forEach(
-                agent ->
-                    collector
-                        .resourcesOf(agent)
-                        .forEach(
-                            resource ->
-                                units
-                                    .describe(unitOf(agent), resource, node)
-                                    .ifPresent(collector::addFact)));
+        for (String agent :
+            collector.agents().stream().filter(ObservationSurvey::isUnit).toList()) {
+          for (String resource : collector.resourcesOf(agent)) {
+            units.describe(unitOf(agent), resource, node).ifPresent(collector::addFact);
+          }
+        }
       }
     }
   }

@@ -37,16 +37,16 @@ final class RecordingHandler {
   private final NodeContext context;
   private final DecisionRecorder recorder;
   private final RecordingFolder folder;
-  private final AgentParameterCheck parameterCheck;
+  private final PrivateParameterSurvey privateParameters;
   private final QueryThread thread;
   private int maskingCount;
 
   RecordingHandler(
-      NodeContext context, DecisionRecorder recorder, AgentParameterCheck parameterCheck) {
+      NodeContext context, DecisionRecorder recorder, PrivateParameterSurvey privateParameters) {
     this.context = context;
     this.recorder = recorder;
     this.folder = new RecordingFolder(recorder.folder());
-    this.parameterCheck = parameterCheck;
+    this.privateParameters = privateParameters;
     this.thread = new QueryThread("recording-queries", context);
   }
 
@@ -112,7 +112,7 @@ final class RecordingHandler {
               .loop()
               .execute(
                   () ->
-                      parameterCheck.findPrivate(
+                      privateParameters.findPrivate(
                           recording.state().configuration(),
                           request.requester(),
                           found -> {

@@ -9,10 +9,11 @@ import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
-import dev.drover.daemon.command.NodeSurvey.Question;
+import dev.drover.daemon.command.check.ObservationCollector;
 import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.daemon.diagnosis.SingleNodeServices;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.daemon.rules.DecisionTimeLimit;
 import dev.drover.format.StatePositionFinder;
@@ -32,15 +33,18 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the checks for {@code cluster verify} and for the preview of a change. They run on a thread
- * of their own, because operators can write checks that are slow or never end.
+ * Runs the checks for {@code cluster verify} and for changes of the configuration. They run on a
+ * thread of their own, because operators can write checks that are slow or never end.
  */
 final class VerificationHandler {
   /** Stands for the file in positions. */
@@ -69,6 +73,11 @@ final class VerificationHandler {
       ClusterStateSnapshot snapshot,
       boolean runsOwnChecks) {}
 
+  /** What the nodes have answered, as facts about the state before or after a change. */
+  private interface Answers {
+    Observations about(ClusterState state);
+  }
+
   private final NodeContext context;
   private final ReplicatedState replicatedState;
   private final ClusterRules rules;
@@ -79,6 +88,9 @@ final class VerificationHandler {
   private final QueryThread isolatedThread;
 
   private volatile @Nullable EndlessChecks endlessChecks;
+
+  /** The file that a preview has accepted last, because it is applied right afterwards. */
+  private @Nullable ConfigurationFile acceptedFile;
 
   VerificationHandler(
       NodeContext context, ReplicatedState replicatedState, ClusterRules rules, NodeSurvey survey) {
@@ -95,25 +107,39 @@ final class VerificationHandler {
         command.suppressions().stream().map(Suppression::parse).toList();
     ClusterState state = request.state();
     Input input = currentInput(state, true);
-    ObservationSurvey questions =
-        new ObservationSurvey(survey.answeringNodes(state.configuration()));
-    questions.askAboutInstallation(state.configuration());
-    questions.askAboutAgents(state.configuration(), agent -> true);
+    observe(
+        Configuration.EMPTY,
+        state,
+        agent -> true,
+        request,
+        answers ->
+            threadFor(input)
+                .answer(
+                    () -> report(command, input, check(input, answers.about(state), suppressions)),
+                    request.respond()));
+  }
+
+  /**
+   * Asks the nodes about some agents, and about the services that an earlier configuration lacks.
+   */
+  private void observe(
+      Configuration before,
+      ClusterState state,
+      Predicate<String> isWanted,
+      LeaderCommandContext request,
+      Consumer<Answers> onAnswered) {
+    Configuration after = state.configuration();
+    Set<String> services = SingleNodeServices.find(after).keySet();
+    services.removeAll(SingleNodeServices.find(before).keySet());
+    ObservationSurvey questions = new ObservationSurvey(survey.answeringNodes(after));
+    questions.askAboutAgents(after, isWanted);
+    questions.askAboutBoot(services);
     survey.ask(
         questions.questions(),
         request.requestedBy(),
         answers ->
-            threadFor(input)
-                .answer(
-                    () -> {
-                      Observations observations =
-                          questions.evaluate(answers, state.configuration(), context.site());
-                      VerificationReport report =
-                          createReport(check(input, observations, suppressions), input.snapshot());
-                      return new ChangePreview(false, List.of(), report.warnings())
-                          .toResponse(command.isJson() ? report.toJson() : report.toText());
-                    },
-                    request.respond()));
+            onAnswered.accept(
+                each -> questions.evaluate(answers, each.configuration(), context.site())));
   }
 
   private boolean isIsolated(Input input) {
@@ -159,106 +185,166 @@ final class VerificationHandler {
         runsOwnChecks);
   }
 
-  private static VerificationReport createReport(
-      Verification verification, ClusterStateSnapshot snapshot) {
-    String name = snapshot.configurationName();
-    String text = snapshot.configurationText();
-    if (text.isBlank()) {
-      return new VerificationReport(verification, List.of(), StatePositionFinder.NONE);
-    }
+  private static CommandResponse report(
+      VerifyConfiguration command, Input input, Verification found) {
+    String name = input.snapshot().configurationName();
+    String text = input.snapshot().configurationText();
     List<String> mistakes = new ArrayList<>();
-    ConfigurationTextReader.read(name, text, mistake -> mistakes.add(mistake.toString()));
-    return new VerificationReport(
-        verification,
-        mistakes,
-        ConfigurationTextReader.positions(
-            SHOWN_CONFIGURATION, text, ConfigurationTextReader.isCibName(name)));
+    StatePositionFinder positions = StatePositionFinder.NONE;
+    if (!text.isBlank()) {
+      ConfigurationTextReader.read(name, text, mistake -> mistakes.add(mistake.toString()));
+      boolean isCib = ConfigurationTextReader.isCibName(name);
+      positions = ConfigurationTextReader.positions(SHOWN_CONFIGURATION, text, isCib);
+    }
+    VerificationReport report = new VerificationReport(found, mistakes, positions);
+    return new ChangePreview(false, List.of(), report.warnings())
+        .toResponse(command.isJson() ? report.toJson() : report.toText());
+  }
+
+  /** Continues with a change unless a built-in check blocks it. */
+  void guard(
+      ConfigurationFile file,
+      ClusterState after,
+      LeaderCommandContext request,
+      Runnable onAccepted) {
+    Configuration before = request.state().configuration();
+    Set<String> agents = ObservationCollector.changedAgents(before, after.configuration());
+    if (file.isForced() || file.equals(acceptedFile) || agents.isEmpty()) {
+      onAccepted.run();
+    } else {
+      observeChange(file, after, agents, request, answers -> onAccepted.run());
+    }
   }
 
   /**
-   * Describes the findings that a change would add. If the checks fail or are slow, it says so
-   * instead.
+   * Asks the nodes, and rejects a change with new mistakes. The built-in checks judge those,
+   * whatever rules the cluster has, and however long its own checks take.
+   */
+  private void observeChange(
+      ConfigurationFile file,
+      ClusterState after,
+      Set<String> agents,
+      LeaderCommandContext request,
+      Consumer<Answers> onAccepted) {
+    ClusterState before = request.state();
+    Consumer<Answers> judge =
+        answers -> {
+          Optional<Observations> mistakes =
+              answers.about(after).mistakesSince(answers.about(before));
+          if (file.isForced() || mistakes.isEmpty()) {
+            onAccepted.accept(answers);
+            return;
+          }
+          thread.answer(
+              () -> judgeMistakes(file, after, mistakes.get()),
+              verdict -> {
+                if (verdict.succeeded()) {
+                  onAccepted.accept(answers);
+                } else {
+                  request.respond().accept(verdict);
+                }
+              });
+        };
+    observe(before.configuration(), after, agents::contains, request, judge);
+  }
+
+  private CommandResponse judgeMistakes(
+      ConfigurationFile file, ClusterState state, Observations mistakes) {
+    Instant now = context.clock().instant();
+    Decision decision = rules.builtInPlanner().plan(state, now).decision();
+    List<Finding> findings = Verification.of(decision, state, now, mistakes, List.of()).findings();
+    return VerificationReport.rejection(
+            findings, ConfigurationTextReader.positions(file.name(), file.text()))
+        .map(CommandResponse::invalid)
+        .orElse(CommandResponse.ok(""));
+  }
+
+  /**
+   * Responds with the actions and findings that a change would add, or rejects it. If the checks
+   * fail or are slow, it says so instead.
    *
    * @param overrides the overrides after the change
-   * @param decision the decision after the change, whose warnings the preview shows anyway
-   * @param onFinished is called once, on the event loop
+   * @param decision the decision after the change
    */
-  void describeNewFindings(
+  void preview(
       PreviewConfiguration command,
       List<ConfigurationOverride> overrides,
       ClusterState after,
       Decision decision,
-      LeaderCommandContext request,
-      Consumer<List<String>> onFinished) {
-    ClusterState before = request.state();
-    if (before.configuration().equals(after.configuration())) {
-      onFinished.accept(List.of());
+      LeaderCommandContext request) {
+    Configuration before = request.state().configuration();
+    if (before.equals(after.configuration())) {
+      request.respond().accept(ChangePreview.responseFor(decision, List.of()));
       return;
     }
+    ConfigurationFile file = command.file();
+    Input current = currentInput(request.state(), command.runsOwnChecks());
+    Input changed = input(after, file.name(), file.text(), overrides, command.runsOwnChecks());
+    observeChange(
+        file,
+        after,
+        affectedAgents(before, after.configuration()),
+        request,
+        answers -> {
+          acceptedFile = file;
+          Supplier<CommandResponse> checks =
+              () -> describe(findAdded(current, changed, answers), file, decision);
+          runWithTimeout(
+              changed, checks, result -> request.respond().accept(toPreview(result, decision)));
+        });
+  }
+
+  private void runWithTimeout(
+      Input input, Supplier<CommandResponse> checks, Consumer<CommandResponse> onFinished) {
+    Duration timeout = isIsolated(input) ? ISOLATED_PREVIEW_TIMEOUT : PREVIEW_TIMEOUT;
+    CommandResponse late =
+        CommandResponse.unavailable("the checks take longer than " + timeout.toSeconds() + " s");
     AtomicBoolean isFinished = new AtomicBoolean();
     Consumer<CommandResponse> finish =
         response -> {
           if (isFinished.compareAndSet(false, true)) {
-            String text =
-                response.succeeded()
-                    ? response.text()
-                    : "warning: the change was not checked for dangers: %s\nhint: run `drover cluster verify` afterwards"
-                        .formatted(response.text());
-            onFinished.accept(text.lines().toList());
+            onFinished.accept(response);
           }
         };
-    ConfigurationFile file = command.file();
-    Input changed = input(after, file.name(), file.text(), overrides, command.runsOwnChecks());
-    Duration timeout = isIsolated(changed) ? ISOLATED_PREVIEW_TIMEOUT : PREVIEW_TIMEOUT;
-    context
-        .loop()
-        .schedule(
-            timeout,
-            () ->
-                finish.accept(
-                    CommandResponse.unavailable(
-                        "the checks take longer than %d s".formatted(timeout.toSeconds()))));
-    Input current = currentInput(before, command.runsOwnChecks());
+    context.loop().schedule(timeout, () -> finish.accept(late));
+    threadFor(input).answer(() -> isFinished.get() ? late : checks.get(), finish);
+  }
 
-    // The preview has its own warnings of missing agents, and of services that start at boot.
-    ObservationSurvey questions =
-        new ObservationSurvey(survey.answeringNodes(after.configuration()));
-    questions.askAboutAgents(
-        after.configuration(),
-        affectedAgents(before.configuration(), after.configuration())::contains);
-    survey.ask(
-        questions.questions(),
-        request.requestedBy(),
-        answers ->
-            threadFor(changed)
-                .answer(
-                    () -> {
-                      if (isFinished.get()) {
-                        return CommandResponse.ok("");
-                      }
-                      Set<String> shown =
-                          decision.assessment().nodeProblems().stream()
-                              .map(NodeProblem::text)
-                              .collect(Collectors.toSet());
-                      Verification found = checkPartly(changed, questions, answers);
-                      if (found.findings().isEmpty()) {
-                        return CommandResponse.ok("");
-                      }
-                      List<Finding> findings =
-                          found.findingsSince(checkPartly(current, questions, answers)).stream()
-                              .filter(finding -> !shown.contains(finding.text()))
-                              .toList();
-                      return CommandResponse.ok(
-                          findings.isEmpty()
-                              ? ""
-                              : String.join(
-                                  "\n",
-                                  VerificationReport.describe(
-                                      findings,
-                                      ConfigurationTextReader.positions(file.name(), file.text()),
-                                      MAX_NEW_FINDINGS)));
-                    },
-                    finish));
+  private List<Finding> findAdded(Input current, Input changed, Answers answers) {
+    Verification found = checkPartly(changed, answers);
+    return found.findings().isEmpty()
+        ? List.of()
+        : found.findingsSince(checkPartly(current, answers));
+  }
+
+  /** Leaves out the warnings of the decision, which a preview shows anyway. */
+  private static CommandResponse describe(
+      List<Finding> added, ConfigurationFile file, Decision decision) {
+    List<String> shown =
+        decision.assessment().nodeProblems().stream().map(NodeProblem::text).toList();
+    List<Finding> findings = added.stream().filter(each -> !shown.contains(each.text())).toList();
+    if (findings.isEmpty()) {
+      return ChangePreview.responseFor(decision, List.of());
+    }
+    StatePositionFinder positions = ConfigurationTextReader.positions(file.name(), file.text());
+    List<String> texts = VerificationReport.describe(findings, positions, MAX_NEW_FINDINGS);
+    return VerificationReport.rejection(file.isForced() ? List.of() : findings, positions)
+        .map(CommandResponse::rejected)
+        .orElse(
+            ChangePreview.responseFor(decision, texts.stream().flatMap(String::lines).toList()));
+  }
+
+  /** A finding can reject a change, but a check that fails cannot. */
+  private static CommandResponse toPreview(CommandResponse result, Decision decision) {
+    if (result.exitCode() == CommandResponse.REJECTED) {
+      return CommandResponse.invalid(result.text());
+    }
+    String warning =
+        "warning: the change was not checked for dangers: %s\nhint: run `drover cluster verify` afterwards"
+            .formatted(result.text());
+    return result.succeeded()
+        ? result
+        : ChangePreview.responseFor(decision, warning.lines().toList());
   }
 
   /** Returns the agents of the resources that a change can affect. */
@@ -275,9 +361,8 @@ final class VerificationHandler {
         .collect(Collectors.toSet());
   }
 
-  private Verification checkPartly(
-      Input input, ObservationSurvey questions, Map<Question, CommandResponse> answers) {
-    Observations some = questions.evaluate(answers, input.state().configuration(), context.site());
+  private Verification checkPartly(Input input, Answers answers) {
+    Observations some = answers.about(input.state());
     return check(
         input,
         new Observations(some.facts(), Observations.NONE.unchecked(), some.isPrivate()),

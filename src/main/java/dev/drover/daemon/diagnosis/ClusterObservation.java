@@ -2,6 +2,7 @@ package dev.drover.daemon.diagnosis;
 
 import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.format.report.AssessmentReport;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.format.report.ClusterStatusData.LinkState;
 import dev.drover.format.report.ClusterStatusData.Votes;
@@ -77,14 +78,12 @@ public record ClusterObservation(
         .findFirst();
   }
 
-  /**
-   * Returns for how long an override is in effect, such as {@code " for 3 hours"}; may be empty.
-   */
-  String ageOf(ConfigurationOverride override) {
-    Long changedAt = override.changedAt();
-    return changedAt == null
+  /** Returns since when an override is in effect, in parentheses after a space; may be empty. */
+  static String since(ConfigurationOverride override) {
+    Long time = override.changedAt();
+    return time == null
         ? ""
-        : " for " + describe(Duration.ofMillis(now.toEpochMilli() - changedAt));
+        : " (since %s)".formatted(AssessmentReport.date(Instant.ofEpochMilli(time)));
   }
 
   /** Returns the latest fencing of a node. */

@@ -28,7 +28,6 @@ public final class ClusterProblemFinder {
             new LeadershipProblems(observation).find(),
             new MembershipProblems(observation).find(),
             new NodeProblems(observation).find(),
-            new AutostartProblems(observation).find(),
             new SafetyGateProblems(observation).find(),
             new ResourceProblems(observation).find(),
             new LocationProblems(observation).find(),

@@ -30,7 +30,7 @@ final class LocationProblems {
             override.role(),
             override.name(),
             score,
-            observation.ageOf(override));
+            ClusterObservation.since(override));
       }
     }
     for (LocationConstraint constraint : observation.state().configuration().locations()) {

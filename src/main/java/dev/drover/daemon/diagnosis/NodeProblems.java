@@ -4,6 +4,7 @@ import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.report.ClusterStatusData.FencingReportEntry;
 import dev.drover.model.config.MigrationPhase;
+import dev.drover.model.fact.StartsAtBoot;
 import dev.drover.model.plan.ClusterAssessment.ManagementMode;
 import dev.drover.model.plan.ClusterAssessment.NodeProblem;
 import dev.drover.model.plan.NodeAssessment;
@@ -70,7 +71,18 @@ final class NodeProblems {
       }
       addHealth(node);
     }
+    SingleNodeServices.startedAtBoot(
+            observation.state().configuration(), observation.autostartedServices())
+        .forEach(this::addStartAtBoot);
     return problems;
+  }
+
+  private void addStartAtBoot(StartsAtBoot start) {
+    String node = start.nodeName();
+    String text =
+        "%s starts %s at boot, even while it runs on another node."
+            .formatted(node, start.resource());
+    problems.add(ClusterProblem.error(node, text, ShellCommand.onNode(node, start.command())));
   }
 
   private void addConflict(String node, NodeProblem conflict) {
@@ -179,11 +191,11 @@ final class NodeProblems {
   private void addMode(NodeAssessment node, String attribute, String text, String command) {
     Optional<ConfigurationOverride> override =
         observation.findOverride(ConfigurationOverride.Kind.NODE_ATTRIBUTE, node.name(), attribute);
-    String age = override.map(observation::ageOf).orElse("");
+    String since = override.map(ClusterObservation::since).orElse("");
     problems.add(
         ClusterProblem.warning(
             node.name(),
-            node.name() + " " + text.formatted(age),
+            node.name() + " " + text.formatted(since),
             override.isPresent()
                 ? command.formatted(ShellCommand.quote(node.name()))
                 // only another value overrides the one in the configuration file

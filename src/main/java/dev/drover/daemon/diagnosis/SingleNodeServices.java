@@ -6,6 +6,11 @@ import dev.drover.model.ResourceKind;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
+import dev.drover.model.fact.StartsAtBoot;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -21,6 +26,25 @@ public final class SingleNodeServices {
     SortedMap<String, String> services = new TreeMap<>();
     configuration.resources().forEach(resource -> addServices(resource, services));
     return services;
+  }
+
+  /**
+   * Returns those of these services that nodes start at boot.
+   *
+   * @param enabled the services that each node has reported
+   */
+  public static List<StartsAtBoot> startedAtBoot(
+      Configuration configuration, Map<String, ? extends Collection<String>> enabled) {
+    List<StartsAtBoot> facts = new ArrayList<>();
+    for (Map.Entry<String, String> service : find(configuration).entrySet()) {
+      String command = AutostartFinder.disableCommand(service.getKey());
+      new TreeMap<>(enabled)
+          .entrySet().stream()
+              .filter(node -> node.getValue().contains(service.getKey()))
+              .forEach(
+                  node -> facts.add(new StartsAtBoot(service.getValue(), node.getKey(), command)));
+    }
+    return facts;
   }
 
   private static void addServices(ResourceConfig resource, SortedMap<String, String> services) {

@@ -154,6 +154,11 @@ public final class ClusterRules {
         rules.shippedRules().plan(state, now).decision().checks(), new StoredRules(files));
   }
 
+  /** Returns the planner of the built-in rules. It can be used on any thread. */
+  public TransitionPlanner builtInPlanner() {
+    return rules.shippedRules();
+  }
+
   /** Returns the files of the {@link #plannerForReports}; empty for the built-in rules. */
   public Map<String, String> filesForReports() {
     return rules.provenFiles();

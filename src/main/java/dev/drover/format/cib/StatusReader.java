@@ -5,6 +5,7 @@ import dev.drover.format.xml.XmlElement;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.status.ClusterMemory;
+import dev.drover.model.status.FailCount;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ReportedClusterStatus;
@@ -84,7 +85,7 @@ final class StatusReader {
         element.get("join"),
         element.get("expected"),
         attributesExcept(element, NODE_ATTRIBUTES),
-        readValues(transientAttributes, "instance_attributes"),
+        FailCount.withOperations(readValues(transientAttributes, "instance_attributes")),
         readValues(transientAttributes, "utilization"),
         List.copyOf(history.values()));
   }

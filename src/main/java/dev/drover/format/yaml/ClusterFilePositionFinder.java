@@ -105,7 +105,7 @@ public final class ClusterFilePositionFinder implements StatePositionFinder {
   }
 
   /** Returns the position of a parameter, or of its primitive if the parameter is not set there. */
-  public Optional<TextPosition> findParameter(String primitive, String parameter) {
+  private Optional<TextPosition> findParameter(String primitive, String parameter) {
     return findResource(root, List.of("primitive"), primitive)
         .map(
             found ->

@@ -2,6 +2,7 @@ package dev.drover.model.fact;
 
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -30,6 +31,11 @@ public record ConfiguredAgent(
   /** The value of a parameter as a whole number; the fallback if it is not set or no number. */
   public long number(String parameter, int fallback) {
     return ValueParser.parseLong(parameter(parameter), fallback);
+  }
+
+  /** The names of the parameters that have a value. */
+  public List<String> parametersWith(String value) {
+    return parameters.keySet().stream().filter(key -> parameter(key).equals(value)).toList();
   }
 
   /** The number of words in the value of a parameter. */

@@ -19,6 +19,7 @@ import java.util.List;
  * @param command the words of a command that fixes it; empty if there is none
  * @param part the kind of the part of the configuration that causes it
  * @param partName the name of that part
+ * @param severity how bad it is, and what it prevents
  */
 @InputFact(from = Stage.VERIFY)
 @ConcludedFact(from = Stage.VERIFY, until = Stage.VERIFY)
@@ -31,7 +32,48 @@ public record Finding(
     String remedy,
     List<String> command,
     Part part,
-    String partName) {
+    String partName,
+    Severity severity) {
+
+  /** Lists how bad a finding is, the worst first. */
+  public enum Severity {
+    /** A change that adds this finding is rejected, unless it is forced. */
+    BLOCKS_CHANGE,
+    /** A live migration from Pacemaker is rejected, unless it is forced. */
+    BLOCKS_MIGRATION,
+    /** A service can run twice, or a failed node cannot be fenced. */
+    DANGER,
+    /** A part of the configuration does not work. */
+    BROKEN,
+    /** A failure may go unnoticed, or the recovery from it may fail. This is the default. */
+    WARNING,
+    /** Another setting would disturb the service less. Reports fold repeated advice. */
+    ADVICE
+  }
+
+  /** Creates a warning. */
+  public Finding(
+      String check,
+      SubjectKind subjectKind,
+      String subject,
+      String problem,
+      String consequence,
+      String remedy,
+      List<String> command,
+      Part part,
+      String partName) {
+    this(
+        check,
+        subjectKind,
+        subject,
+        problem,
+        consequence,
+        remedy,
+        command,
+        part,
+        partName,
+        Severity.WARNING);
+  }
 
   /** Lists what a finding can be about. */
   public enum SubjectKind {
@@ -79,7 +121,22 @@ public record Finding(
   /** Returns this finding with advice, which begins with an imperative. */
   public Finding withRemedy(String advice) {
     return new Finding(
-        check, subjectKind, subject, problem, consequence, advice, command, part, partName);
+        check,
+        subjectKind,
+        subject,
+        problem,
+        consequence,
+        advice,
+        command,
+        part,
+        partName,
+        severity);
+  }
+
+  /** Returns this finding with another severity than {@code WARNING}. */
+  public Finding withSeverity(Severity level) {
+    return new Finding(
+        check, subjectKind, subject, problem, consequence, remedy, command, part, partName, level);
   }
 
   /**
@@ -104,7 +161,8 @@ public record Finding(
         remedy,
         List.copyOf(words),
         part,
-        partName);
+        partName,
+        severity);
   }
 
   /**
@@ -136,7 +194,16 @@ public record Finding(
 
   private Finding at(Part newPart, String name) {
     return new Finding(
-        check, subjectKind, subject, problem, consequence, remedy, command, newPart, name);
+        check,
+        subjectKind,
+        subject,
+        problem,
+        consequence,
+        remedy,
+        command,
+        newPart,
+        name,
+        severity);
   }
 
   /** The problem with its consequence. */

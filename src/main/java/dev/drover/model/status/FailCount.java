@@ -3,6 +3,7 @@ package dev.drover.model.status;
 import dev.drover.model.Score;
 import dev.drover.model.fact.ValueParser;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param lastFailure the time of the last failure, in seconds since 1970; null if unknown
  */
 public record FailCount(Score count, @Nullable Long lastFailure) {
+  private static final Pattern WITHOUT_OPERATION =
+      Pattern.compile("^(fail-count|last-failure)-[^#]+$");
   private static final Pattern ATTRIBUTE =
       Pattern.compile("(fail-count-|last-failure-|" + FailureTimes.PREFIX + ")(.+)#.+_\\d+");
 
@@ -30,6 +33,18 @@ public record FailCount(Score count, @Nullable Long lastFailure) {
     Matcher matcher = ATTRIBUTE.matcher(attribute);
     return matcher.matches()
         && ResourceHistory.withoutInstanceNumber(matcher.group(2)).equals(resource);
+  }
+
+  /**
+   * Returns node attributes in which each failure names an operation. Pacemaker 1.1.15 recorded
+   * none, so its failures count as those of a probe.
+   */
+  public static Map<String, String> withOperations(Map<String, String> attributes) {
+    Map<String, String> named = new LinkedHashMap<>();
+    attributes.forEach(
+        (name, value) ->
+            named.put(WITHOUT_OPERATION.matcher(name).replaceFirst("$0#monitor_0"), value));
+    return named;
   }
 
   /** Returns whether a node attribute contains failures of any resource. */

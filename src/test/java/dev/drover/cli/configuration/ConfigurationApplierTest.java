@@ -149,8 +149,7 @@ class ConfigurationApplierTest {
             "  - primitive: lamp\n    agent: ocf:test:lamp\n    parameters: {colour: red}\nconstraints:");
     String rejected = apply(lamp, NORMAL);
     assertTrue(
-        rejected.contains("c.yaml:12:18: found `colour`, expected a parameter of ocf:test:lamp"),
-        rejected);
+        rejected.contains("c.yaml:12:18: lamp: ocf:test:lamp has no parameter colour"), rejected);
     assertTrue(rejected.contains("hint: did you mean `color`?"), rejected);
     assertEquals(TestScripts.TWO_NODE_CONFIGURATION, show().text());
     assertTrue(apply(lamp, FORCED).startsWith("0 "));

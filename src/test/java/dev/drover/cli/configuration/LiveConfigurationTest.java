@@ -90,6 +90,9 @@ class LiveConfigurationTest {
     assertOutput(1, "`peerservice` would stop or move", "resource disable VIP1 --safe");
     assertOutput(0, "nothing was changed", "resource disable VIP1 --simulate");
     assertOutput(65, "hint: did you mean `VIP1`?", "resource update VIP3 ip=192.168.0.1");
+    assertOutput(0, "applied", "resource update VIP2 ocf:heartbeat:IPaddr2 meta priority=1");
+    assertOutput(
+        64, "ocf:heartbeat:Dummy", "resource update VIP2 ocf:heartbeat:Dummy ip=192.0.2.1");
     assertOutput(0, "done", "resource ban VIP2 a");
     assertOutput(0, "applied", "resource delete VIP2");
     assertThat(run("config show")).doesNotContain("VIP2");
@@ -169,7 +172,7 @@ class LiveConfigurationTest {
         TestEnvironment.enabledUnitFile(cluster.site("a", PeerRole.MEMBER)), "signer.service");
     assertOutput(
         0,
-        "`systemctl disable signer` is required on a",
+        "run `systemctl disable signer` there",
         "resource create signer service:signer --disabled");
     cluster.waitUntil(
         "the status says so",

@@ -61,7 +61,8 @@ class LocalParameterCheckTest {
     assertEquals(65, misspelt.exitCode());
     assertTrue(misspelt.message().contains("hint: did you mean `nic`?"), misspelt::message);
     Result missing = create("ocf:test:ip", "nic=eth0");
-    assertTrue(missing.message().contains("found `vip without ip`"), missing::message);
+    assertTrue(
+        missing.message().contains("vip: ocf:test:ip requires the parameter ip"), missing::message);
     assertEquals("nodes: [n1]\n", Files.readString(file));
   }
 

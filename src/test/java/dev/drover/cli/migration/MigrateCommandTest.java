@@ -160,6 +160,38 @@ class MigrateCommandTest {
   }
 
   @Test
+  void lastLineNamesWhatMustChange() throws IOException {
+    String device = "<primitive id='cloud' class='stonith' type='external/ec2'/>";
+    assertThat(prepare(CIB.replace("<!-- resources -->", device), NODE_A, "", "--dry-run"))
+        .doesNotContain("Nothing blocks")
+        .endsWith("does not work under Drover: cloud [agent-needs-pacemaker]\n");
+  }
+
+  @Test
+  void checkOfAPolicyBlocksTheImport() throws IOException {
+    Path checks = Files.createDirectories(folder.resolve("policy/8-verify"));
+    Files.writeString(folder.resolve("policy/policy.yaml"), "disable: []\n");
+    Files.writeString(
+        checks.resolve("owner.drl"),
+        """
+        import dev.drover.model.fact.*;
+        rule "A service without an owner is reported"
+        when
+          Resource($r : id, !has("x-owner"))
+        then
+          insertLogical(Finding.ofResource("no-owner", $r, "it has no owner", "")
+              .withSeverity(Finding.Severity.BLOCKS_MIGRATION));
+        end
+        """);
+    String cib = CIB.replace("mode\" value=\"false", "mode\" value=\"true");
+    assertThat(prepare(cib, "node {;name: a;ring0_addr: 127.0.0.1;}", "", "--output /made"))
+        .startsWith("0\n");
+    assertThat(run("migrate import /cib.xml /made --rules /policy --site /made/a/site.yaml"))
+        .startsWith("1\n")
+        .contains("block a live migration", "[no-owner]");
+  }
+
+  @Test
   void reportsEachResourceThatNeedsPacemaker() throws IOException {
     String resources =
         """

@@ -3,7 +3,6 @@ package dev.drover.daemon.command;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.daemon.command.AgentAvailabilityCheck.MissingAgents;
 import dev.drover.daemon.execution.InstalledAgentInventory;
 import dev.drover.executor.InstalledAgents;
 import java.nio.file.Files;
@@ -14,13 +13,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Shows how nodes report missing agents, and how the leader evaluates the reports. */
+/** Shows how nodes report missing agents. */
 class MissingAgentsTest {
-  private static final String UNKNOWN_AGENT = "ocf:test:wbe";
-  private static final Map<String, List<String>> NEW_AGENTS =
-      Map.of(UNKNOWN_AGENT, List.of("shop", "web"));
-  private static final Map<String, String> MISSING_ON_NODE = Map.of(UNKNOWN_AGENT, "ocf:test:web");
-
   @TempDir private Path folder;
 
   private void install(String file) throws Exception {
@@ -78,37 +72,5 @@ class MissingAgentsTest {
             "systemd:ngnix",
             "systemd:nginx"),
         missing);
-  }
-
-  @Test
-  void agentMissingOnAllNodesIsAnError() {
-    MissingAgents missing =
-        MissingAgents.compare(
-            NEW_AGENTS, List.of("a", "b"), Map.of("a", MISSING_ON_NODE, "b", MISSING_ON_NODE));
-    assertEquals(
-        "`ocf:test:wbe` of `shop`, `web` is not installed on any node"
-            + "\n"
-            + "hint: did you mean `ocf:test:web`?\nhint: use `--force` if you will install it later",
-        missing.error());
-    assertEquals(List.of(), missing.warnings());
-  }
-
-  @Test
-  void agentMissingOnSomeNodesIsAWarning() {
-    MissingAgents missing =
-        MissingAgents.compare(
-            NEW_AGENTS, List.of("a", "b"), Map.of("a", MISSING_ON_NODE, "b", Map.of()));
-    assertEquals("", missing.error());
-    assertEquals(
-        List.of("`ocf:test:wbe` of `shop`, `web` is not installed on a: it cannot run there"),
-        missing.warnings());
-  }
-
-  @Test
-  void silentNodeCountsAsHavingAllAgents() {
-    MissingAgents missing =
-        MissingAgents.compare(NEW_AGENTS, List.of("a", "b"), Map.of("a", MISSING_ON_NODE));
-    assertEquals("", missing.error());
-    assertEquals(1, missing.warnings().size());
   }
 }

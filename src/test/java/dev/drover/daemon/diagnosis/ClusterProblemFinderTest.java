@@ -443,8 +443,8 @@ class ClusterProblemFinderTest {
     override(Kind.NODE_ATTRIBUTE, "b", "standby", "on");
     override(Kind.NODE_ATTRIBUTE, "a", "maintenance", "true");
     assertProblems(
-        "WARNING a: a is in maintenance for 5 hours: if a service fails there, the cluster does nothing. $ drover node maintenance --off a",
-        "WARNING b: b is in standby for 5 hours: nothing runs there. $ drover node unstandby b");
+        "WARNING a: a is in maintenance (since 2026-02-28 22:00:00Z): if a service fails there, the cluster does nothing. $ drover node maintenance --off a",
+        "WARNING b: b is in standby (since 2026-02-28 22:00:00Z): nothing runs there. $ drover node unstandby b");
     overrides.clear();
     start(CONFIGURATION.replace("[a, b]", "{a: , b: {attributes: {standby: true}}}"));
     assertProblems(
@@ -465,8 +465,8 @@ class ClusterProblemFinderTest {
     override(Kind.LOCATION, "web", "a", "INFINITY");
     override(Kind.LOCATION, "web", "b", "-INFINITY");
     assertProblems(
-        "WARNING web: web is pinned to a for 5 hours: it moves back there whenever it can. $ drover resource clear web",
-        "WARNING web: web is banned from b for 5 hours: it cannot run there if other nodes fail. $ drover resource clear web");
+        "WARNING web: web is pinned to a (since 2026-02-28 22:00:00Z): it moves back there whenever it can. $ drover resource clear web",
+        "WARNING web: web is banned from b (since 2026-02-28 22:00:00Z): it cannot run there if other nodes fail. $ drover resource clear web");
     overrides.replaceAll(override -> override.withEnd(NOW.plusSeconds(60)));
     assertProblems();
     overrides.clear();

@@ -87,8 +87,12 @@ public final class ResourceChanges {
         throw document.problem(name, "a primitive, which has operations", updateInside);
       }
       requirePrimitive(name);
+      // As in pcs, the words may repeat the agent, or the last parts of its name.
+      String agent = ":" + YamlNodes.getText(old, "agent");
+      List<String> settings =
+          words.first().stream().dropWhile(word -> agent.endsWith(":" + word)).toList();
       YamlNode parameters =
-          SettingChanges.apply(YamlNodes.get(old, "parameters"), SettingWords.parse(words.first()));
+          SettingChanges.apply(YamlNodes.get(old, "parameters"), SettingWords.parse(settings));
       YamlNode operations =
           updateOperations(name, YamlNodes.get(old, OPERATIONS), words.after("op"));
       replace(old, with(with(old, "parameters", parameters), OPERATIONS, operations));

@@ -11,28 +11,32 @@ import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.fact.AdvisedTimeout;
 import dev.drover.model.fact.FindingText;
 import dev.drover.model.fact.MissingAgent;
-import dev.drover.model.fact.ParameterMistake;
 import dev.drover.model.fact.Voters;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.peer.SiteConfiguration.Member;
 import dev.drover.verification.Observations;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Turns what is known of the agents of a configuration into facts for the checks. */
 public final class ObservationCollector {
+  private static final Set<String> STANDARDS_WITH_METADATA = Set.of("ocf", "stonith");
+
   private final Configuration configuration;
   private final Map<String, List<String>> resourcesByAgent = new TreeMap<>();
   private final Map<String, Set<AgentMetadata>> metadata = new HashMap<>();
+  private final Set<List<String>> parsedTexts = new HashSet<>();
   private final Set<String> missingAgents = new HashSet<>();
   private final List<Object> facts = new ArrayList<>();
   private final List<String> unchecked = new ArrayList<>();
@@ -56,9 +60,23 @@ public final class ObservationCollector {
 
   /** Returns those agents whose standard has metadata. */
   public SortedSet<String> agentsWithMetadata() {
-    SortedSet<String> agents = ChangedResources.find(Configuration.EMPTY, configuration).agents();
-    agents.retainAll(resourcesByAgent.keySet());
+    SortedSet<String> agents = agents();
+    agents.removeIf(agent -> !STANDARDS_WITH_METADATA.contains(AgentId.parse(agent).standard()));
     return agents;
+  }
+
+  /**
+   * Returns the agents of the resources that are new, or have another agent or other parameters.
+   */
+  public static Set<String> changedAgents(Configuration before, Configuration after) {
+    Function<ResourceConfig, List<?>> call =
+        each -> Arrays.asList(each.id(), each.agent(), each.parameters());
+    Set<List<?>> known = before.allResources().map(call).collect(Collectors.toSet());
+    return after
+        .allResources()
+        .filter(each -> each.agent() != null && !known.contains(call.apply(each)))
+        .map(each -> String.valueOf(each.agent()))
+        .collect(Collectors.toSet());
   }
 
   /** Returns the resources that use an agent. */
@@ -69,11 +87,16 @@ public final class ObservationCollector {
   /** Adds what an agent has printed as its metadata. Each node may have another version. */
   public void addMetadata(String agent, String text) {
     try {
-      AgentMetadata read = AgentMetadataReader.read(agent, text);
-      metadata.computeIfAbsent(agent, name -> new LinkedHashSet<>()).add(read);
+      if (parsedTexts.add(List.of(agent, text))) {
+        addMetadata(agent, AgentMetadataReader.read(agent, text));
+      }
     } catch (InvalidMetadataException invalid) {
       // The agent is listed as not checked.
     }
+  }
+
+  public void addMetadata(String agent, AgentMetadata version) {
+    metadata.computeIfAbsent(agent, name -> new LinkedHashSet<>()).add(version);
   }
 
   /**
@@ -116,16 +139,7 @@ public final class ObservationCollector {
    */
   public Observations collect(String whyNoMetadata) {
     List<Object> all = new ArrayList<>(facts);
-    for (ParameterProblemFinder.ParameterProblem problem :
-        ChangedResources.find(Configuration.EMPTY, configuration).findProblems(metadata)) {
-      boolean isMissing = !problem.missing().isEmpty();
-      all.add(
-          new ParameterMistake(
-              problem.resource(),
-              isMissing ? problem.missing() : problem.parameter(),
-              isMissing,
-              Objects.requireNonNullElse(problem.suggestion(), "")));
-    }
+    configuration.resources().forEach(resource -> addMistakes(resource, Set.of(), all));
     metadata.forEach(
         (agent, versions) ->
             advisedTimeouts(versions)
@@ -146,6 +160,14 @@ public final class ObservationCollector {
               .formatted(FindingText.names(unknown), whyNoMetadata));
     }
     return new Observations(all, lines, this::isPrivate);
+  }
+
+  private void addMistakes(ResourceConfig resource, Set<String> inherited, List<Object> all) {
+    Set<AgentMetadata> versions = metadata.getOrDefault(String.valueOf(resource.agent()), Set.of());
+    all.addAll(ParameterProblemFinder.find(resource, inherited, versions));
+    Set<String> parameters = new HashSet<>(inherited);
+    resource.parameters().forEach(set -> parameters.addAll(set.values().keySet()));
+    resource.members().forEach(member -> addMistakes(member, parameters, all));
   }
 
   private static Map<String, Long> advisedTimeouts(Set<AgentMetadata> versions) {

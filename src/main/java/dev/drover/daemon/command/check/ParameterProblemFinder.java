@@ -7,6 +7,7 @@ import dev.drover.format.xml.AgentMetadata;
 import dev.drover.format.xml.AgentMetadata.Parameter;
 import dev.drover.model.AgentId;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.fact.ParameterMistake;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -15,11 +16,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.TreeSet;
 
 /** Compares the parameters of a resource with the metadata of its agent. */
-public final class ParameterProblemFinder {
+final class ParameterProblemFinder {
   /** Parameters that every OCF agent accepts, although most do not declare them. */
   private static final Set<String> COMMON_PARAMETERS =
       Set.of("OCF_CHECK_LEVEL", "trace_ra", "trace_file", "trace_dir");
@@ -27,27 +27,12 @@ public final class ParameterProblemFinder {
   private ParameterProblemFinder() {}
 
   /**
-   * An unknown or missing parameter.
-   *
-   * @param parameter the name of the parameter if it is unknown; empty if one is missing
-   * @param missing the name of the parameter if it is missing; empty if one is unknown
-   * @param suggestion a possible correction, as the text of a hint; null if there is none
-   */
-  public record ParameterProblem(
-      String resource,
-      String parameter,
-      String missing,
-      String found,
-      String expected,
-      @Nullable String suggestion) {}
-
-  /**
    * Returns the problems that a resource has on every node whose metadata are known.
    *
    * @param inherited the parameters of groups and clones that contain the resource
    * @param metadata the different metadata of its agent; nodes may have different versions
    */
-  public static List<ParameterProblem> find(
+  static List<ParameterMistake> find(
       ResourceConfig resource, Set<String> inherited, Collection<AgentMetadata> metadata) {
     return metadata.stream()
         .map(each -> find(resource, inherited, each))
@@ -55,27 +40,27 @@ public final class ParameterProblemFinder {
         .orElse(List.of());
   }
 
-  private static List<ParameterProblem> find(
+  private static List<ParameterMistake> find(
       ResourceConfig resource, Set<String> inherited, AgentMetadata metadata) {
     AgentId agent = Objects.requireNonNull(resource.agent());
-    Set<String> parameters = agentParameters(resource, agent);
-    List<ParameterProblem> problems = new ArrayList<>();
-    List<String> suggestions = new ArrayList<>();
     List<String> known = metadata.parameters().stream().map(Parameter::name).toList();
+    Set<String> parameters = new TreeSet<>();
+    for (String name : agentParameters(resource, agent)) {
+      // Fence agents read a dash in a name as an underscore.
+      String declared = name.replace('-', '_');
+      parameters.add(agent.isFenceDevice() && known.contains(declared) ? declared : name);
+    }
+    List<ParameterMistake> problems = new ArrayList<>();
+    List<String> suggestions = new ArrayList<>();
+
     Set<String> common =
         agent.isFenceDevice() ? FenceAgentMetadata.CLUSTER_PARAMETERS : COMMON_PARAMETERS;
     for (String parameter : parameters) {
       if (!known.contains(parameter) && !common.contains(parameter)) {
         Optional<String> closest = SpellingSuggestion.closest(parameter, known);
         closest.ifPresent(suggestions::add);
-        problems.add(
-            new ParameterProblem(
-                resource.id(),
-                parameter,
-                "",
-                parameter,
-                "a parameter of %s for %s".formatted(agent, resource.id()),
-                closest.map(SpellingSuggestion::didYouMean).orElse(null)));
+        String hint = closest.map(SpellingSuggestion::didYouMean).orElse("");
+        problems.add(new ParameterMistake(resource.id(), parameter, false, hint));
       }
     }
     for (Parameter parameter : metadata.parameters()) {
@@ -90,14 +75,7 @@ public final class ParameterProblemFinder {
           && !isSet
           && !isSetByCluster
           && !suggestions.contains(parameter.name())) {
-        problems.add(
-            new ParameterProblem(
-                resource.id(),
-                "",
-                parameter.name(),
-                "%s without %s".formatted(resource.id(), parameter.name()),
-                "that parameter too, which %s requires".formatted(agent),
-                null));
+        problems.add(new ParameterMistake(resource.id(), parameter.name(), true, ""));
       }
     }
     return problems;
@@ -112,6 +90,6 @@ public final class ParameterProblemFinder {
             .device()
             .parameters()
             .keySet()
-        : values.keySet().stream().collect(Collectors.toUnmodifiableSet());
+        : values.keySet();
   }
 }

@@ -2,12 +2,12 @@ package dev.drover.daemon.command.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.drover.daemon.command.check.ParameterProblemFinder.ParameterProblem;
 import dev.drover.format.xml.AgentMetadata;
 import dev.drover.format.xml.AgentMetadata.Flag;
 import dev.drover.format.xml.AgentMetadata.Parameter;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.fact.ParameterMistake;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -43,8 +43,19 @@ class ParameterProblemFinderTest {
         .toList();
   }
 
-  private static String text(ParameterProblem problem) {
-    return problem.found() + (problem.suggestion() == null ? "" : ": " + problem.suggestion());
+  private static String text(ParameterMistake mistake) {
+    return (mistake.missing() ? "web without " : "")
+        + mistake.parameter()
+        + (mistake.suggestion().isEmpty() ? "" : ": " + mistake.suggestion());
+  }
+
+  @Test
+  void onlyFenceAgentsReadADashAsAnUnderscore() throws Exception {
+    assertEquals(
+        List.of(), problems("stonith:fence_x", "{cidr-netmask: 1}", Set.of(), metadata(NETMASK)));
+    assertEquals(
+        List.of("cidr-netmask: did you mean `cidr_netmask`?"),
+        problems("ocf:x:y", "{cidr-netmask: 1}", Set.of(), metadata(NETMASK)));
   }
 
   @Test

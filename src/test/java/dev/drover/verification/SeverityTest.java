@@ -1,0 +1,86 @@
+package dev.drover.verification;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.controller.state.ConfigurationOverride.Overrides;
+import dev.drover.format.InputException;
+import dev.drover.format.StatePositionFinder;
+import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.model.fact.Finding;
+import dev.drover.model.fact.MissingAgent;
+import dev.drover.model.status.ClusterState;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Tests the order of findings, their folding, and which of them block a change. */
+class SeverityTest {
+  private static final String THIRD_NODE = "  b:\n =>   b:\n  c:\n";
+
+  private static List<Finding> find(String... edits) throws InputException {
+    return SafeCluster.verify(SafeCluster.with(List.of(edits)), List.of()).findings();
+  }
+
+  private static Optional<String> rejection(Object... reported) throws InputException {
+    return VerificationReport.rejection(
+        SafeCluster.verify(SafeCluster.with(List.of()), List.of(reported)).findings(),
+        StatePositionFinder.NONE);
+  }
+
+  @Test
+  void dangersComeFirstAndRepeatedAdviceIsFolded() throws InputException {
+    List<Finding> findings =
+        find(
+            ", migration-threshold: 5 => ",
+            "option: stop-all-resources: true",
+            "critical: true => requires: quorum");
+    assertThat(VerificationReport.describe(findings, StatePositionFinder.NONE, 3))
+        .satisfiesExactly(
+            text -> assertThat(text).contains("[fencing-not-awaited] (danger)"),
+            text -> assertThat(text).contains("[maintenance-on]\n"),
+            text ->
+                assertThat(text).contains("db-clone: ", "(advice)\n  and 1 more like it: site"));
+    assertThat(VerificationReport.describe(findings, StatePositionFinder.NONE, 2))
+        .endsWith("warning: 2 more findings are not listed");
+  }
+
+  @Test
+  void agentBlocksAChangeOnlyIfEveryNodeReportsItMissing() throws InputException {
+    MissingAgent onA = new MissingAgent("ip", "a", "");
+    assertThat(rejection(onA)).isEmpty();
+    assertThat(rejection(onA, new MissingAgent("ip", "b", "ocf:test:addresses")).orElseThrow())
+        .contains(
+            "is not installed on any node", "did you mean `ocf:test:addresses`?", "`--force`");
+  }
+
+  @Test
+  void probedVoterIsReportedOnceWithItsConsequence() throws InputException {
+    assertThat(
+            find(
+                THIRD_NODE,
+                "option: fencing-enabled: false",
+                "{locate: db-clone, on: c, score: -INFINITY}"))
+        .filteredOn(finding -> finding.check().equals("voter-is-probed"))
+        .singleElement()
+        .satisfies(
+            finding ->
+                assertThat(finding.text())
+                    .contains("db-clone, site are")
+                    .endsWith("blocks the service"));
+  }
+
+  @Test
+  void standbyByACommandDoesNotMakeANodeAVoter() throws InputException {
+    ClusterState file = ClusterFileReader.read(SafeCluster.with(List.of(THIRD_NODE)), "c.yaml");
+    Overrides standby =
+        new Overrides(
+            List.of(
+                new ConfigurationOverride(
+                    ConfigurationOverride.Kind.NODE_ATTRIBUTE, "c", "standby", "true")));
+    ClusterState state = new ClusterState(standby.apply(file.configuration()), file.status());
+    assertThat(SafeCluster.verify(state, Observations.NONE).findings())
+        .extracting(Finding::check)
+        .doesNotContain("voter-is-probed");
+  }
+}
