@@ -74,7 +74,10 @@ class ClusterCreationTest {
               site.resourceAgents(),
               site.networkCheckAddresses(),
               site.watchdogDevice(),
-              site.workerNodes());
+              site.workerNodes(),
+              null,
+              SiteConfiguration.RecordingLimits.DEFAULT,
+              null);
       RaftSettings settings =
           StartupLogSelection.replicaDependencies(
                   () -> patient, store(cluster, "a").dependencies().stateMachine(), NO_LISTENER, "")

@@ -285,7 +285,7 @@ class InvalidMessagesTest {
         LATER_TERM,
         1,
         plannedOperation,
-        new PlannedAgentCall(agent, Map.of(), Map.of(), 0, 1000, "x"));
+        new PlannedAgentCall(agent, Map.of(), Map.of(), 0, 1000, "x", null));
   }
 
   private static OperationReport stopResult(String node) {

@@ -78,7 +78,10 @@ final class MemberProcesses implements AutoCloseable {
         SiteConfiguration.ResourceAgents.DEFAULT,
         List.of(),
         null,
-        List.of());
+        List.of(),
+        null,
+        SiteConfiguration.RecordingLimits.DEFAULT,
+        null);
   }
 
   /** Starts a member; its output is appended to {@code NAME.log}. */

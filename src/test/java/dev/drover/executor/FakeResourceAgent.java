@@ -68,6 +68,6 @@ public final class FakeResourceAgent implements ResourceAgent {
         ++lastNumber,
         new PlannedOperation("a", false, entry, false, null, false, Map.of()),
         new PlannedAgentCall(
-            TestAgentCalls.OCF, Map.of("p", "1"), Map.of("m", "2"), 0, 20_000, digest));
+            TestAgentCalls.OCF, Map.of("p", "1"), Map.of("m", "2"), 0, 20_000, digest, null));
   }
 }

@@ -93,7 +93,8 @@ class OperationEnvironmentTest {
             FakeResourceAgent.LEADER_TOKEN,
             ++lastNumber,
             new PlannedOperation("a", false, entry, false, null, false, Map.of()),
-            new PlannedAgentCall(TestAgentCalls.OCF, Map.of("port", port), meta, 0, 20_000, port));
+            new PlannedAgentCall(
+                TestAgentCalls.OCF, Map.of("port", port), meta, 0, 20_000, port, null));
     eventLoop.execute(() -> operationExecutor.startOperation(assignment));
     OperationReport report = reports.poll(40, TimeUnit.SECONDS);
     assertEquals(assignment, report == null ? null : report.assignment());

@@ -7,6 +7,7 @@ import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.fact.ExecutionLimitKind;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.model.plan.ActionOrder;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
@@ -56,9 +57,11 @@ final class RulelessScheduler implements TransitionPlanner {
               resource ->
                   calls.put(
                       action.id(),
-                      new PlannedAgentCall(resource.agent(), Map.of(), Map.of(), 0, 20_000, "")));
+                      new PlannedAgentCall(
+                          resource.agent(), Map.of(), Map.of(), 0, 20_000, "", null)));
     }
-    return new ExecutableDecision(decision, calls);
+    return new ExecutableDecision(
+        decision, calls, ActionOrder.NONE, Map.of(), List.of(), List.of(), Set.of(), Set.of());
   }
 
   private static Decision decide(ClusterState state) {
@@ -116,11 +119,15 @@ final class RulelessScheduler implements TransitionPlanner {
       }
     }
     ClusterAssessment before =
-        new ClusterAssessment(state.status().quorate(), nodes, resourceAssessments);
+        new ClusterAssessment(
+            state.status().quorate(),
+            ClusterAssessment.ManagementMode.NORMAL,
+            nodes,
+            resourceAssessments);
     return new Decision(
         before,
         resourcePlacements,
-        new TransitionGraph(actions, actionDependencies),
+        new TransitionGraph(actions, actionDependencies, List.of()),
         EXECUTION_POLICY,
         List.of(),
         List.of());

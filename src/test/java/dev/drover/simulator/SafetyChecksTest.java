@@ -89,7 +89,8 @@ class SafetyChecksTest {
                                     .get(each.after() - 1)
                                     .key()
                                     .equals("address_start_0"))
-                        .toList()));
+                        .toList(),
+                    List.of()));
     assertEquals(
         List.of("start address on a began before promote db:0 on a had succeeded"),
         lastStep(unordered, CLUSTER + "  - then: []\n").violations());
@@ -102,7 +103,8 @@ class SafetyChecksTest {
             graph ->
                 new TransitionGraph(
                     graph.actions().stream().map(SafetyChecksTest::withoutPostPromoteOnC).toList(),
-                    graph.dependencies()));
+                    graph.dependencies(),
+                    List.of()));
     assertEquals(
         List.of("db on c got no post-promote notification after promote db:0 on a"),
         lastStep(silent, CLUSTER + "  - then: []\n").violations());

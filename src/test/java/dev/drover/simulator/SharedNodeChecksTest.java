@@ -91,6 +91,7 @@ class SharedNodeChecksTest {
             "member",
             Map.of(),
             Map.of("rack", "R1"),
+            Map.of(),
             List.of());
     assertEquals(
         Optional.of("web runs on c and db on b, both with rack=r1"),

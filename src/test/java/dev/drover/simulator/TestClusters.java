@@ -40,6 +40,7 @@ public final class TestClusters {
               "member",
               Map.of(),
               Map.of(),
+              Map.of(),
               List.of()));
     }
     Configuration configuration =

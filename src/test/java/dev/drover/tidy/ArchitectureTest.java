@@ -7,18 +7,25 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Which package may know which: what docs/architecture.md draws. */
@@ -96,6 +103,25 @@ class ArchitectureTest {
               .dependOnClassesThat()
               .resideInAnyPackage(above));
     }
+  }
+
+  /** Class files do not show an import that is unused, or used only for constants or comments. */
+  @Test
+  void importsPointOneWay() throws IOException {
+    Pattern imported = Pattern.compile("(?m)^import (?:static )?dev\\.drover\\.(\\w+).*");
+    List<String> upward = new ArrayList<>();
+    for (String layer : LAYERS) {
+      try (Stream<Path> files = Files.walk(Path.of("src/main/java/dev/drover", layer))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          imported
+              .matcher(Files.readString(file))
+              .results()
+              .filter(line -> LAYERS.indexOf(line.group(1)) > LAYERS.indexOf(layer))
+              .forEach(line -> upward.add(file + ": " + line.group()));
+        }
+      }
+    }
+    assertThat(upward).isEmpty();
   }
 
   /** Sub-packages count as packages of their own. */

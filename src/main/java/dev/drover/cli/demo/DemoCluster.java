@@ -1,8 +1,6 @@
 package dev.drover.cli.demo;
 
-import dev.drover.cli.demo.DemoCluster.CommandRunner;
 import dev.drover.cli.demo.DemoMachines.DummyServiceKiller;
-import dev.drover.cli.demo.DemoPrompt.DemoTerminal;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.format.DaemonThreads;
@@ -26,29 +24,6 @@ import java.util.stream.Stream;
 
 /** Runs a live demo cluster on this machine, and removes it at the end. */
 public final class DemoCluster implements AutoCloseable {
-  /** Port: runs {@code drover} commands against the demo cluster. */
-  public interface CommandRunner {
-    /**
-     * Runs a command.
-     *
-     * @param arguments the command without {@code drover}, such as {@code node standby pcmk1}
-     * @param out receives output and errors
-     * @return the exit code; 0 for success
-     */
-    int run(List<String> arguments, PrintWriter out);
-
-    /**
-     * Returns new events, one per line as {@code INDEX TIME TEXT}. Times have the format of ISO
-     * 8601 in UTC.
-     *
-     * @param afterIndex the index of the last known event; 0 for all events
-     * @throws IOException if no member answers or no member leads
-     */
-    String events(long afterIndex) throws IOException;
-
-    /** Starts the web console unless it runs already, and returns its address. */
-    String startConsole() throws IOException;
-  }
 
   /** The nodes that run resources. */
   public static final List<String> MEMBERS = List.of("pcmk1", "pcmk2");

@@ -96,7 +96,10 @@ public record DemoFolder(Path root) {
             agents,
             original.networkCheckAddresses(),
             original.watchdogDevice(),
-            original.workerNodes());
+            original.workerNodes(),
+            null,
+            SiteConfiguration.RecordingLimits.DEFAULT,
+            null);
     Files.writeString(siteFile(name), SiteFileWriter.write(withAgents));
   }
 

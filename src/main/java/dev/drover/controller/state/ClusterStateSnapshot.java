@@ -36,33 +36,6 @@ public record ClusterStateSnapshot(
     @StoredName("fencings") List<FencingRecord> fencingRecords,
     @StoredName("changed") @Nullable LastChange lastChange,
     @Nullable NodeList nodes) {
-  /** Creates the state of a cluster whose nodes were never changed. */
-  public ClusterStateSnapshot(
-      long index,
-      long configurationIndex,
-      String configurationName,
-      String configurationText,
-      List<ConfigurationOverride> overrides,
-      long rulesIndex,
-      Map<String, String> rules,
-      ReportedClusterStatus status,
-      List<ClusterEvent> events,
-      List<FencingRecord> fencingRecords,
-      @Nullable LastChange lastChange) {
-    this(
-        index,
-        configurationIndex,
-        configurationName,
-        configurationText,
-        overrides,
-        rulesIndex,
-        rules,
-        status,
-        events,
-        fencingRecords,
-        lastChange,
-        null);
-  }
 
   /** Returns the version of the list of nodes; 0 if it was never changed. */
   public long nodesVersion() {
@@ -102,6 +75,7 @@ public record ClusterStateSnapshot(
         new ReportedClusterStatus(true, null, null, List.of(), List.of()),
         List.of(),
         List.of(),
+        null,
         null);
   }
 

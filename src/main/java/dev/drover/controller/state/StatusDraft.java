@@ -84,7 +84,17 @@ public final class StatusDraft {
 
   private NodeState newNodeState(String name, boolean remote) {
     return new NodeState(
-        configuredId(name), name, remote, null, null, null, null, Map.of(), Map.of(), List.of());
+        configuredId(name),
+        name,
+        remote,
+        null,
+        null,
+        null,
+        null,
+        Map.of(),
+        Map.of(),
+        Map.of(),
+        List.of());
   }
 
   /** Deletes the state of a node that was removed from the cluster. */

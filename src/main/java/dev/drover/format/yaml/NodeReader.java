@@ -119,7 +119,8 @@ final class NodeReader {
           case "offline" -> ReportedMembership.OFFLINE;
           default -> ReportedMembership.UNEXPECTEDLY_DOWN;
         };
-    return new NodeState(id, name, remote, null, null, null, null, flags, attributes, List.of())
+    return new NodeState(
+            id, name, remote, null, null, null, null, flags, attributes, Map.of(), List.of())
         .withMembership(membership);
   }
 }

@@ -30,18 +30,4 @@ public record ResourceSet(
     @Nullable Score score,
     @Nullable String ordering,
     @Nullable String kind,
-    boolean orderedAtEndsOnly) {
-  /** Creates a set in which every member is ordered relative to neighbouring sets. */
-  public ResourceSet(
-      String id,
-      List<String> resources,
-      boolean sequential,
-      boolean requireAll,
-      @Nullable String action,
-      @Nullable Role role,
-      @Nullable Score score,
-      @Nullable String ordering,
-      @Nullable String kind) {
-    this(id, resources, sequential, requireAll, action, role, score, ordering, kind, false);
-  }
-}
+    boolean orderedAtEndsOnly) {}

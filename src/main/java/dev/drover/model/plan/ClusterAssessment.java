@@ -27,12 +27,6 @@ public record ClusterAssessment(
     this(quorate, management, nodes, resources, List.of(), List.of());
   }
 
-  /** Creates an assessment of a cluster that manages its resources. */
-  public ClusterAssessment(
-      boolean quorate, List<NodeAssessment> nodes, List<ResourceAssessment> resources) {
-    this(quorate, ManagementMode.NORMAL, nodes, resources);
-  }
-
   /** Returns this assessment with other problems of nodes. */
   public ClusterAssessment withNodeProblems(
       List<NodeProblem> problems, List<NodeProblem> conflicts) {

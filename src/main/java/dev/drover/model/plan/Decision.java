@@ -141,18 +141,6 @@ public record Decision(
       List<Colocation> configuredColocations,
       Set<String> orderedClones,
       Set<String> looseGroups) {
-    /** Creates a decision that has no order but that of its transition, and owes nothing. */
-    public ExecutableDecision(Decision decision, Map<Integer, PlannedAgentCall> agentCalls) {
-      this(
-          decision,
-          agentCalls,
-          ActionOrder.NONE,
-          Map.of(),
-          List.of(),
-          List.of(),
-          Set.of(),
-          Set.of());
-    }
 
     /** Returns a copy with another form of the same decision, such as one with derivations. */
     public ExecutableDecision withDecision(Decision sameDecision) {

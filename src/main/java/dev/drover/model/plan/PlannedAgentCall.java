@@ -26,16 +26,6 @@ public record PlannedAgentCall(
     long timeoutMs,
     String digest,
     @StoredName("ofOperation") @Nullable Set<String> operationParameters) {
-  /** Creates a call without the names of operation parameters. */
-  public PlannedAgentCall(
-      AgentId agent,
-      Map<String, String> parameters,
-      Map<String, String> meta,
-      long delayMs,
-      long timeoutMs,
-      String digest) {
-    this(agent, parameters, meta, delayMs, timeoutMs, digest, null);
-  }
 
   /** Returns a copy with another agent and other parameters. */
   public PlannedAgentCall withAgentAndParameters(

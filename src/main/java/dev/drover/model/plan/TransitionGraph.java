@@ -14,10 +14,6 @@ import java.util.Map;
  */
 public record TransitionGraph(
     List<Action> actions, List<ActionDependency> dependencies, List<String> placementOrder) {
-  /** Creates a graph for resources in the order of the configuration. */
-  public TransitionGraph(List<Action> actions, List<ActionDependency> dependencies) {
-    this(actions, dependencies, List.of());
-  }
 
   /** Returns the actions that the transition carries out, ordered by number. */
   public List<Action> executedActions() {

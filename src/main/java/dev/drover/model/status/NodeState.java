@@ -136,32 +136,6 @@ public record NodeState(
         Map.of());
   }
 
-  /** Creates a node that reported no capacity. */
-  public NodeState(
-      String id,
-      String name,
-      boolean remote,
-      @Nullable String membershipStatus,
-      @Nullable String daemonStatus,
-      @Nullable String join,
-      @Nullable String expected,
-      Map<String, String> flags,
-      Map<String, String> attributes,
-      List<ResourceHistory> history) {
-    this(
-        id,
-        name,
-        remote,
-        membershipStatus,
-        daemonStatus,
-        join,
-        expected,
-        flags,
-        attributes,
-        Map.of(),
-        history);
-  }
-
   @Override
   public Map<String, String> privateAttributes() {
     return Objects.requireNonNull(privateAttributes);

@@ -1,6 +1,5 @@
 package dev.drover.raft.ratis;
 
-import dev.drover.daemon.messaging.MissingAddressRetry.Listener;
 import dev.drover.format.DaemonThreads;
 import dev.drover.raft.AppendException.NotLeaderAppendException;
 import dev.drover.raft.AppendResult;

@@ -84,7 +84,7 @@ public final class OrderFacts {
   }
 
   private static ResourceSet toUnorderedSet(String name, @Nullable String action) {
-    return new ResourceSet(name, List.of(name), false, true, action, null, null, null, null);
+    return new ResourceSet(name, List.of(name), false, true, action, null, null, null, null, false);
   }
 
   private void addPair(

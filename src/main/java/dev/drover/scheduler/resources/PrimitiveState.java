@@ -36,21 +36,6 @@ public record PrimitiveState(
       new PrimitiveState(
           Role.STOPPED, List.of(), Map.of(), true, false, false, false, false, false, null, null);
 
-  /** Returns a copy without the unfinished live migration. */
-  public PrimitiveState withoutMigration() {
-    return new PrimitiveState(
-        role,
-        activeNodes,
-        roles,
-        managed,
-        maintenance,
-        failed,
-        blocked,
-        startPending,
-        stopIfFailed,
-        null,
-        null);
-  }
 
   /** Returns a copy that is not managed. */
   public PrimitiveState unmanaged() {

@@ -79,40 +79,6 @@ public record SiteConfiguration(
     workerNodes = List.copyOf(workerNodes);
   }
 
-  /** Creates the configuration of a node that does not answer monitoring programs. */
-  public SiteConfiguration(
-      String cluster,
-      String node,
-      PeerRole role,
-      Path dataFolder,
-      List<Member> members,
-      TlsFiles tls,
-      Heartbeat heartbeat,
-      ElectionTimeout electionTimeout,
-      Timeouts timeouts,
-      ResourceAgents resourceAgents,
-      List<Address> networkCheckAddresses,
-      @Nullable Path watchdogDevice,
-      List<String> workerNodes) {
-    this(
-        cluster,
-        node,
-        role,
-        dataFolder,
-        members,
-        tls,
-        heartbeat,
-        electionTimeout,
-        timeouts,
-        resourceAgents,
-        networkCheckAddresses,
-        watchdogDevice,
-        workerNodes,
-        null,
-        RecordingLimits.DEFAULT,
-        null);
-  }
-
   /**
    * The limits of a member's recorded decisions.
    *

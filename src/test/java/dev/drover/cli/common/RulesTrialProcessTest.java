@@ -61,6 +61,7 @@ class RulesTrialProcessTest {
             state.status(),
             List.of(),
             List.of(),
+            null,
             null);
     PlannerLoader loader =
         new PlannerLoader(
@@ -96,6 +97,7 @@ class RulesTrialProcessTest {
             empty.status(),
             List.of(),
             List.of(),
+            null,
             null);
     Duration limit = Duration.ofSeconds(100);
     List<String> command =

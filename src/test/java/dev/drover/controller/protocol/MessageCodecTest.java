@@ -62,7 +62,8 @@ class MessageCodecTest {
               Map.of("timeout", "20"),
               0,
               20_000,
-              "abc"));
+              "abc",
+              null));
 
   static Stream<ClusterMessage> messages() {
     OperationReport operationReport =

@@ -24,6 +24,9 @@ public final class TestSites {
         SiteConfiguration.ResourceAgents.DEFAULT,
         List.of(),
         null,
-        List.of());
+        List.of(),
+        null,
+        SiteConfiguration.RecordingLimits.DEFAULT,
+        null);
   }
 }

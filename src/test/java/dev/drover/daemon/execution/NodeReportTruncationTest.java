@@ -40,7 +40,7 @@ class NodeReportTruncationTest {
             new LeaderToken(1, 1, 1),
             1,
             plannedOperation,
-            new PlannedAgentCall(DUMMY, Map.of(), Map.of(), 20_000, 0, "d"));
+            new PlannedAgentCall(DUMMY, Map.of(), Map.of(), 20_000, 0, "d", null));
     List<OperationReport> reports =
         LongStream.rangeClosed(1, results)
             .mapToObj(

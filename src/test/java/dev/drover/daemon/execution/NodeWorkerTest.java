@@ -124,7 +124,10 @@ class NodeWorkerTest {
     PlannedOperation plannedOperation =
         new PlannedOperation("a", false, entry, false, null, false, Map.of());
     return new OperationAssignment(
-        LEADER, 1, plannedOperation, new PlannedAgentCall(agent, Map.of(), Map.of(), 0, 1000, "x"));
+        LEADER,
+        1,
+        plannedOperation,
+        new PlannedAgentCall(agent, Map.of(), Map.of(), 0, 1000, "x", null));
   }
 
   /** Waits until the event loop has run all earlier tasks, and the tasks that these have added. */

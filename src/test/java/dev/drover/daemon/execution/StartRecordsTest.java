@@ -23,7 +23,7 @@ class StartRecordsTest {
         new LeaderToken(1, 1, 1),
         1,
         new PlannedOperation("a", false, entry, false, null, false, Map.of()),
-        new PlannedAgentCall(AGENT, parameters, meta, 0, 20_000, "d"));
+        new PlannedAgentCall(AGENT, parameters, meta, 0, 20_000, "d", null));
   }
 
   /** The agent {@code pgsql} demotes and stops only an instance of a promotable clone. */

@@ -74,6 +74,9 @@ class FailureDetectorTest {
         site.resourceAgents(),
         site.networkCheckAddresses(),
         site.watchdogDevice(),
-        site.workerNodes());
+        site.workerNodes(),
+        null,
+        SiteConfiguration.RecordingLimits.DEFAULT,
+        null);
   }
 }

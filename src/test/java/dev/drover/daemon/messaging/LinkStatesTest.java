@@ -48,7 +48,10 @@ class LinkStatesTest {
             SiteConfiguration.ResourceAgents.DEFAULT,
             List.of(),
             null,
-            List.of("box"));
+            List.of("box"),
+            null,
+            SiteConfiguration.RecordingLimits.DEFAULT,
+            null);
     return new LinkStates(() -> site, () -> now, new DaemonLogger(new PrintWriter(log, true)));
   }
 

@@ -49,6 +49,7 @@ class IsolatedChecksTest {
             ClusterStateSnapshot.empty().status(),
             List.of(),
             List.of(),
+            null,
             null);
     TransitionPlanner planner = SchedulerLoader.create(Path.of("rules"))::decideWithAgentCalls;
     PlannerLoader loader =

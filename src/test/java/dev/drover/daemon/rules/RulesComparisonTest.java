@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.rules.RulesComparison.RulesChanges;
 import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.model.plan.ActionOrder;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
@@ -75,12 +76,22 @@ class RulesComparisonTest {
             TimedWaits.NONE);
     Decision decision =
         new Decision(
-            new ClusterAssessment(true, List.of(), List.of()),
+            new ClusterAssessment(
+                true, ClusterAssessment.ManagementMode.NORMAL, List.of(), List.of()),
             Map.of(),
-            new TransitionGraph(List.of(), List.of()),
+            new TransitionGraph(List.of(), List.of(), List.of()),
             policy,
             List.of(),
             List.of());
-    return (state, now) -> new ExecutableDecision(decision, Map.of());
+    return (state, now) ->
+        new ExecutableDecision(
+            decision,
+            Map.of(),
+            ActionOrder.NONE,
+            Map.of(),
+            List.of(),
+            List.of(),
+            Set.of(),
+            Set.of());
   }
 }

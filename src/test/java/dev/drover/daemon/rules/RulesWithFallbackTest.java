@@ -10,6 +10,7 @@ import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.rules.ClusterRules.RulesTrialMarker;
+import dev.drover.model.plan.ActionOrder;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
 import java.io.PrintWriter;
@@ -19,16 +20,23 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RulesWithFallbackTest {
-  private static final ExecutableDecision SHIPPED = new ExecutableDecision(null, Map.of());
-  private static final ExecutableDecision OWN = new ExecutableDecision(null, Map.of());
+  private static final ExecutableDecision SHIPPED =
+      new ExecutableDecision(
+          null, Map.of(), ActionOrder.NONE, Map.of(), List.of(), List.of(), Set.of(), Set.of());
+  private static final ExecutableDecision OWN =
+      new ExecutableDecision(
+          null, Map.of(), ActionOrder.NONE, Map.of(), List.of(), List.of(), Set.of(), Set.of());
   private static final Map<String, String> GOOD = Map.of("3-score/a.drl", "good");
   private static final Map<String, String> BAD = Map.of("3-score/a.drl", "bad");
   private static final Map<String, String> LATER_BAD = Map.of("3-score/a.drl", "later bad");
-  private static final ExecutableDecision OTHER = new ExecutableDecision(null, Map.of());
+  private static final ExecutableDecision OTHER =
+      new ExecutableDecision(
+          null, Map.of(), ActionOrder.NONE, Map.of(), List.of(), List.of(), Set.of(), Set.of());
 
   @TempDir private Path data;
 

@@ -126,6 +126,7 @@ class WatchdogLeaseGranterTest implements WatchdogLeaseGranter.Leader {
         "member",
         flags,
         Map.of(),
+        Map.of(),
         List.of());
   }
 

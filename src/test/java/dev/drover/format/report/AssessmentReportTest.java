@@ -342,7 +342,11 @@ class AssessmentReportTest {
     List<NodeAssessment> assessments =
         Arrays.stream(nodes).map(NodeAssessmentBuilder::build).toList();
     return AssessmentReport.currentStatus(
-        new ClusterAssessment(true, assessments, cluster.assessment().resources()));
+        new ClusterAssessment(
+            true,
+            ClusterAssessment.ManagementMode.NORMAL,
+            assessments,
+            cluster.assessment().resources()));
   }
 
   private void assertNode(String state, NodeAssessmentBuilder nodes) {
@@ -352,7 +356,11 @@ class AssessmentReportTest {
 
   private void assertLine(String state, ResourceAssessmentBuilder resource) {
     ClusterAssessment assessment =
-        new ClusterAssessment(true, cluster.assessment().nodes(), List.of(resource.build()));
+        new ClusterAssessment(
+            true,
+            ClusterAssessment.ManagementMode.NORMAL,
+            cluster.assessment().nodes(),
+            List.of(resource.build()));
     String text = AssessmentReport.currentStatus(assessment);
     assertTrue(text.endsWith("    * p\t(ocf:acme:shop):\t " + state + "\n"), text);
   }

@@ -163,14 +163,14 @@ public final class DecisionBuilder {
   }
 
   public ClusterAssessment assessment() {
-    return new ClusterAssessment(true, nodes, resources);
+    return new ClusterAssessment(true, ClusterAssessment.ManagementMode.NORMAL, nodes, resources);
   }
 
   public Decision build() {
     return new Decision(
         assessment(),
         placements,
-        new TransitionGraph(actions, dependencies),
+        new TransitionGraph(actions, dependencies, List.of()),
         EXECUTION_POLICY,
         List.of(),
         List.of());

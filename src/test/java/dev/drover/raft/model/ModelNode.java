@@ -1,6 +1,5 @@
 package dev.drover.raft.model;
 
-import dev.drover.daemon.messaging.MissingAddressRetry.Listener;
 import dev.drover.raft.AppendException.NotLeaderAppendException;
 import dev.drover.raft.AppendResult;
 import dev.drover.raft.EpochAndTerm;

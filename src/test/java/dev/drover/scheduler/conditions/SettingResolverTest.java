@@ -61,7 +61,17 @@ class SettingResolverTest {
     NodeConfig config = new NodeConfig("1", "n1", NodeKind.MEMBER, List.of(permanent), List.of());
     NodeState state =
         new NodeState(
-            "1", "n1", false, null, null, null, null, Map.of(), Map.of("standby", "on"), List.of());
+            "1",
+            "n1",
+            false,
+            null,
+            null,
+            null,
+            null,
+            Map.of(),
+            Map.of("standby", "on"),
+            Map.of(),
+            List.of());
     Map<String, String> attributes =
         new NodeAttributeResolver(Instant.EPOCH, "blue", "1")
             .resolve("1", "n1", NodeKind.MEMBER, config, state);

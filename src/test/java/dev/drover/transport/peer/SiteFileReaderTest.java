@@ -139,7 +139,10 @@ class SiteFileReaderTest {
               SITE.resourceAgents(),
               List.of(),
               null,
-              List.of());
+              List.of(),
+              null,
+              SiteConfiguration.RecordingLimits.DEFAULT,
+              null);
       assertEquals(
           siteWithOddName,
           SiteFileReader.read(SiteFileWriter.write(siteWithOddName), "site.yaml", ETC));
