@@ -15,12 +15,12 @@ import dev.drover.cli.setup.NewClusterNodes;
 import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
 import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.format.InputException;
+import dev.drover.format.PackagedText;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteFileReader;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;
@@ -131,12 +131,7 @@ final class DemoCommand implements Callable<Integer> {
     if (Files.exists(file)) {
       return Files.readString(file);
     }
-    try (InputStream resource = DemoCluster.class.getResourceAsStream("cluster.yaml")) {
-      if (resource == null) {
-        throw new IllegalStateException("`cluster.yaml` is missing from the jar");
-      }
-      return new String(resource.readAllBytes(), StandardCharsets.UTF_8);
-    }
+    return PackagedText.read(DemoCluster.class, "cluster.yaml");
   }
 
   /** Runs commands against the demo cluster as an operator's command line would. */

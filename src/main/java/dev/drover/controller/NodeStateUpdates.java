@@ -31,10 +31,7 @@ final class NodeStateUpdates {
 
   /** Finds the state of a node; returns null if the node has never reported. */
   static @Nullable NodeState findNode(ClusterState state, String name) {
-    return state.status().nodes().stream()
-        .filter(recorded -> recorded.name().equals(name))
-        .findFirst()
-        .orElse(null);
+    return state.status().findNode(name).orElse(null);
   }
 
   /**

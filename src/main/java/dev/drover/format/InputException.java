@@ -33,6 +33,10 @@ public final class InputException extends Exception {
       return text.length() <= MAX_SHOWN_LENGTH ? text : text.substring(0, MAX_SHOWN_LENGTH) + "…";
     }
 
+    private InputProblem withoutPosition() {
+      return new InputProblem(source, 0, 0, found, expected, suggestion);
+    }
+
     @Override
     public String toString() {
       String where =
@@ -84,5 +88,10 @@ public final class InputException extends Exception {
   /** Returns at least one problem, ordered by position. */
   public List<InputProblem> problems() {
     return problems;
+  }
+
+  /** Returns the problems without lines and columns, for a text that nobody can open. */
+  public InputException withoutPositions() {
+    return new InputException(problems.stream().map(InputProblem::withoutPosition).toList());
   }
 }

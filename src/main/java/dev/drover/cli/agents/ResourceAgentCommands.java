@@ -29,44 +29,46 @@ public final class ResourceAgentCommands {
 
   private ResourceAgentCommands() {}
 
-  private static int print(CommandSpec spec, Iterable<String> lines) {
-    PrintWriter out = spec.commandLine().getOut();
-    lines.forEach(out::println);
-    return ExitCode.OK.number();
-  }
+  /** A command about the agents of a cluster, or of this machine. */
+  abstract static class AgentCommand implements Callable<Integer> {
+    @Mixin private AgentSource source = new AgentSource();
+    @Spec private CommandSpec spec;
 
-  private static List<AgentId> resourceAgents(AgentSource source)
-      throws IOException, InputException {
-    return source.findAgents().keySet().stream()
-        .filter(agent -> !agent.startsWith(FENCING))
-        .map(AgentId::parse)
-        .toList();
-  }
+    int print(Iterable<String> lines) {
+      PrintWriter out = spec.commandLine().getOut();
+      lines.forEach(out::println);
+      return ExitCode.OK.number();
+    }
 
-  /** Returns the agents whose names begin with a prefix, with the nodes if not all have them. */
-  private static List<String> list(AgentSource source, String prefix)
-      throws IOException, InputException {
-    Map<String, List<String>> agents = source.findAgents();
-    return agents.entrySet().stream()
-        .filter(agent -> agent.getKey().startsWith(prefix))
-        .map(
-            agent ->
-                agent.getValue().isEmpty()
-                    ? agent.getKey()
-                    : agent.getKey() + " (only on " + String.join(", ", agent.getValue()) + ")")
-        .toList();
-  }
+    List<AgentId> resourceAgents() throws IOException, InputException {
+      return source.findAgents().keySet().stream()
+          .filter(agent -> !agent.startsWith(FENCING))
+          .map(AgentId::parse)
+          .toList();
+    }
 
-  private static int describe(
-      CommandSpec spec, AgentSource source, String agent, OutputOption output)
-      throws IOException, InputException {
-    NamedMetadata metadata = source.findMetadata(agent);
-    PrintWriter out = spec.commandLine().getOut();
-    out.print(
-        output.isJson()
-            ? AgentDescriptionReport.json(metadata)
-            : AgentDescriptionReport.text(metadata));
-    return ExitCode.OK.number();
+    /** Returns the agents whose names begin with a prefix, with the nodes if not all have them. */
+    List<String> list(String prefix) throws IOException, InputException {
+      Map<String, List<String>> agents = source.findAgents();
+      return agents.entrySet().stream()
+          .filter(agent -> agent.getKey().startsWith(prefix))
+          .map(
+              agent ->
+                  agent.getValue().isEmpty()
+                      ? agent.getKey()
+                      : agent.getKey() + " (only on " + String.join(", ", agent.getValue()) + ")")
+          .toList();
+    }
+
+    int describe(String agent, OutputOption output) throws IOException, InputException {
+      NamedMetadata metadata = source.findMetadata(agent);
+      PrintWriter out = spec.commandLine().getOut();
+      out.print(
+          output.isJson()
+              ? AgentDescriptionReport.json(metadata)
+              : AgentDescriptionReport.text(metadata));
+      return ExitCode.OK.number();
+    }
   }
 
   /** Implements {@code drover resource standards}. */
@@ -75,15 +77,12 @@ public final class ResourceAgentCommands {
       description = "List the standards of the installed agents.",
       footerHeading = "%nExample:%n",
       footer = "  drover resource standards")
-  public static final class StandardsCommand implements Callable<Integer> {
-    @Mixin private AgentSource source = new AgentSource();
-    @Spec private CommandSpec spec;
+  public static final class StandardsCommand extends AgentCommand {
 
     @Override
     public Integer call() throws IOException, InputException {
       return print(
-          spec,
-          resourceAgents(source).stream()
+          resourceAgents().stream()
               .map(AgentId::standard)
               .collect(Collectors.toCollection(TreeSet::new)));
     }
@@ -95,15 +94,12 @@ public final class ResourceAgentCommands {
       description = "List the providers of the installed OCF agents.",
       footerHeading = "%nExample:%n",
       footer = "  drover resource providers")
-  public static final class ProvidersCommand implements Callable<Integer> {
-    @Mixin private AgentSource source = new AgentSource();
-    @Spec private CommandSpec spec;
+  public static final class ProvidersCommand extends AgentCommand {
 
     @Override
     public Integer call() throws IOException, InputException {
       return print(
-          spec,
-          resourceAgents(source).stream()
+          resourceAgents().stream()
               .map(AgentId::provider)
               .filter(Objects::nonNull)
               .collect(Collectors.toCollection(TreeSet::new)));
@@ -116,8 +112,7 @@ public final class ResourceAgentCommands {
       description = "List the installed resource agents.",
       footerHeading = "%nExample:%n",
       footer = "  drover resource agents ocf:heartbeat")
-  public static final class AgentsCommand implements Callable<Integer> {
-    @Mixin private AgentSource source = new AgentSource();
+  public static final class AgentsCommand extends AgentCommand {
 
     @Parameters(
         arity = "0..1",
@@ -125,12 +120,10 @@ public final class ResourceAgentCommands {
         description = "List only this standard or provider, such as `ocf:heartbeat`.")
     private @Nullable String filter;
 
-    @Spec private CommandSpec spec;
-
     @Override
     public Integer call() throws IOException, InputException {
-      List<String> agents = list(source, filter == null ? "" : filter + ":");
-      return print(spec, agents.stream().filter(agent -> !agent.startsWith(FENCING)).toList());
+      List<String> agents = list(filter == null ? "" : filter + ":");
+      return print(agents.stream().filter(agent -> !agent.startsWith(FENCING)).toList());
     }
   }
 
@@ -140,8 +133,7 @@ public final class ResourceAgentCommands {
       description = "Describe a resource agent and its parameters.",
       footerHeading = "%nExample:%n",
       footer = "  drover resource describe IPaddr2")
-  public static final class DescribeCommand implements Callable<Integer> {
-    @Mixin private AgentSource source = new AgentSource();
+  public static final class DescribeCommand extends AgentCommand {
 
     @Parameters(
         paramLabel = "AGENT",
@@ -150,11 +142,9 @@ public final class ResourceAgentCommands {
 
     @Mixin private OutputOption output = new OutputOption();
 
-    @Spec private CommandSpec spec;
-
     @Override
     public Integer call() throws IOException, InputException {
-      return describe(spec, source, agent, output);
+      return describe(agent, output);
     }
   }
 
@@ -164,13 +154,11 @@ public final class ResourceAgentCommands {
       description = "List the installed fence agents.",
       footerHeading = "%nExample:%n",
       footer = "  drover stonith list")
-  public static final class StonithListCommand implements Callable<Integer> {
-    @Mixin private AgentSource source = new AgentSource();
-    @Spec private CommandSpec spec;
+  public static final class StonithListCommand extends AgentCommand {
 
     @Override
     public Integer call() throws IOException, InputException {
-      return print(spec, list(source, FENCING));
+      return print(list(FENCING));
     }
   }
 
@@ -180,19 +168,16 @@ public final class ResourceAgentCommands {
       description = "Describe a fence agent and its parameters.",
       footerHeading = "%nExample:%n",
       footer = "  drover stonith describe fence_ipmilan")
-  public static final class StonithDescribeCommand implements Callable<Integer> {
-    @Mixin private AgentSource source = new AgentSource();
+  public static final class StonithDescribeCommand extends AgentCommand {
 
     @Parameters(paramLabel = "AGENT", description = "The agent, such as `fence_ipmilan`.")
     private String agent = "";
 
     @Mixin private OutputOption output = new OutputOption();
 
-    @Spec private CommandSpec spec;
-
     @Override
     public Integer call() throws IOException, InputException {
-      return describe(spec, source, agent.startsWith(FENCING) ? agent : FENCING + agent, output);
+      return describe(agent.startsWith(FENCING) ? agent : FENCING + agent, output);
     }
   }
 }

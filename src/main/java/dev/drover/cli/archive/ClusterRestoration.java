@@ -22,7 +22,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Makes the changes that a restore needs. Meanwhile the cluster is in maintenance, because a part
@@ -68,8 +67,7 @@ final class ClusterRestoration {
    * @return a response for people
    */
   CommandResponse run(ClusterBackup present) throws IOException {
-    ConfigurationOverride formerMaintenance =
-        maintenanceIn(present.overrides()).orElse(NO_MAINTENANCE);
+    ConfigurationOverride formerMaintenance = maintenanceIn(present);
     long index = commit(new OverrideConfiguration(MAINTENANCE));
     try {
       if (!isUnchanged(present)) {
@@ -104,7 +102,7 @@ final class ClusterRestoration {
           make(override);
         }
       }
-      make(maintenanceIn(backup.overrides()).orElse(NO_MAINTENANCE));
+      make(maintenanceIn(backup));
     } catch (IOException | InputException failure) {
       int exitCode =
           failure instanceof FailedCommandException rejected
@@ -136,14 +134,11 @@ final class ClusterRestoration {
     return override.kind() == MAINTENANCE.kind() && override.name().equals(MAINTENANCE.name());
   }
 
-  private static Optional<ConfigurationOverride> maintenanceIn(
-      Iterable<ConfigurationOverride> overrides) {
-    for (ConfigurationOverride override : overrides) {
-      if (isMaintenance(override)) {
-        return Optional.of(override);
-      }
-    }
-    return Optional.empty();
+  private static ConfigurationOverride maintenanceIn(ClusterBackup state) {
+    return state.overrides().stream()
+        .filter(ClusterRestoration::isMaintenance)
+        .findFirst()
+        .orElse(NO_MAINTENANCE);
   }
 
   /** Makes or removes an override, unless it has expired. */

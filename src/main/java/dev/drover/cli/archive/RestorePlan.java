@@ -54,16 +54,12 @@ record RestorePlan(
   private static boolean hasSubject(Configuration configuration, ConfigurationOverride override) {
     return switch (override.kind()) {
       case CLUSTER_OPTION -> true;
-      case NODE_ATTRIBUTE -> hasNode(configuration, override.target());
+      case NODE_ATTRIBUTE -> configuration.findNode(override.target()).isPresent();
       case RESOURCE_OPTION -> configuration.findResource(override.target()).isPresent();
       case LOCATION ->
           configuration.findResource(override.target()).isPresent()
-              && hasNode(configuration, override.name());
+              && configuration.findNode(override.name()).isPresent();
     };
-  }
-
-  private static boolean hasNode(Configuration configuration, String name) {
-    return configuration.nodes().stream().anyMatch(node -> node.name().equals(name));
   }
 
   private static boolean isSame(ConfigurationOverride one, ConfigurationOverride other) {

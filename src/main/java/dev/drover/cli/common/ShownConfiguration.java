@@ -10,14 +10,12 @@ import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.format.InputException;
 import dev.drover.format.InputFile;
+import dev.drover.format.Sha256;
 import dev.drover.format.xml.PrivateParameters;
 import dev.drover.format.yaml.ClusterFileComparison;
 import dev.drover.format.yaml.ClusterFileWriter;
 import dev.drover.model.config.Configuration;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -65,14 +63,8 @@ public record ShownConfiguration(long index, String text, List<ConfigurationOver
 
   /** Returns a name for the state of the file: its index, and a hash of its text. */
   public String mark() {
-    try {
-      byte[] hash =
-          MessageDigest.getInstance("SHA-256")
-              .digest(text.stripTrailing().getBytes(StandardCharsets.UTF_8));
-      return index + "-" + HexFormat.of().formatHex(hash, 0, HASH_LENGTH);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    byte[] hash = Sha256.of(text.stripTrailing());
+    return index + "-" + HexFormat.of().formatHex(hash, 0, HASH_LENGTH);
   }
 
   /** Returns whether a mark belongs to the same text, regardless of overrides. */

@@ -39,10 +39,8 @@ public final class AlertCommand extends CommandWithSubcommands {
   /** Returns the alerts as a map, as other settings are listed. */
   private static YamlNode byName(ClusterDocument document) {
     YamlNode.Mapping alerts = YamlNodes.map();
-    for (YamlNode each : YamlNodes.items(document.section(SECTION))) {
-      if (each instanceof YamlNode.Mapping alert) {
-        alerts = YamlNodes.with(alerts, nameOf(alert), YamlNodes.without(alert, "alert"));
-      }
+    for (YamlNode.Mapping alert : YamlNodes.mapItems(document.section(SECTION))) {
+      alerts = YamlNodes.with(alerts, nameOf(alert), YamlNodes.without(alert, "alert"));
     }
     return alerts;
   }

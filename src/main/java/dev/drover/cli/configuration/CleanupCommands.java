@@ -87,10 +87,9 @@ public final class CleanupCommands {
     ClusterDocument document = store.read().toDocument();
     Set<String> resources = new LinkedHashSet<>();
     for (String key : List.of("failures", "failedOperations")) {
-      for (YamlNode each : YamlNodes.items(YamlNodes.get(status, key))) {
-        if (each instanceof YamlNode.Mapping failure
-            && (selection.node() == null
-                || selection.node().equals(YamlNodes.getText(failure, "node")))) {
+      for (YamlNode.Mapping failure : YamlNodes.mapItems(YamlNodes.get(status, key))) {
+        if (selection.node() == null
+            || selection.node().equals(YamlNodes.getText(failure, "node"))) {
           String name = String.valueOf(YamlNodes.getText(failure, "resource"));
           configuredResource(document, name).ifPresent(resources::add);
         }

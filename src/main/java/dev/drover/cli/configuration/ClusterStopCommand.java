@@ -3,6 +3,7 @@ package dev.drover.cli.configuration;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.FailedCommandException;
+import dev.drover.cli.common.Polling;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.protocol.OperatorRequest.StopNodes;
 import dev.drover.daemon.command.client.CommandClient;
@@ -33,7 +34,6 @@ import picocli.CommandLine.Spec;
     footerHeading = "%nExamples:%n",
     footer = {"  drover cluster stop node2 --wait", "  drover cluster stop --all"})
 public final class ClusterStopCommand implements Callable<Integer> {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final String UNREACHED = "not reached";
 
   @Mixin private SiteOption site = new SiteOption();
@@ -102,25 +102,16 @@ public final class ClusterStopCommand implements Callable<Integer> {
   }
 
   private int awaitEnd(Set<String> stopping, SiteConfiguration operatorSite, Duration timeout)
-      throws InputException {
+      throws IOException, InputException {
     boolean stopsAllMembers =
         operatorSite.members().stream()
             .allMatch(member -> member.isWitness() || stopping.contains(member.name()));
-    long end = System.nanoTime() + timeout.toNanos();
-    while (!haveStopped(stopping, operatorSite, stopsAllMembers)) {
-      if (System.nanoTime() - end > 0) {
-        Diagnostics.error(
-            spec.commandLine().getErr(),
-            "timed out waiting for %s to stop%nhint: see `drover status` for the reason"
-                .formatted(describe(stopping)));
-        return ExitCode.TIMED_OUT.number();
-      }
-      try {
-        Thread.sleep(POLL_INTERVAL.toMillis());
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        return ExitCode.TIMED_OUT.number();
-      }
+    if (!Polling.await(timeout, () -> haveStopped(stopping, operatorSite, stopsAllMembers))) {
+      Diagnostics.error(
+          spec.commandLine().getErr(),
+          "timed out waiting for %s to stop%nhint: see `drover status` for the reason"
+              .formatted(describe(stopping)));
+      return ExitCode.TIMED_OUT.number();
     }
     spec.commandLine()
         .getOut()
@@ -133,9 +124,9 @@ public final class ClusterStopCommand implements Callable<Integer> {
       Set<String> stopping, SiteConfiguration operatorSite, boolean stopsAllMembers)
       throws InputException {
     try (ClusterStore store = new ClusterStore(new CommandClient(operatorSite), false)) {
-      for (YamlNode each : YamlNodes.items(YamlNodes.get(store.readStatus(), "daemons"))) {
-        if (each instanceof YamlNode.Mapping daemon
-            && stopping.contains(YamlNodes.getText(daemon, "node"))
+      for (YamlNode.Mapping daemon :
+          YamlNodes.mapItems(YamlNodes.get(store.readStatus(), "daemons"))) {
+        if (stopping.contains(YamlNodes.getText(daemon, "node"))
             && !UNREACHED.equals(YamlNodes.getText(daemon, "state"))) {
           return false;
         }

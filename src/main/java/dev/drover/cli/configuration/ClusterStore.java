@@ -96,7 +96,7 @@ final class ClusterStore implements ConfigurationStore {
   YamlNode.Mapping readStatus() throws IOException, InputException {
     YamlNode root =
         YamlTreeReader.parse(send(ShowStatus.full(true)), new ProblemCollector("the status"));
-    return root instanceof YamlNode.Mapping status ? status : YamlNodes.map();
+    return YamlNodes.asMap(root);
   }
 
   @Override

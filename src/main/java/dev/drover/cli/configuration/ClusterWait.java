@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.cli.common.Polling;
 import dev.drover.cli.configuration.ConfigurationStore.ConfigurationText;
 import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.format.InputException;
@@ -28,7 +29,6 @@ final class ClusterWait {
    */
   record Outcome(List<String> lines, boolean isAsConfigured, Map<String, Role> roles) {}
 
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final String MONITORING = "Monitoring";
 
   private final ClusterStore store;
@@ -44,19 +44,7 @@ final class ClusterWait {
    */
   boolean awaitCompletion(ConfigurationText configuration, Duration timeout)
       throws IOException, InputException {
-    long end = System.nanoTime() + timeout.toNanos();
-    while (!isCompleted(configuration)) {
-      if (System.nanoTime() - end > 0) {
-        return false;
-      }
-      try {
-        Thread.sleep(POLL_INTERVAL.toMillis());
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new IOException("interrupted", e);
-      }
-    }
-    return true;
+    return Polling.await(timeout, () -> isCompleted(configuration));
   }
 
   private boolean isCompleted(ConfigurationText configuration) throws InputException {
@@ -76,21 +64,17 @@ final class ClusterWait {
   }
 
   private YamlNode.Mapping readStatus() throws IOException, InputException {
-    return YamlNodes.get(store.readStatus(), "status") instanceof YamlNode.Mapping status
-        ? status
-        : YamlNodes.map();
+    return YamlNodes.asMap(YamlNodes.get(store.readStatus(), "status"));
   }
 
   private static List<YamlNode.Mapping> primitives(YamlNode.Mapping parent) {
     List<YamlNode.Mapping> primitives = new ArrayList<>();
     for (String key : List.of("resources", "members")) {
-      for (YamlNode each : YamlNodes.items(YamlNodes.get(parent, key))) {
-        if (each instanceof YamlNode.Mapping resource) {
-          primitives.addAll(
-              "primitive".equals(YamlNodes.getText(resource, "kind"))
-                  ? List.of(resource)
-                  : primitives(resource));
-        }
+      for (YamlNode.Mapping resource : YamlNodes.mapItems(YamlNodes.get(parent, key))) {
+        primitives.addAll(
+            "primitive".equals(YamlNodes.getText(resource, "kind"))
+                ? List.of(resource)
+                : primitives(resource));
       }
     }
     return primitives;

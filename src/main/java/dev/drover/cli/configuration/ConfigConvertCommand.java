@@ -4,7 +4,6 @@ import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.ForeignFormat;
 import dev.drover.format.InputException;
-import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.InputFile;
 import dev.drover.format.cib.CibReader;
 import dev.drover.format.cib.CibWriter;
@@ -62,13 +61,7 @@ final class ConfigConvertCommand implements Callable<Integer> {
       ClusterFileReader.readStored(text, cib.name(), mistake -> {});
     } catch (InputException invalid) {
       // Names, for example, may contain other characters in a CIB. Nobody has seen these lines.
-      throw new InputException(
-          invalid.problems().stream()
-              .map(
-                  each ->
-                      new InputProblem(
-                          cib.name(), 0, 0, each.found(), each.expected(), each.suggestion()))
-              .toList());
+      throw invalid.withoutPositions();
     }
     spec.commandLine().getOut().print(text);
   }

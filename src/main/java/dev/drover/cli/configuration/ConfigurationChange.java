@@ -7,7 +7,6 @@ import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.daemon.command.check.OperatingSettings;
 import dev.drover.format.InputException;
-import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.YamlEditor;
 import dev.drover.model.config.Configuration;
@@ -202,18 +201,7 @@ final class ConfigurationChange {
       }
       return configuration;
     } catch (InputException invalid) {
-      throw new InputException(
-          invalid.problems().stream()
-              .map(
-                  problem ->
-                      new InputProblem(
-                          problem.source(),
-                          0,
-                          0,
-                          problem.found(),
-                          problem.expected(),
-                          problem.suggestion()))
-              .toList());
+      throw invalid.withoutPositions();
     }
   }
 }

@@ -133,16 +133,14 @@ final class ConfigurationListing {
   /** Lists fencing levels by their targets. */
   static String fencingLevels(@Nullable YamlNode levels) {
     Map<String, Map<String, String>> linesByTarget = new LinkedHashMap<>();
-    for (YamlNode each : YamlNodes.items(levels)) {
-      if (each instanceof YamlNode.Mapping level) {
-        String number = String.valueOf(YamlNodes.getText(level, "level"));
-        linesByTarget
-            .computeIfAbsent(FencingLevelChanges.targetOf(level), target -> new TreeMap<>())
-            .put(
-                number,
-                "    Level %s - %s"
-                    .formatted(number, String.join(",", FencingLevelChanges.devicesOf(level))));
-      }
+    for (YamlNode.Mapping level : YamlNodes.mapItems(levels)) {
+      String number = String.valueOf(YamlNodes.getText(level, "level"));
+      linesByTarget
+          .computeIfAbsent(FencingLevelChanges.targetOf(level), target -> new TreeMap<>())
+          .put(
+              number,
+              "    Level %s - %s"
+                  .formatted(number, String.join(",", FencingLevelChanges.devicesOf(level))));
     }
     List<String> lines = new ArrayList<>();
     linesByTarget.forEach(

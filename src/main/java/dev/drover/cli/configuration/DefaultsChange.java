@@ -59,13 +59,14 @@ enum DefaultsChange {
   }
 
   private @Nullable YamlNode settings(ClusterDocument document) {
-    return YamlNodes.get(defaults(document.section(SECTION)), key);
+    return YamlNodes.get(YamlNodes.asMap(document.section(SECTION)), key);
   }
 
   private void replace(ClusterDocument document, @Nullable YamlNode settings) {
     document.setSection(
         SECTION,
-        ClusterDocument.withUnlessEmpty(defaults(document.section(SECTION)), key, settings, KEYS));
+        ClusterDocument.withUnlessEmpty(
+            YamlNodes.asMap(document.section(SECTION)), key, settings, KEYS));
   }
 
   private void changeSets(ClusterDocument document, List<String> words) throws InputException {
@@ -77,9 +78,5 @@ enum DefaultsChange {
   private List<SettingSet> sets(ClusterDocument document) {
     Configuration configuration = document.configuration();
     return this == RESOURCE ? configuration.resourceDefaults() : configuration.operationDefaults();
-  }
-
-  private static YamlNode.Mapping defaults(@Nullable YamlNode section) {
-    return section instanceof YamlNode.Mapping map ? map : YamlNodes.map();
   }
 }

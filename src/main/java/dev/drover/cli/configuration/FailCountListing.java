@@ -51,16 +51,14 @@ final class FailCountListing {
   /** Reads the fail counts in the status of a running cluster. */
   static List<FailCountEntry> read(YamlNode.Mapping status) {
     List<FailCountEntry> entries = new ArrayList<>();
-    for (YamlNode each : YamlNodes.items(YamlNodes.get(status, "failures"))) {
-      if (each instanceof YamlNode.Mapping failure) {
-        String last = YamlNodes.getText(failure, "last");
-        entries.add(
-            new FailCountEntry(
-                text(failure, "node"),
-                text(failure, "resource"),
-                Score.parse(text(failure, "count"), Score.ZERO),
-                last == null ? null : Instant.parse(last)));
-      }
+    for (YamlNode.Mapping failure : YamlNodes.mapItems(YamlNodes.get(status, "failures"))) {
+      String last = YamlNodes.getText(failure, "last");
+      entries.add(
+          new FailCountEntry(
+              text(failure, "node"),
+              text(failure, "resource"),
+              Score.parse(text(failure, "count"), Score.ZERO),
+              last == null ? null : Instant.parse(last)));
     }
     return entries;
   }

@@ -100,8 +100,7 @@ record LocationChange(LocationRequest request) {
                   .withRole(request.role()));
     }
     return request.role() == null
-        && (node == null
-            || configuration.nodes().stream().anyMatch(each -> each.name().equals(node)))
+        && (node == null || configuration.findNode(node).isPresent())
         && // A leader of an older release does not name the nodes.
         locations.stream()
             .noneMatch(each -> each.name().isEmpty() || request.clears(each.name(), each.role()))

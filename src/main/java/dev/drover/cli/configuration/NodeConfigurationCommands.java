@@ -5,6 +5,7 @@ import dev.drover.cli.configuration.edit.InvalidWordsException;
 import dev.drover.cli.configuration.edit.NodeChanges;
 import dev.drover.cli.configuration.edit.SettingWords;
 import dev.drover.format.InputException;
+import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import java.io.IOException;
 import java.util.List;
@@ -26,31 +27,17 @@ public abstract class NodeConfigurationCommands extends CommandWithSubcommands {
       footerHeading = "%nExample:%n",
       footer = "  drover node attribute node1 rack=r1")
   public int changeAttributes(
-      @Mixin ChangeOptions change,
-      @Option(
-              names = "--name",
-              paramLabel = "NAME",
-              description = "List only the value of this name.")
-          @Nullable String name,
-      @Parameters(
-              index = "0",
-              arity = "0..1",
-              paramLabel = "NODE",
-              description = "The name of the node (default: list all nodes).")
-          @Nullable String node,
+      @Mixin NodeSettings settings,
       @Parameters(
               index = "1..*",
               paramLabel = "NAME=VALUE",
               description = "The attributes (default: list them).")
           @Nullable List<String> words)
       throws IOException, InputException {
-    return node == null || words == null
-        ? print(change, NodeChanges.ATTRIBUTES, node, name)
-        : change.apply(
-            document -> {
-              rejectName(name);
-              new NodeChanges(document).changeAttributes(node, SettingWords.parse(words));
-            });
+    return settings.run(
+        NodeChanges.ATTRIBUTES,
+        words,
+        (nodes, node, given) -> nodes.changeAttributes(node, SettingWords.parse(given)));
   }
 
   /** Changes or lists capacities. */
@@ -61,55 +48,63 @@ public abstract class NodeConfigurationCommands extends CommandWithSubcommands {
       footerHeading = "%nExample:%n",
       footer = "  drover node utilization node1 cpu=8 memory=32000")
   public int changeUtilization(
-      @Mixin ChangeOptions change,
-      @Option(
-              names = "--name",
-              paramLabel = "NAME",
-              description = "List only the value of this name.")
-          @Nullable String name,
-      @Parameters(
-              index = "0",
-              arity = "0..1",
-              paramLabel = "NODE",
-              description = "The name of the node (default: list all nodes).")
-          @Nullable String node,
+      @Mixin NodeSettings settings,
       @Parameters(
               index = "1..*",
               paramLabel = "NAME=VALUE",
               description = "The capacities (default: list them).")
           @Nullable List<String> words)
       throws IOException, InputException {
-    return node == null || words == null
-        ? print(change, NodeChanges.UTILIZATION, node, name)
-        : change.apply(
-            document -> {
-              rejectName(name);
-              new NodeChanges(document)
-                  .changeUtilization(node, SettingWords.parseUtilization(words));
-            });
+    return settings.run(
+        NodeChanges.UTILIZATION,
+        words,
+        (nodes, node, given) ->
+            nodes.changeUtilization(node, SettingWords.parseUtilization(given)));
   }
 
-  private static int print(
-      ChangeOptions change, String key, @Nullable String node, @Nullable String name)
-      throws IOException, InputException {
-    return change.print(
-        List.of("nodes"),
-        document -> {
-          NodeChanges nodes = new NodeChanges(document);
-          StringBuilder text = new StringBuilder();
-          for (String each : node == null ? nodes.names() : List.of(node)) {
-            text.append(
-                ConfigurationListing.settings(
-                    each,
-                    ConfigurationListing.only(name, YamlNodes.get(nodes.settings(each), key))));
-          }
-          return text.toString();
-        });
-  }
+  /** Selects the settings of nodes that a command changes or lists. */
+  public static final class NodeSettings {
+    private interface Edit {
+      void apply(NodeChanges nodes, String node, List<String> words) throws InputException;
+    }
 
-  private static void rejectName(@Nullable String name) {
-    if (name != null) {
-      throw new InvalidWordsException("--name", "it only without values to set");
+    @Mixin private ChangeOptions change = new ChangeOptions();
+
+    @Option(
+        names = "--name",
+        paramLabel = "NAME",
+        description = "List only the value of this name.")
+    private @Nullable String name;
+
+    @Parameters(
+        index = "0",
+        arity = "0..1",
+        paramLabel = "NODE",
+        description = "The name of the node (default: list all nodes).")
+    private @Nullable String node;
+
+    private int run(String key, @Nullable List<String> words, Edit edit)
+        throws IOException, InputException {
+      String changed = node;
+      if (changed == null || words == null) {
+        return change.print(List.of("nodes"), document -> list(new NodeChanges(document), key));
+      }
+      return change.apply(
+          document -> {
+            if (name != null) {
+              throw new InvalidWordsException("--name", "it only without values to set");
+            }
+            edit.apply(new NodeChanges(document), changed, words);
+          });
+    }
+
+    private String list(NodeChanges nodes, String key) throws InputException {
+      StringBuilder text = new StringBuilder();
+      for (String each : node == null ? nodes.names() : List.of(node)) {
+        YamlNode values = YamlNodes.get(nodes.settings(each), key);
+        text.append(ConfigurationListing.settings(each, ConfigurationListing.only(name, values)));
+      }
+      return text.toString();
     }
   }
 }

@@ -317,19 +317,8 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
           "Run a resource or group on several nodes at the same time. Its constraints then name the clone.",
       footerHeading = "%nExample:%n",
       footer = "  drover resource clone cache interleave=true")
-  public int createClone(
-      @Mixin ChangeOptions change,
-      @Mixin ResourceName name,
-      @Parameters(
-              index = "1..*",
-              paramLabel = "WORD",
-              description = "The name of the clone (default: RESOURCE-clone), and its options.")
-          @Nullable List<String> words)
-      throws IOException, InputException {
-    return change.apply(
-        document ->
-            new CloneChanges(document)
-                .create(name.get(), new WordSections(words).first(), CloneChanges.Style.CLONE));
+  public int createClone(@Mixin NewClone clone) throws IOException, InputException {
+    return clone.create(CloneChanges.Style.CLONE);
   }
 
   /** Makes a promotable clone. */
@@ -338,20 +327,8 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
       description = "Run a resource on several nodes, and promote some of its instances.",
       footerHeading = "%nExample:%n",
       footer = "  drover resource promotable db promoted-max=1")
-  public int createPromotableClone(
-      @Mixin ChangeOptions change,
-      @Mixin ResourceName name,
-      @Parameters(
-              index = "1..*",
-              paramLabel = "WORD",
-              description = "The name of the clone (default: RESOURCE-clone), and its options.")
-          @Nullable List<String> words)
-      throws IOException, InputException {
-    return change.apply(
-        document ->
-            new CloneChanges(document)
-                .create(
-                    name.get(), new WordSections(words).first(), CloneChanges.Style.PROMOTABLE));
+  public int createPromotableClone(@Mixin NewClone clone) throws IOException, InputException {
+    return clone.create(CloneChanges.Style.PROMOTABLE);
   }
 
   /** Makes a promotable clone with the words of {@code pcs} 0.9. */
@@ -403,5 +380,21 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
   public int ungroup(@Mixin ChangeOptions change, @Mixin GroupMembers members)
       throws IOException, InputException {
     return members.remove(change);
+  }
+
+  /** The arguments of the commands that clone a resource. */
+  public static final class NewClone {
+    @Mixin private ChangeOptions change = new ChangeOptions();
+    @Mixin private ResourceName name = new ResourceName();
+
+    @Parameters(
+        index = "1..*",
+        paramLabel = "WORD",
+        description = "The name of the clone (default: RESOURCE-clone), and its options.")
+    private List<String> words = List.of();
+
+    private int create(CloneChanges.Style style) throws IOException, InputException {
+      return change.apply(document -> new CloneChanges(document).create(name.get(), words, style));
+    }
   }
 }

@@ -118,7 +118,7 @@ public final class TagCommand extends CommandWithSubcommands {
   }
 
   private static YamlNode.Mapping tags(ClusterDocument document) {
-    return document.section(SECTION) instanceof YamlNode.Mapping map ? map : YamlNodes.map();
+    return YamlNodes.asMap(document.section(SECTION));
   }
 
   private static List<String> resources(ClusterDocument document, String tag)
@@ -127,13 +127,7 @@ public final class TagCommand extends CommandWithSubcommands {
     if (!tags.entries().containsKey(tag)) {
       throw document.unknownName(tag, "the name of a tag", tags.entries().keySet());
     }
-    List<String> resources = new ArrayList<>();
-    for (YamlNode each : YamlNodes.items(YamlNodes.get(tags, tag))) {
-      if (each instanceof YamlNode.Scalar text) {
-        resources.add(text.value());
-      }
-    }
-    return resources;
+    return YamlNodes.textItems(YamlNodes.get(tags, tag));
   }
 
   private static void setTag(ClusterDocument document, String tag, List<String> resources) {

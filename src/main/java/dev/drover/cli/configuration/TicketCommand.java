@@ -58,8 +58,7 @@ public final class TicketCommand extends CommandWithSubcommands {
     }
     return change.apply(
         document -> {
-          YamlNode.Mapping tickets =
-              document.section(SECTION) instanceof YamlNode.Mapping map ? map : YamlNodes.map();
+          YamlNode.Mapping tickets = YamlNodes.asMap(document.section(SECTION));
           document.setSection(SECTION, YamlNodes.with(tickets, ticket, YamlNodes.text(state)));
         });
   }

@@ -14,6 +14,7 @@ import dev.drover.controller.protocol.OperatorRequest.VerifyConfiguration;
 import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.InputException;
+import dev.drover.format.PackagedText;
 import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.simulator.exploration.Explorer;
 import dev.drover.simulator.page.SimulationPage;
@@ -212,7 +213,7 @@ public final class Console implements AutoCloseable {
         path,
         READ,
         MAX_CONNECTIONS,
-        unused -> new Response(200, type, SimulationPage.read(owner, name)));
+        unused -> new Response(200, type, PackagedText.read(owner, name)));
   }
 
   /** Leaves the status out if the page has this version of it. */

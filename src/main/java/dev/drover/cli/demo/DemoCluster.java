@@ -1,5 +1,6 @@
 package dev.drover.cli.demo;
 
+import dev.drover.cli.common.Polling;
 import dev.drover.cli.demo.DemoMachines.DummyServiceKiller;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
@@ -35,7 +36,7 @@ public final class DemoCluster implements AutoCloseable {
       Stream.concat(MEMBERS.stream(), Stream.of(WITNESS)).toList();
 
   private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
-  private static final long POLL_INTERVAL_MS = 200;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
   private static final Duration TERMINATION_GRACE = Duration.ofSeconds(1);
   private static final int MAX_PROGRAMS = 16;
   private static final int MAX_OUTPUT = 4096;
@@ -129,12 +130,7 @@ public final class DemoCluster implements AutoCloseable {
             "the cluster did not start within %d s; last output: %s%nhint: try again when this machine is less busy"
                 .formatted(STARTUP_TIMEOUT.toSeconds(), output));
       }
-      try {
-        Thread.sleep(POLL_INTERVAL_MS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new IOException("interrupted", e);
-      }
+      Polling.pause(POLL_INTERVAL);
     }
   }
 
@@ -220,7 +216,7 @@ public final class DemoCluster implements AutoCloseable {
 
   /** Prints new cluster events while the demo runs. */
   private static final class EventPrinter implements AutoCloseable {
-    private static final long POLL_INTERVAL_MS = 1000;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(1000);
     private static final DateTimeFormatter TIME_FORMAT =
         DateTimeFormatter.ofPattern("HH:mm:ss.S").withZone(ZoneId.systemDefault());
 
@@ -239,7 +235,7 @@ public final class DemoCluster implements AutoCloseable {
     void start() {
       var unused =
           executor.scheduleWithFixedDelay(
-              this::printNewEvents, 0, POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
+              this::printNewEvents, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void printNewEvents() {

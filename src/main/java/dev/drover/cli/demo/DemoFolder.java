@@ -2,11 +2,11 @@ package dev.drover.cli.demo;
 
 import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
+import dev.drover.format.PackagedText;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.transport.peer.SiteFileReader;
 import dev.drover.transport.peer.SiteFileWriter;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -109,12 +109,7 @@ public record DemoFolder(Path root) {
   }
 
   private static void copyResource(String resource, Path to) throws IOException {
-    try (InputStream text = DemoFolder.class.getResourceAsStream(resource)) {
-      if (text == null) {
-        throw new IllegalStateException("`" + resource + "` is missing from the jar");
-      }
-      Files.copy(text, to);
-    }
+    Files.writeString(to, PackagedText.read(DemoFolder.class, resource));
     Files.setPosixFilePermissions(to, PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 

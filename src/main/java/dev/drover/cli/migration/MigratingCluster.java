@@ -1,6 +1,7 @@
 package dev.drover.cli.migration;
 
 import dev.drover.cli.common.FailedCommandException;
+import dev.drover.cli.common.Polling;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.protocol.OperatorRequest;
@@ -14,7 +15,6 @@ import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -35,12 +35,7 @@ record MigratingCluster(CommandSession session) implements AutoCloseable {
   static <T> T poll(Query<T> query, Predicate<T> isFinal) throws IOException {
     T result = query.run();
     for (int i = 0; i < MAX_POLLS && !isFinal.test(result); i++) {
-      try {
-        Thread.sleep(POLL_INTERVAL.toMillis());
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new InterruptedIOException("interrupted");
-      }
+      Polling.pause(POLL_INTERVAL);
       result = query.run();
     }
     return result;

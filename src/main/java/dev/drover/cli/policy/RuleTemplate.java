@@ -1,13 +1,11 @@
 package dev.drover.cli.policy;
 
+import dev.drover.format.PackagedText;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -35,12 +33,9 @@ record RuleTemplate(Path folder, String stage, String name, List<String> suffixe
     Files.createDirectories(folder.resolve(stage));
     for (String suffix : suffixes) {
       String resource = "/dev/drover/rules/templates/" + stage + suffix;
-      try (InputStream text =
-          Objects.requireNonNull(RuleTemplate.class.getResourceAsStream(resource), resource)) {
-        String content = new String(text.readAllBytes(), StandardCharsets.UTF_8);
-        Files.writeString(
-            file(suffix), content.replace("NAME", name), StandardOpenOption.CREATE_NEW);
-      }
+
+      String content = PackagedText.read(RuleTemplate.class, resource);
+      Files.writeString(file(suffix), content.replace("NAME", name), StandardOpenOption.CREATE_NEW);
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.drover.cli.setup;
 
+import dev.drover.cli.common.Polling;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfigurationIndex;
 import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
@@ -39,7 +40,6 @@ final class NodeInstaller {
   private static final Duration PROGRAM_TIMEOUT = Duration.ofMinutes(3);
 
   private static final Duration LEADER_TIMEOUT = Duration.ofMinutes(1);
-  private static final Duration LEADER_POLL_INTERVAL = Duration.ofMillis(500);
 
   /** The exit code by which {@code ssh} reports a failure of its own. */
   private static final int SSH_FAILED = 255;
@@ -238,19 +238,12 @@ final class NodeInstaller {
    * @throws IOException if it has none in time
    */
   static void awaitLeader(SiteConfiguration operatorSite) throws IOException {
-    long end = System.nanoTime() + LEADER_TIMEOUT.toNanos();
     try (CommandSession session = new CommandClient(operatorSite).open()) {
-      while (!hasLeader(session)) {
-        if (System.nanoTime() - end > 0) {
-          throw new IOException(
-              "Drover is running on all machines, but no leader was elected within %d s%nhint: see `journalctl -u drover` on each machine for the reason%nhint: if the machines run firewalld, run `firewall-cmd --permanent --add-service=drover && firewall-cmd --reload` on each"
-                  .formatted(LEADER_TIMEOUT.toSeconds()));
-        }
-        Thread.sleep(LEADER_POLL_INTERVAL.toMillis());
+      if (!Polling.await(LEADER_TIMEOUT, () -> hasLeader(session))) {
+        throw new IOException(
+            "Drover is running on all machines, but no leader was elected within %d s%nhint: see `journalctl -u drover` on each machine for the reason%nhint: if the machines run firewalld, run `firewall-cmd --permanent --add-service=drover && firewall-cmd --reload` on each"
+                .formatted(LEADER_TIMEOUT.toSeconds()));
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted");
     }
   }
 

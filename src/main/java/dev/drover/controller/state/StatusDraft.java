@@ -127,11 +127,7 @@ public final class StatusDraft {
   }
 
   private String configuredId(String name) {
-    return state.configuration().nodes().stream()
-        .filter(node -> node.name().equals(name))
-        .map(NodeConfig::id)
-        .findFirst()
-        .orElse(name);
+    return state.configuration().findNode(name).map(NodeConfig::id).orElse(name);
   }
 
   private String configuredName(String id) {

@@ -82,7 +82,7 @@ public record FencingRetry(String node, String action, int failures, int maxAtte
    * because it would then no longer count as never seen.
    */
   public ClusterState recordFailures(ClusterState state) {
-    if (state.status().nodes().stream().noneMatch(recorded -> recorded.name().equals(node))) {
+    if (state.status().findNode(node).isEmpty()) {
       return state;
     }
     StatusDraft status = new StatusDraft(state);

@@ -126,11 +126,7 @@ public final class AlertSender implements AutoCloseable {
   }
 
   private String idOf(String node) {
-    return configuration.get().nodes().stream()
-        .filter(configured -> configured.name().equals(node))
-        .map(NodeConfig::id)
-        .findFirst()
-        .orElse(node);
+    return configuration.get().findNode(node).map(NodeConfig::id).orElse(node);
   }
 
   /** Handles that an operation has completed on this node, or that a monitor has a new result. */
@@ -170,11 +166,7 @@ public final class AlertSender implements AutoCloseable {
 
   /** Returns the transient attributes of a node. */
   static Map<String, String> attributesOf(String node, ClusterState state) {
-    return state.status().nodes().stream()
-        .filter(recorded -> recorded.name().equals(node))
-        .map(NodeState::attributes)
-        .findFirst()
-        .orElse(Map.of());
+    return state.status().findNode(node).map(NodeState::attributes).orElse(Map.of());
   }
 
   private void sendAttributes(NodeState node, Map<String, String> before) {

@@ -248,11 +248,9 @@ final class AgentAttributeHandler {
       Configuration configuration,
       AttributeName attribute,
       Function<NodeConfig, List<SettingSet>> sets) {
-    return configuration.nodes().stream()
-        .filter(node -> node.name().equals(attribute.node()))
+    return configuration
+        .findNode(attribute.node())
         .map(node -> resolve(sets.apply(node), attribute.name()))
-        .filter(Objects::nonNull)
-        .findFirst()
         .orElse(null);
   }
 
@@ -360,11 +358,6 @@ final class AgentAttributeHandler {
   }
 
   private boolean isOverridden(ConfigurationOverride override) {
-    return overrides().stream()
-        .anyMatch(
-            existing ->
-                existing.kind() == override.kind()
-                    && existing.target().equals(override.target())
-                    && existing.name().equals(override.name()));
+    return overrides().stream().anyMatch(override::hasSameSubject);
   }
 }

@@ -181,12 +181,7 @@ final class AgentQueryHandler {
   /** Adds that this member leads, which the replicated state does not contain. */
   private ClusterState withLeader(ClusterState state) {
     ReportedClusterStatus status = state.status();
-    String leader =
-        state.configuration().nodes().stream()
-            .filter(node -> node.name().equals(context.node()))
-            .map(NodeConfig::id)
-            .findFirst()
-            .orElse(null);
+    String leader = state.configuration().findNode(context.node()).map(NodeConfig::id).orElse(null);
     return new ClusterState(
         state.configuration(),
         new ReportedClusterStatus(

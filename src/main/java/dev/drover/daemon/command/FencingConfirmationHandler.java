@@ -45,8 +45,7 @@ final class FencingConfirmationHandler {
   void confirm(ConfirmPoweredOff command, LeaderCommandContext request) {
     String node = command.node();
     boolean isUnlistedVoter = voters.isUnlistedVoter(node);
-    boolean isConfigured =
-        request.state().configuration().nodes().stream().anyMatch(each -> each.name().equals(node));
+    boolean isConfigured = request.state().configuration().findNode(node).isPresent();
     if (!isUnlistedVoter || isConfigured) {
       markDown(node, request);
     }

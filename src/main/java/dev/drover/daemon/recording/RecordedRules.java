@@ -1,8 +1,7 @@
 package dev.drover.daemon.recording;
 
 import dev.drover.controller.protocol.MessageCodec;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import dev.drover.format.Sha256;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,13 +16,8 @@ public record RecordedRules(Map<String, String> files) {
 
   /** Returns the hash by which recordings refer to these rules. */
   public String version() {
-    try {
-      byte[] hash =
-          MessageDigest.getInstance("SHA-256").digest(MessageCodec.toJson(new TreeMap<>(files)));
-      return HexFormat.of().formatHex(hash, 0, VERSION_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    byte[] hash = Sha256.of(MessageCodec.toJson(new TreeMap<>(files)));
+    return HexFormat.of().formatHex(hash, 0, VERSION_BYTES);
   }
 
   /** Rejects any text that is not a version, because versions become file names. */

@@ -103,4 +103,25 @@ public final class YamlNodes {
     entries.remove(key);
     return new YamlNode.Mapping(entries, map.position());
   }
+
+  /** Returns the texts among the {@link #items}. */
+  public static List<String> textItems(@Nullable YamlNode node) {
+    return items(node).stream()
+        .filter(YamlNode.Scalar.class::isInstance)
+        .map(item -> ((YamlNode.Scalar) item).value())
+        .toList();
+  }
+
+  /** Returns the maps among the {@link #items}. */
+  public static List<YamlNode.Mapping> mapItems(@Nullable YamlNode node) {
+    return items(node).stream()
+        .filter(YamlNode.Mapping.class::isInstance)
+        .map(YamlNode.Mapping.class::cast)
+        .toList();
+  }
+
+  /** Returns a node if it is a map, and otherwise an empty map. */
+  public static YamlNode.Mapping asMap(@Nullable YamlNode node) {
+    return node instanceof YamlNode.Mapping map ? map : map();
+  }
 }

@@ -47,6 +47,10 @@ public record Configuration(
     return allResources().filter(resource -> resource.id().equals(id)).findFirst();
   }
 
+  public Optional<NodeConfig> findNode(String name) {
+    return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
+  }
+
   /** Returns a copy with other location constraints. */
   public Configuration withLocations(List<LocationConstraint> newLocations) {
     return withConstraints(new ConstraintsByType(newLocations, colocations, orders, tickets));

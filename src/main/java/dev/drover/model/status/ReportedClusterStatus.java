@@ -3,6 +3,7 @@ package dev.drover.model.status;
 import dev.drover.model.StoredName;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +69,10 @@ public record ReportedClusterStatus(
         fenceWithoutQuorum,
         notifications,
         remembered);
+  }
+
+  public Optional<NodeState> findNode(String name) {
+    return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
   }
 
   /** Returns the past events that rules can read. */

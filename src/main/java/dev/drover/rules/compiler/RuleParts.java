@@ -1,12 +1,11 @@
 package dev.drover.rules.compiler;
 
+import dev.drover.format.Sha256;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleFolder.RuleFile;
 import dev.drover.rules.source.RuleSourceText;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
@@ -177,10 +176,6 @@ public final class RuleParts {
 
   /** Returns a hash that identifies a class or text. */
   public static String hash(byte[] content) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content), 0, 16);
-    } catch (NoSuchAlgorithmException everyJavaHasIt) {
-      throw new IllegalStateException(everyJavaHasIt);
-    }
+    return HexFormat.of().formatHex(Sha256.of(content), 0, 16);
   }
 }

@@ -1,12 +1,8 @@
 package dev.drover.rules.source;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.drover.format.PackagedText;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -29,13 +25,8 @@ public record FactCatalogue(List<FactDescription> facts, List<ValueList> valueLi
 
   /** Reads what was packaged. */
   public static FactCatalogue load() {
-    try (InputStream packaged =
-        Objects.requireNonNull(
-            FactCatalogue.class.getResourceAsStream("/" + RESOURCE), "no facts were packaged")) {
-      return parse(new String(packaged.readAllBytes(), StandardCharsets.UTF_8));
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+
+    return parse(PackagedText.read(FactCatalogue.class, "/" + RESOURCE));
   }
 
   /** The fact of that name, or of that name in an earlier release. */

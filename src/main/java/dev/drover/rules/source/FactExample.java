@@ -1,11 +1,7 @@
 package dev.drover.rules.source;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.drover.format.PackagedText;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
@@ -31,15 +27,11 @@ public record FactExample(String topic, String fact, String stage, String rule) 
 
   /** Returns an example for each of the facts for policy authors, in the order of the reference. */
   public static List<FactExample> loadAll() {
-    try (InputStream packaged =
-        Objects.requireNonNull(FactExample.class.getResourceAsStream(RESOURCE), RESOURCE)) {
-      return EXAMPLE
-          .matcher(new String(packaged.readAllBytes(), StandardCharsets.UTF_8))
-          .results()
-          .map(each -> new FactExample(each.group(1), each.group(2), each.group(3), each.group(4)))
-          .toList();
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+
+    return EXAMPLE
+        .matcher(PackagedText.read(FactExample.class, RESOURCE))
+        .results()
+        .map(each -> new FactExample(each.group(1), each.group(2), each.group(3), each.group(4)))
+        .toList();
   }
 }

@@ -1,6 +1,7 @@
 package dev.drover.simulator.exploration;
 
 import dev.drover.controller.protocol.NodeReport;
+import dev.drover.format.Sha256;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ReportedClusterStatus;
@@ -8,9 +9,6 @@ import dev.drover.model.status.ResourceHistory;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.StepReport.PartitionView;
 import dev.drover.simulator.cluster.MachineSnapshot;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -117,12 +115,6 @@ final class StateFingerprint {
   }
 
   private static String hash(String text) {
-    try {
-      return HexFormat.of()
-          .formatHex(
-              MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-    } catch (NoSuchAlgorithmException missing) {
-      throw new IllegalStateException("every Java has SHA-256", missing);
-    }
+    return HexFormat.of().formatHex(Sha256.of(text));
   }
 }

@@ -47,9 +47,7 @@ final class ExplanationList {
   Optional<Integer> add(Decision decision, String subject) {
     // The node of a remote connection has its name, and is explained as a resource.
     boolean isResource = decision.assessment().resourcesNamed(subject).findAny().isPresent();
-    boolean isNode =
-        !isResource
-            && decision.assessment().nodes().stream().anyMatch(node -> node.name().equals(subject));
+    boolean isNode = !isResource && decision.assessment().findNode(subject).isPresent();
     if (!isResource && !isNode) {
       return Optional.empty();
     }

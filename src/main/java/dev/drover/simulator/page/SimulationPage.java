@@ -1,16 +1,12 @@
 package dev.drover.simulator.page;
 
+import dev.drover.format.PackagedText;
+import dev.drover.format.Sha256;
 import dev.drover.format.StatePositionFinder;
 import dev.drover.format.report.JsonObjectWriter;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.preview.SimulatedDecision;
 import dev.drover.simulator.scenario.Scenario;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -76,25 +72,11 @@ public final class SimulationPage {
 
   /** Returns the hash by which a browser recognizes the only style or script that it may use. */
   static String hash(String text) {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-      return "sha256-" + Base64.getEncoder().encodeToString(digest);
-    } catch (NoSuchAlgorithmException missing) {
-      throw new IllegalStateException("every Java has SHA-256", missing);
-    }
+    byte[] digest = Sha256.of(text);
+    return "sha256-" + Base64.getEncoder().encodeToString(digest);
   }
 
   static String read(String name) {
-    return read(SimulationPage.class, name);
-  }
-
-  /** Returns a style, script or template that lies next to a class. */
-  public static String read(Class<?> owner, String name) {
-    try (InputStream text = Objects.requireNonNull(owner.getResourceAsStream(name), name)) {
-      return new String(text.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    return PackagedText.read(SimulationPage.class, name);
   }
 }

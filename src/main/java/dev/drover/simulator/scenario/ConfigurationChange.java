@@ -61,7 +61,7 @@ public sealed interface ConfigurationChange extends ScenarioEvent {
   record NodeAttributes(String node, Map<String, String> values) implements ConfigurationChange {
     @Override
     public Configuration applyTo(Configuration before) {
-      boolean isListed = before.nodes().stream().anyMatch(each -> each.name().equals(node));
+      boolean isListed = before.findNode(node).isPresent();
       return ConfigurationSettings.replaceSets(
           isListed ? before : RemoteNodes.declaredIn(before),
           (section, owner, sets) ->

@@ -58,16 +58,7 @@ public final class AlertChanges {
           String.join(" ", words.first()),
           "`path=PROGRAM` and `id=ALERT`, and variables only after `options`");
     }
-    create(name == null ? newName() : name, program, words.withoutFirst());
-  }
-
-  private String newName() {
-    List<String> names = names();
-    String name = NAME;
-    for (int i = 1; names.contains(name); i++) {
-      name = NAME + "-" + i;
-    }
-    return name;
+    create(name == null ? PcsAliases.unused(NAME, names()) : name, program, words.withoutFirst());
   }
 
   /**
@@ -129,8 +120,8 @@ public final class AlertChanges {
   }
 
   private YamlNode.Mapping alert(String name) throws InputException {
-    for (YamlNode each : YamlNodes.items(document.section(SECTION))) {
-      if (each instanceof YamlNode.Mapping alert && name.equals(YamlNodes.getText(alert, NAME))) {
+    for (YamlNode.Mapping alert : YamlNodes.mapItems(document.section(SECTION))) {
+      if (name.equals(YamlNodes.getText(alert, NAME))) {
         return alert;
       }
     }
@@ -214,18 +205,16 @@ public final class AlertChanges {
   private FoundRecipient findRecipient(String name) throws InputException {
     List<FoundRecipient> found = new ArrayList<>();
     List<String> known = new ArrayList<>();
-    for (YamlNode each : YamlNodes.items(document.section(SECTION))) {
-      if (each instanceof YamlNode.Mapping alert) {
-        List<YamlNode> recipients = recipients(alert);
-        for (int i = 0; i < recipients.size(); i++) {
-          String id = YamlNodes.getText(alert, NAME) + "-recipient-" + (i + 1);
-          String value = valueOf(recipients.get(i));
-          known.add(value);
-          if (name.equals(id)) {
-            return new FoundRecipient(alert, i);
-          } else if (name.equals(value)) {
-            found.add(new FoundRecipient(alert, i));
-          }
+    for (YamlNode.Mapping alert : YamlNodes.mapItems(document.section(SECTION))) {
+      List<YamlNode> recipients = recipients(alert);
+      for (int i = 0; i < recipients.size(); i++) {
+        String id = YamlNodes.getText(alert, NAME) + "-recipient-" + (i + 1);
+        String value = valueOf(recipients.get(i));
+        known.add(value);
+        if (name.equals(id)) {
+          return new FoundRecipient(alert, i);
+        } else if (name.equals(value)) {
+          found.add(new FoundRecipient(alert, i));
         }
       }
     }
@@ -251,10 +240,7 @@ public final class AlertChanges {
     String value = recipientValue(words);
     recipients.set(
         found.index(),
-        recipient(
-            value == null ? valueOf(old) : value,
-            old instanceof YamlNode.Mapping map ? map : YamlNodes.map(),
-            words));
+        recipient(value == null ? valueOf(old) : value, YamlNodes.asMap(old), words));
     setRecipients(found.alert(), recipients);
   }
 
@@ -265,12 +251,10 @@ public final class AlertChanges {
       FoundRecipient found = findRecipient(name);
       removed.add(recipients(found.alert()).get(found.index()));
     }
-    for (YamlNode each : YamlNodes.items(document.section(SECTION))) {
-      if (each instanceof YamlNode.Mapping alert) {
-        List<YamlNode> kept = new ArrayList<>(recipients(alert));
-        if (kept.removeIf(recipient -> removed.stream().anyMatch(one -> one == recipient))) {
-          setRecipients(alert, kept);
-        }
+    for (YamlNode.Mapping alert : YamlNodes.mapItems(document.section(SECTION))) {
+      List<YamlNode> kept = new ArrayList<>(recipients(alert));
+      if (kept.removeIf(recipient -> removed.stream().anyMatch(one -> one == recipient))) {
+        setRecipients(alert, kept);
       }
     }
   }

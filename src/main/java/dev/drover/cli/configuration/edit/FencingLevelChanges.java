@@ -69,13 +69,7 @@ public final class FencingLevelChanges {
 
   /** Returns the names of the devices of a level. */
   public static List<String> devicesOf(YamlNode.Mapping level) {
-    List<String> devices = new ArrayList<>();
-    for (YamlNode each : YamlNodes.items(YamlNodes.get(level, DEVICES))) {
-      if (each instanceof YamlNode.Scalar text) {
-        devices.add(text.value());
-      }
-    }
-    return devices;
+    return YamlNodes.textItems(YamlNodes.get(level, DEVICES));
   }
 
   /** Adds a level, or devices to a level that the target already has. */
@@ -140,7 +134,7 @@ public final class FencingLevelChanges {
   /** Returns whether a word is a target, and not a device. */
   public boolean isTarget(String word) {
     return word.contains("%")
-        || document.configuration().nodes().stream().anyMatch(node -> node.name().equals(word))
+        || document.configuration().findNode(word).isPresent()
         || YamlNodes.items(document.section(SECTION)).stream()
             .anyMatch(
                 each -> each instanceof YamlNode.Mapping level && targetOf(level).equals(word));

@@ -5,7 +5,6 @@ import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.config.RemoteNodes;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -80,13 +79,7 @@ public final class NodeChanges {
     if (nodes instanceof YamlNode.Mapping map) {
       return List.copyOf(map.entries().keySet());
     }
-    List<String> names = new ArrayList<>();
-    for (YamlNode each : YamlNodes.items(nodes)) {
-      if (each instanceof YamlNode.Scalar text) {
-        names.add(text.value());
-      }
-    }
-    return names;
+    return YamlNodes.textItems(nodes);
   }
 
   public YamlNode.Mapping settings(String node) throws InputException {

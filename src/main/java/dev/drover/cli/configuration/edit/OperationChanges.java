@@ -265,7 +265,7 @@ final class OperationChanges {
     if (operation instanceof YamlNode.Scalar interval && !interval.value().isEmpty()) {
       return YamlNodes.with(YamlNodes.map(), INTERVAL, operation);
     }
-    return operation instanceof YamlNode.Mapping map ? map : YamlNodes.map();
+    return YamlNodes.asMap(operation);
   }
 
   private static YamlNode.Mapping changed(YamlNode.Mapping operation, NamedOperation change) {
@@ -275,7 +275,7 @@ final class OperationChanges {
         .settings()
         .forEach((name, value) -> (isSetting(name) ? settings : parameters).put(name, value));
     YamlNode result = SettingChanges.apply(operation, settings);
-    YamlNode.Mapping map = result instanceof YamlNode.Mapping some ? some : YamlNodes.map();
+    YamlNode.Mapping map = YamlNodes.asMap(result);
     return parameters.isEmpty()
         ? map
         : ClusterDocument.withUnlessEmpty(

@@ -5,6 +5,7 @@ import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.ResourceConfig.OperationConfig;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -76,7 +77,8 @@ final class PcsAliases {
         : name;
   }
 
-  private static String unused(String id, Set<String> used) {
+  /** Appends the first number that makes an id unique. */
+  static String unused(String id, Collection<String> used) {
     String candidate = id;
     for (int number = 1; used.contains(candidate); number++) {
       candidate = id + "-" + number;

@@ -23,7 +23,7 @@ public final class SettingChanges {
     if (settings instanceof YamlNode.Sequence list) {
       return applyToSets(list, changes);
     }
-    YamlNode.Mapping values = settings instanceof YamlNode.Mapping map ? map : YamlNodes.map();
+    YamlNode.Mapping values = YamlNodes.asMap(settings);
     for (Map.Entry<String, String> change : changes.entrySet()) {
       values =
           change.getValue().isEmpty()
