@@ -24,7 +24,6 @@ import picocli.CommandLine.Spec;
       "The page shows problems, nodes and resources with their reasons, past decisions, and what faults would do. It previews and runs everyday operations, as far as the operator's role allows.",
       "The console listens only on 127.0.0.1, and runs until it is interrupted. The printed address contains a random token. Whoever has it on this machine has the operator's rights."
     },
-    footerHeading = "%nExamples:%n",
     footer = {"  drover console", "  drover console --port 7880"})
 final class ConsoleCommand implements Callable<Integer> {
   private static final int MAX_PORT = 65_535;

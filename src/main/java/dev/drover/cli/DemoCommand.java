@@ -48,7 +48,6 @@ import picocli.CommandLine.Spec;
       "Two members and a witness run as processes on 127.0.0.1, with dummy services and a fencing device that kills nodes.",
       "The prompt shows what to try. `quit`, the end of the input or Ctrl-C stops the cluster."
     },
-    footerHeading = "%nExample:%n",
     footer = "  drover demo --directory try")
 final class DemoCommand implements Callable<Integer> {
   private static final String CLUSTER_FILE = "scenarios/validator-pair/cluster.yaml";

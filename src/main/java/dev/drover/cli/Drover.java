@@ -86,6 +86,7 @@ import picocli.CommandLine.Spec;
       GenerateCompletion.class,
     },
     versionProvider = Drover.Version.class,
+    modelTransformer = ExampleHeadings.class,
     mixinStandardHelpOptions = true,
     scope = CommandLine.ScopeType.INHERIT,
     exitCodeListHeading = "%nExit codes:%n",
@@ -191,7 +192,8 @@ public final class Drover implements Runnable {
     CommandLine command = new CommandLine(top);
     if (complete != null) {
       top.scopeType(drover.scope());
-      return command.addSubcommand(complete);
+      command.addSubcommand(complete);
+      return new ExampleHeadings().transform(top).commandLine();
     }
     for (Class<?> type : drover.subcommands()) {
       command.addSubcommand(describe(type.getAnnotation(Command.class)));

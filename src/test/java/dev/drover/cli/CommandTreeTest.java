@@ -63,7 +63,7 @@ class CommandTreeTest {
       List<Example> examples = CommandExamples.of(command);
       if (examples.isEmpty()) {
         problems.add(
-            "add an example to the help of `%1$s`: @Command(footerHeading = \"%%nExample:%%n\", footer = \"  drover %1$s …\")"
+            "add an example to the help of `%1$s`: @Command(footer = \"  drover %1$s …\")"
                 .formatted(name));
       }
       for (Example example : examples) {

@@ -1,5 +1,6 @@
 package dev.drover.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -225,5 +226,16 @@ class DroverTest {
 
   private int run(String... args) {
     return Drover.run(new PrintWriter(out, true), new PrintWriter(err, true), args);
+  }
+
+  @Test
+  void examplesHaveAHeading() {
+    StringWriter help = new StringWriter();
+    Drover.run(new PrintWriter(help), new PrintWriter(help), "resource", "op", "add", "--help");
+    assertThat(help.toString()).contains("\nExample:\n  drover op add");
+    // The man pages are generated from the whole tree.
+    CommandLine config = new CommandLine(new Drover()).getSubcommands().get("config");
+    assertThat(config.getUsageMessage()).doesNotContain("Example");
+    assertThat(config.getSubcommands().get("diff").getUsageMessage()).contains("\nExamples:\n");
   }
 }

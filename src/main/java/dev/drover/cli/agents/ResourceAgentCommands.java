@@ -75,7 +75,6 @@ public final class ResourceAgentCommands {
   @Command(
       name = "standards",
       description = "List the standards of the installed agents.",
-      footerHeading = "%nExample:%n",
       footer = "  drover resource standards")
   public static final class StandardsCommand extends AgentCommand {
 
@@ -92,7 +91,6 @@ public final class ResourceAgentCommands {
   @Command(
       name = "providers",
       description = "List the providers of the installed OCF agents.",
-      footerHeading = "%nExample:%n",
       footer = "  drover resource providers")
   public static final class ProvidersCommand extends AgentCommand {
 
@@ -110,7 +108,6 @@ public final class ResourceAgentCommands {
   @Command(
       name = "agents",
       description = "List the installed resource agents.",
-      footerHeading = "%nExample:%n",
       footer = "  drover resource agents ocf:heartbeat")
   public static final class AgentsCommand extends AgentCommand {
 
@@ -131,7 +128,6 @@ public final class ResourceAgentCommands {
   @Command(
       name = "describe",
       description = "Describe a resource agent and its parameters.",
-      footerHeading = "%nExample:%n",
       footer = "  drover resource describe IPaddr2")
   public static final class DescribeCommand extends AgentCommand {
 
@@ -152,7 +148,6 @@ public final class ResourceAgentCommands {
   @Command(
       name = "list",
       description = "List the installed fence agents.",
-      footerHeading = "%nExample:%n",
       footer = "  drover stonith list")
   public static final class StonithListCommand extends AgentCommand {
 
@@ -166,7 +161,6 @@ public final class ResourceAgentCommands {
   @Command(
       name = "describe",
       description = "Describe a fence agent and its parameters.",
-      footerHeading = "%nExample:%n",
       footer = "  drover stonith describe fence_ipmilan")
   public static final class StonithDescribeCommand extends AgentCommand {
 

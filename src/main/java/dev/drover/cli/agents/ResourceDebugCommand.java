@@ -42,7 +42,6 @@ import picocli.CommandLine.Spec;
       "Run the agent of a resource once on this machine, with the parameters from a cluster file, and print its result.",
       "The cluster is not informed."
     },
-    footerHeading = "%nExample:%n",
     footer = "  drover resource debug monitor db cluster.yaml")
 public final class ResourceDebugCommand implements Callable<Integer> {
   /** The tasks that do not change the service. */

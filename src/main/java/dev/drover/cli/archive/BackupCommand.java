@@ -32,7 +32,6 @@ import picocli.CommandLine.Parameters;
       "Back up the configuration, overrides, rules and granted tickets of a running cluster as a `.tar.gz` archive of text files.",
       "Only you can read it, because a configuration may contain passwords."
     },
-    footerHeading = "%nExample:%n",
     footer = "  drover cluster backup validators.tar.gz")
 public final class BackupCommand implements Callable<Integer> {
 

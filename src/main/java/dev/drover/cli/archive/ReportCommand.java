@@ -32,7 +32,6 @@ import picocli.CommandLine.Spec;
       "Collect diagnostics in a `.tar.gz` archive of text files: status, events, recorded decisions, configuration, versions, and the site file and journal of this node.",
       "Passwords and keys are masked. Run it on each node for its journal."
     },
-    footerHeading = "%nExample:%n",
     footer = "  drover cluster report --since 2h report.tar.gz")
 public final class ReportCommand implements Callable<Integer> {
   private static final DateTimeFormatter FILE_TIME =

@@ -35,7 +35,6 @@ import picocli.CommandLine.Parameters;
       "Restore the configuration, overrides and rules of a backup to a running cluster.",
       "The cluster may be new. The changes are printed first. Until all are applied, the cluster is in maintenance mode, so that nothing starts in the wrong place."
     },
-    footerHeading = "%nExample:%n",
     footer = "  drover cluster restore --dry-run validators.tar.gz")
 public final class RestoreCommand implements Callable<Integer> {
   @Mixin private SiteOption site = new SiteOption();

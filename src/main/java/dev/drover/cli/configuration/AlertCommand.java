@@ -29,7 +29,6 @@ public final class AlertCommand extends CommandWithSubcommands {
       name = "list",
       aliases = {"config", "show"},
       description = "List the alerts. `drover alert` does the same.",
-      footerHeading = "%nExample:%n",
       footer = "  drover alert list")
   int list(@Mixin ListOptions options) throws IOException, InputException {
     return options.print(
@@ -52,7 +51,6 @@ public final class AlertCommand extends CommandWithSubcommands {
   @Command(
       name = "create",
       description = "Add an alert.",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  drover alert create log /usr/local/bin/alert_file.sh recipients /var/log/cluster.log",
         "  drover alert create mail /usr/local/bin/alert_smtp.sh email_sender=drover@example.com meta timeout=15s select nodes fencing recipients ops@example.com",
@@ -105,7 +103,6 @@ public final class AlertCommand extends CommandWithSubcommands {
   @Command(
       name = "update",
       description = "Change an alert. `NAME=` removes a setting.",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  drover alert update chat path=/usr/local/bin/alert_chat2.sh meta timeout=20s",
         "  drover alert update chat options channel=ops select nodes fencing"
@@ -129,7 +126,6 @@ public final class AlertCommand extends CommandWithSubcommands {
       name = "delete",
       aliases = "remove",
       description = "Delete alerts.",
-      footerHeading = "%nExample:%n",
       footer = "  drover alert delete chat")
   int delete(
       @Mixin ChangeOptions change,
@@ -146,7 +142,6 @@ public final class AlertCommand extends CommandWithSubcommands {
     @Command(
         name = "add",
         description = "Add a recipient to an alert.",
-        footerHeading = "%nExample:%n",
         footer = "  drover alert recipient add chat value=night-shift options language=en")
     int add(
         @Mixin ChangeOptions change,
@@ -167,7 +162,6 @@ public final class AlertCommand extends CommandWithSubcommands {
     @Command(
         name = "update",
         description = "Change a recipient. `NAME=` removes a setting.",
-        footerHeading = "%nExample:%n",
         footer = "  drover alert recipient update ops value=admins")
     int update(
         @Mixin ChangeOptions change,
@@ -191,7 +185,6 @@ public final class AlertCommand extends CommandWithSubcommands {
         name = "delete",
         aliases = "remove",
         description = "Remove recipients from their alerts.",
-        footerHeading = "%nExample:%n",
         footer = "  drover alert recipient delete ops")
     int delete(
         @Mixin ChangeOptions change,

@@ -26,7 +26,6 @@ public final class AttributeCommand extends CommandWithSubcommands {
   @Command(
       name = "set",
       description = "Set an attribute of a node.",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  drover attribute set node1 rack r1",
         "  drover attribute set --transient --dampening 1s node1 ping 100"
@@ -54,7 +53,6 @@ public final class AttributeCommand extends CommandWithSubcommands {
   @Command(
       name = "unset",
       description = "Remove an attribute of a node.",
-      footerHeading = "%nExample:%n",
       footer = "  drover attribute unset node1 rack")
   int unset(
       @Mixin SiteOption site,
@@ -78,7 +76,6 @@ public final class AttributeCommand extends CommandWithSubcommands {
   @Command(
       name = "show",
       description = "Print the attributes of a node.",
-      footerHeading = "%nExample:%n",
       footer = "  drover attribute show node1")
   int show(@Mixin SiteOption site, @Mixin NodeName node) throws IOException, InputException {
     return site.createSender().sendAndPrint(new ShowAttributes(node.get()));

@@ -39,7 +39,6 @@ public final class CibCommands {
       name = "cib",
       description =
           "Print the configuration as a CIB, or save it for commands with `-f`. It contains neither the status nor overrides such as standby.",
-      footerHeading = "%nExample:%n",
       footer = "  drover cluster cib saved.xml")
   public static final class SaveCommand implements Callable<Integer> {
     @Mixin private SourceOptions source = new SourceOptions();
@@ -87,7 +86,6 @@ public final class CibCommands {
       name = "cib-push",
       description =
           "Replace the configuration by a CIB. If the configuration is a cluster file, it stays one, and keeps its comments.",
-      footerHeading = "%nExample:%n",
       footer = "  drover cluster cib-push cluster.xml")
   public static final class PushCommand implements Callable<Integer> {
     private static final String ORIGINAL = "diff-against=";

@@ -42,7 +42,6 @@ public final class CleanupCommands {
       name = "cleanup",
       description =
           "Delete the failures and the operation history of a resource, and probe it again. Without a resource, do so for all that have failed.",
-      footerHeading = "%nExamples:%n",
       footer = {"  drover resource cleanup web --wait", "  drover resource cleanup node=node1"})
   public static final class FailureCleanupCommand implements Callable<Integer> {
     @Mixin private CleanupOptions options = new CleanupOptions();
@@ -58,7 +57,6 @@ public final class CleanupCommands {
       name = "refresh",
       description =
           "Delete the failures and the operation history of a resource, and probe it again. Without a resource, do so for all.",
-      footerHeading = "%nExamples:%n",
       footer = {"  drover resource refresh web", "  drover resource refresh node=node1"})
   public static final class RefreshCommand implements Callable<Integer> {
     @Mixin private CleanupOptions options = new CleanupOptions();

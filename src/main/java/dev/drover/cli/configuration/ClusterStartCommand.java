@@ -33,7 +33,6 @@ import picocli.CommandLine.Spec;
     name = "start",
     description =
         "Start Drover on this machine, if systemd manages it there. For other nodes, print the commands that do so: this command does not log in to other machines.",
-    footerHeading = "%nExamples:%n",
     footer = {"  drover cluster start", "  drover cluster start --all"})
 public final class ClusterStartCommand implements Callable<Integer> {
   private static final List<String> START = List.of("/usr/bin/systemctl", "start", "drover");

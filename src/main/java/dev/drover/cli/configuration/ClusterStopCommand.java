@@ -31,7 +31,6 @@ import picocli.CommandLine.Spec;
     name = "stop",
     description =
         "Stop Drover on this machine, on the named nodes, or on all nodes. Their resources move to other nodes first, if there are any. This is rejected if the others would lose their quorum.",
-    footerHeading = "%nExamples:%n",
     footer = {"  drover cluster stop node2 --wait", "  drover cluster stop --all"})
 public final class ClusterStopCommand implements Callable<Integer> {
   private static final String UNREACHED = "not reached";

@@ -18,7 +18,6 @@ import picocli.CommandLine.Spec;
     name = "wait",
     description =
         "Wait until the running cluster has completed all changes. The exit code is 75 if that takes longer than the given time.",
-    footerHeading = "%nExample:%n",
     footer = "  drover cluster wait 2min")
 public final class ClusterWaitCommand implements Callable<Integer> {
   @Mixin private SiteOption site = new SiteOption();

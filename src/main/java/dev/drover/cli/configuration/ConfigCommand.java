@@ -47,7 +47,6 @@ public final class ConfigCommand extends CommandWithSubcommands {
   @Command(
       name = "show",
       description = "Print the configuration file that was applied last.",
-      footerHeading = "%nExample:%n",
       footer = "  drover config show --mark >cluster.yaml")
   int show(
       @Mixin SiteOption site,
@@ -78,7 +77,6 @@ public final class ConfigCommand extends CommandWithSubcommands {
         "Apply a cluster file or a CIB to a running cluster.",
         "The changes are printed first. The command fails if the configuration changes concurrently."
       },
-      footerHeading = "%nExamples:%n",
       footer = {
         "  drover config apply --dry-run cluster.yaml",
         "  drover config apply cluster.yaml"
@@ -162,7 +160,6 @@ public final class ConfigCommand extends CommandWithSubcommands {
       name = "diff",
       description =
           "Print how a file differs from the configuration of a running cluster: `+` is only in the file, `-` only in the cluster.",
-      footerHeading = "%nExamples:%n",
       footer = {"  drover config diff cluster.yaml", "  drover config diff"})
   int diff(
       @Mixin SiteOption site,
@@ -201,7 +198,6 @@ public final class ConfigCommand extends CommandWithSubcommands {
   @Command(
       name = "checkpoint",
       description = "List or print earlier configurations. The last ten are kept on this machine.",
-      footerHeading = "%nExample:%n",
       footer = "  drover config checkpoint")
   int checkpoint(
       @Mixin SiteOption site,
@@ -239,7 +235,6 @@ public final class ConfigCommand extends CommandWithSubcommands {
   @Command(
       name = "restore",
       description = "Apply a checkpoint to a running cluster. The changes are printed first.",
-      footerHeading = "%nExample:%n",
       footer = "  drover config restore 1250")
   int restore(
       @Mixin SiteOption site,

@@ -30,7 +30,6 @@ import picocli.CommandLine.Spec;
     name = "convert",
     description =
         "Print a CIB as a cluster file, without its status, or a cluster file as a CIB. Comments in the result name all that it leaves out.",
-    footerHeading = "%nExample:%n",
     footer = "  drover config convert cluster.xml >cluster.yaml")
 final class ConfigConvertCommand implements Callable<Integer> {
   @Parameters(paramLabel = "FILE", description = "A CIB or a cluster file.")

@@ -33,7 +33,6 @@ public final class ConstraintCommand extends CommandWithSubcommands {
       name = "list",
       aliases = {"config", "show"},
       description = "List all constraints with their names. `drover constraint` does the same.",
-      footerHeading = "%nExample:%n",
       footer = "  drover constraint list")
   int list(
       @Mixin ListOptions options,
@@ -63,7 +62,6 @@ public final class ConstraintCommand extends CommandWithSubcommands {
   @Command(
       name = "ref",
       description = "List the constraints that name some resources.",
-      footerHeading = "%nExample:%n",
       footer = "  drover constraint ref web")
   int listReferences(@Mixin ListOptions options, @Mixin ResourceNames resources)
       throws IOException, InputException {
@@ -84,7 +82,6 @@ public final class ConstraintCommand extends CommandWithSubcommands {
       name = "location",
       description =
           "Make a resource prefer or avoid nodes, by name or by a rule about their attributes and the date. In a rule, put `#uname` and parentheses in quotes.",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  drover constraint location web prefers node1=50",
         "  drover constraint location web avoids node2",
@@ -137,7 +134,6 @@ public final class ConstraintCommand extends CommandWithSubcommands {
   @Command(
       name = "order",
       description = "Add or remove order constraints, which make an action wait for another.",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  drover constraint order cache then web",
         "  drover constraint order stop web then stop db kind=Optional",
@@ -177,7 +173,6 @@ public final class ConstraintCommand extends CommandWithSubcommands {
   @Command(
       name = "colocation",
       description = "Add or remove colocation constraints, which keep resources together or apart.",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  drover constraint colocation add cache with db",
         "  drover constraint colocation add backup with Promoted db -INFINITY",
@@ -209,7 +204,6 @@ public final class ConstraintCommand extends CommandWithSubcommands {
   @Command(
       name = "ticket",
       description = "Add or remove ticket constraints, which make a resource depend on a ticket.",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  drover constraint ticket add siteA web loss-policy=stop",
         "  drover constraint ticket remove siteA db"
@@ -241,7 +235,6 @@ public final class ConstraintCommand extends CommandWithSubcommands {
       aliases = "remove",
       description =
           "Delete constraints by their names, which `drover constraint` lists, or by the ids that `pcs` would have given them.",
-      footerHeading = "%nExample:%n",
       footer = "  drover constraint delete web-on-node1")
   int delete(
       @Mixin ChangeOptions change,
@@ -261,7 +254,6 @@ public final class ConstraintCommand extends CommandWithSubcommands {
     @Command(
         name = "add",
         description = "Add a rule to a location constraint. Each rule gives its own score.",
-        footerHeading = "%nExample:%n",
         footer = "  drover constraint rule add db-by-rule score=5 defined ssd")
     int add(
         @Mixin ChangeOptions change,
@@ -283,7 +275,6 @@ public final class ConstraintCommand extends CommandWithSubcommands {
         aliases = "remove",
         description =
             "Delete rules of location constraints. A constraint that loses its only rule is deleted, too.",
-        footerHeading = "%nExample:%n",
         footer = "  drover constraint rule delete db-by-rule")
     int delete(
         @Mixin ChangeOptions change,

@@ -18,7 +18,6 @@ public final class FailCountCommand extends CommandWithSubcommands {
       name = "show",
       description =
           "Show how often a resource and its members have failed on each node. Without a resource, show that for all. `drover resource failcount` does the same.",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  drover resource failcount show web",
         "  drover resource failcount show node=node1"
@@ -44,7 +43,6 @@ public final class FailCountCommand extends CommandWithSubcommands {
       name = "reset",
       description =
           "Reset the fail count of a resource, and probe it again, as `drover resource cleanup` does. Without a resource, do so for all that have failed.",
-      footerHeading = "%nExample:%n",
       footer = "  drover resource failcount reset web node=node1")
   int reset(@Mixin CleanupOptions options) throws IOException, InputException {
     return options.cleanUp(CleanupCommands::failedResources);

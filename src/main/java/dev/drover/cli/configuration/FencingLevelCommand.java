@@ -35,7 +35,6 @@ public final class FencingLevelCommand extends CommandWithSubcommands {
       name = "config",
       description =
           "List the fencing levels with their devices. `drover stonith level` does the same.",
-      footerHeading = "%nExample:%n",
       footer = "  drover stonith level config")
   int list(@Mixin ListOptions options) throws IOException, InputException {
     return options.print(
@@ -46,7 +45,6 @@ public final class FencingLevelCommand extends CommandWithSubcommands {
   @Command(
       name = "add",
       description = "Add a fencing level. If the target already has this level, add devices to it.",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  drover stonith level add 2 node1 fence-node1",
         "  drover stonith level add 1 attrib%%rack=r1 fence-node1"
@@ -84,7 +82,6 @@ public final class FencingLevelCommand extends CommandWithSubcommands {
       name = "delete",
       aliases = "remove",
       description = "Delete a fencing level: of all targets, or only of one.",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  drover stonith level delete 1",
         "  drover stonith level delete 1 target node1 stonith fence-node1"
@@ -105,7 +102,6 @@ public final class FencingLevelCommand extends CommandWithSubcommands {
   @Command(
       name = "clear",
       description = "Delete all fencing levels, or only those of a target or with some devices.",
-      footerHeading = "%nExamples:%n",
       footer = {"  drover stonith level clear", "  drover stonith level clear target node1"})
   int clear(
       @Mixin ChangeOptions change,
@@ -150,7 +146,6 @@ public final class FencingLevelCommand extends CommandWithSubcommands {
   @Command(
       name = "verify",
       description = "Check that all nodes and devices of the fencing levels exist.",
-      footerHeading = "%nExample:%n",
       footer = "  drover stonith level verify")
   int verify(@Mixin ListOptions options) throws IOException, InputException {
     ConfigurationText text = options.read();

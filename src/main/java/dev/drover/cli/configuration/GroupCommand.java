@@ -19,7 +19,6 @@ public final class GroupCommand extends CommandWithSubcommands {
   @Command(
       name = "list",
       description = "List the groups with their members.",
-      footerHeading = "%nExample:%n",
       footer = "  drover group list")
   int list(@Mixin ListOptions options) throws IOException, InputException {
     return options.print(
@@ -38,7 +37,6 @@ public final class GroupCommand extends CommandWithSubcommands {
       name = "add",
       description =
           "Add resources to a group in this order. The group is created if it does not exist.",
-      footerHeading = "%nExample:%n",
       footer = "  drover group add site web cache")
   int add(
       @Mixin ChangeOptions change,
@@ -63,7 +61,6 @@ public final class GroupCommand extends CommandWithSubcommands {
       name = "remove",
       aliases = "delete",
       description = "Remove resources from a group, without deleting them.",
-      footerHeading = "%nExample:%n",
       footer = "  drover group remove site nginx")
   int remove(@Mixin ChangeOptions change, @Mixin GroupMembers members)
       throws IOException, InputException {

@@ -85,7 +85,6 @@ public final class LocationCommands {
         "Move a resource, or its promoted role, to a node.",
         "It stays there until you run `drover resource clear` or move it again, or until `--for` expires. Without NODE, it is banned from its current node. With `--promoted --wait`, this is the switchover of a database."
       },
-      footerHeading = "%nExample:%n",
       footer = "  drover resource move web node2 --for 2h")
   public static final class MoveCommand implements Callable<Integer> {
     @Mixin private Target target = new Target();
@@ -104,7 +103,6 @@ public final class LocationCommands {
         "Keep a resource, or its promoted role, away from a node.",
         "The ban lasts until you run `drover resource clear`, or until `--for` expires. Without NODE, it applies to the current node."
       },
-      footerHeading = "%nExample:%n",
       footer = "  drover resource ban web node1")
   public static final class BanCommand implements Callable<Integer> {
     @Mixin private Target target = new Target();
@@ -123,7 +121,6 @@ public final class LocationCommands {
         "Remove the constraints that `move` and `ban` created for a resource.",
         "This includes those of Pacemaker's tools. With NODE, only those for that node are removed. The resource may then move."
       },
-      footerHeading = "%nExample:%n",
       footer = "  drover resource clear web")
   public static final class ClearCommand implements Callable<Integer> {
     @Mixin private Target target = new Target();

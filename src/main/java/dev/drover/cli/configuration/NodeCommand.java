@@ -32,7 +32,6 @@ public final class NodeCommand extends NodeConfigurationCommands {
   @Command(
       name = "standby",
       description = "Put nodes in standby, so that their resources move to other nodes.",
-      footerHeading = "%nExample:%n",
       footer = "  drover node standby node1")
   int standby(@Mixin Selection nodes) throws IOException, InputException {
     return nodes.set(NodeMode.STANDBY, true);
@@ -41,7 +40,6 @@ public final class NodeCommand extends NodeConfigurationCommands {
   @Command(
       name = "unstandby",
       description = "Take nodes out of standby, so that they can run resources again.",
-      footerHeading = "%nExample:%n",
       footer = "  drover node unstandby node1")
   int unstandby(@Mixin Selection nodes) throws IOException, InputException {
     return nodes.set(NodeMode.STANDBY, false);
@@ -51,7 +49,6 @@ public final class NodeCommand extends NodeConfigurationCommands {
       name = "maintenance",
       description =
           "Put nodes in maintenance mode: the cluster neither starts, stops nor monitors resources there.",
-      footerHeading = "%nExample:%n",
       footer = "  drover node maintenance node1")
   int maintenance(
       @Mixin Selection nodes,
@@ -64,7 +61,6 @@ public final class NodeCommand extends NodeConfigurationCommands {
   @Command(
       name = "unmaintenance",
       description = "Take nodes out of maintenance mode.",
-      footerHeading = "%nExample:%n",
       footer = "  drover node unmaintenance node1")
   int unmaintenance(@Mixin Selection nodes) throws IOException, InputException {
     return nodes.set(NodeMode.MAINTENANCE, false);

@@ -24,7 +24,6 @@ public abstract class NodeConfigurationCommands extends CommandWithSubcommands {
       name = "attribute",
       description =
           "Change the attributes of a node in the configuration, or list them. `NAME=` removes an attribute.",
-      footerHeading = "%nExample:%n",
       footer = "  drover node attribute node1 rack=r1")
   public int changeAttributes(
       @Mixin NodeSettings settings,
@@ -45,7 +44,6 @@ public abstract class NodeConfigurationCommands extends CommandWithSubcommands {
       name = "utilization",
       description =
           "Change the capacity of a node, or list it. `NAME=` removes a value. It takes effect only if the cluster option `placement-strategy` is set.",
-      footerHeading = "%nExample:%n",
       footer = "  drover node utilization node1 cpu=8 memory=32000")
   public int changeUtilization(
       @Mixin NodeSettings settings,

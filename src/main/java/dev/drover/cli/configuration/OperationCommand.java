@@ -18,7 +18,6 @@ public final class OperationCommand extends CommandWithSubcommands {
   @Command(
       name = "defaults",
       description = "Set or list the default options of operations. `NAME=` removes an option.",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  drover op defaults timeout=30s",
         "  drover op defaults set create score=1 meta timeout=2min rule op start and resource ocf:heartbeat:pgsql"
@@ -38,7 +37,6 @@ public final class OperationCommand extends CommandWithSubcommands {
   @Command(
       name = "add",
       description = "Add an operation to a resource.",
-      footerHeading = "%nExample:%n",
       footer = "  drover op add db monitor interval=12s role=Promoted")
   int add(
       @Mixin ChangeOptions change,
@@ -59,7 +57,6 @@ public final class OperationCommand extends CommandWithSubcommands {
       aliases = "delete",
       description =
           "Remove the operations of a resource that have a name and all given settings, or remove one by its id.",
-      footerHeading = "%nExample:%n",
       footer = "  drover op remove db monitor interval=11s")
   int remove(
       @Mixin ChangeOptions change,

@@ -32,7 +32,6 @@ public final class PropertyCommand extends CommandWithSubcommands {
       name = "list",
       aliases = {"config", "show"},
       description = "List the configured options. `drover property` does the same.",
-      footerHeading = "%nExample:%n",
       footer = "  drover property list --defaults")
   int list(
       @Mixin ListOptions options,
@@ -80,7 +79,6 @@ public final class PropertyCommand extends CommandWithSubcommands {
   @Command(
       name = "set",
       description = "Set options. `NAME=` removes an option.",
-      footerHeading = "%nExample:%n",
       footer = "  drover property set no-quorum-policy=freeze")
   int set(
       @Mixin ChangeOptions change,
@@ -111,7 +109,6 @@ public final class PropertyCommand extends CommandWithSubcommands {
   @Command(
       name = "unset",
       description = "Remove options, so that their defaults apply.",
-      footerHeading = "%nExample:%n",
       footer = "  drover property unset no-quorum-policy")
   int unset(
       @Mixin ChangeOptions change,

@@ -34,7 +34,6 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
       aliases = {"status", "show"},
       description =
           "List the resources, with their state if the cluster is running. `drover resource` does the same.",
-      footerHeading = "%nExample:%n",
       footer = "  drover resource list")
   public int list(
       @Mixin ListOptions options,
@@ -50,7 +49,6 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
   @Command(
       name = "config",
       description = "Print the parameters, options and operations of resources.",
-      footerHeading = "%nExample:%n",
       footer = "  drover resource config ip")
   public int printSettings(
       @Mixin ListOptions options,
@@ -71,7 +69,6 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
         "Add a resource, alone or in a group, clone or bundle.",
         "It gets the timeouts and monitors that the agent recommends. An operation after `op` replaces the recommended one of that name."
       },
-      footerHeading = "%nExamples:%n",
       footer = {
         "  drover resource create ip2 ocf:heartbeat:IPaddr2 ip=192.0.2.2 op monitor interval=10s --group site",
         "  drover resource create dlm ocf:pacemaker:controld clone interleave=true"
@@ -124,7 +121,6 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
       name = "update",
       description =
           "Change parameters, operations and options, or the options of a clone. `NAME=` removes a value; all others stay.",
-      footerHeading = "%nExample:%n",
       footer = "  drover resource update ip ip=192.0.2.3 op monitor interval=20s")
   public int update(
       @Mixin ChangeOptions change,
@@ -147,7 +143,6 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
       aliases = "remove",
       description =
           "Delete resources with their members, and the constraints, tags and fencing levels that name them.",
-      footerHeading = "%nExample:%n",
       footer = "  drover resource delete ip")
   public int delete(@Mixin ChangeOptions change, @Mixin ResourceNames names)
       throws IOException, InputException {
@@ -158,7 +153,6 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
   @Command(
       name = "enable",
       description = "Allow disabled resources, or those of a tag, to run again.",
-      footerHeading = "%nExample:%n",
       footer = "  drover resource enable backup --wait=1min")
   public int enable(@Mixin ChangeOptions change, @Mixin ResourceNames names)
       throws IOException, InputException {
@@ -169,7 +163,6 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
   @Command(
       name = "disable",
       description = "Stop resources, or those of a tag, until they are enabled.",
-      footerHeading = "%nExample:%n",
       footer = "  drover resource disable site --safe")
   public int disable(@Mixin ChangeOptions change, @Mixin ResourceNames names)
       throws IOException, InputException {
@@ -180,7 +173,6 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
   @Command(
       name = "manage",
       description = "Let the cluster start and stop resources again, or those of a tag.",
-      footerHeading = "%nExample:%n",
       footer = "  drover resource manage backup")
   public int manage(
       @Mixin ChangeOptions change,
@@ -196,7 +188,6 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
   @Command(
       name = "unmanage",
       description = "Make the cluster neither start nor stop resources, or those of a tag.",
-      footerHeading = "%nExample:%n",
       footer = "  drover resource unmanage web")
   public int unmanage(
       @Mixin ChangeOptions change,
@@ -213,7 +204,6 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
       name = "utilization",
       description =
           "Change what a primitive needs of a node's capacity, or list it. `NAME=` removes a value.",
-      footerHeading = "%nExample:%n",
       footer = "  drover resource utilization web cpu=2")
   public int changeUtilization(
       @Mixin ChangeOptions change,
@@ -252,7 +242,6 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
       name = "restart",
       description =
           "Stop a resource of a running cluster, wait until it is stopped, and start it again. If you interrupt the command, `drover resource enable` starts the resource.",
-      footerHeading = "%nExample:%n",
       footer = "  drover resource restart web --wait=1min")
   public int restart(
       @Mixin ChangeOptions change,
@@ -272,7 +261,6 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
   @Command(
       name = "meta",
       description = "Change the options of a resource. `NAME=` removes an option.",
-      footerHeading = "%nExample:%n",
       footer = "  drover resource meta site priority=10 resource-stickiness=100")
   public int changeOptions(
       @Mixin ChangeOptions change,
@@ -292,7 +280,6 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
       name = "defaults",
       description =
           "Set or list the default options of resources. `NAME=` removes an option. A set with a rule applies only while its condition is true. If several sets apply, the one with the highest score wins, and among those the newest.",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  drover resource defaults resource-stickiness=100",
         "  drover resource defaults set create id=night score=1 meta resource-stickiness=0 rule date-spec hours=0-5",
@@ -315,7 +302,6 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
       name = "clone",
       description =
           "Run a resource or group on several nodes at the same time. Its constraints then name the clone.",
-      footerHeading = "%nExample:%n",
       footer = "  drover resource clone cache interleave=true")
   public int createClone(@Mixin NewClone clone) throws IOException, InputException {
     return clone.create(CloneChanges.Style.CLONE);
@@ -325,7 +311,6 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
   @Command(
       name = "promotable",
       description = "Run a resource on several nodes, and promote some of its instances.",
-      footerHeading = "%nExample:%n",
       footer = "  drover resource promotable db promoted-max=1")
   public int createPromotableClone(@Mixin NewClone clone) throws IOException, InputException {
     return clone.create(CloneChanges.Style.PROMOTABLE);
@@ -335,7 +320,6 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
   @Command(
       name = "master",
       description = "The same as `promotable`, with the arguments of pcs 0.9.",
-      footerHeading = "%nExample:%n",
       footer = "  drover resource master both db notify=true")
   public int createMaster(
       @Mixin ChangeOptions change,
@@ -359,7 +343,6 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
       name = "unclone",
       description =
           "Turn a clone back into a single resource. Constraints on the clone stay in effect.",
-      footerHeading = "%nExample:%n",
       footer = "  drover resource unclone storage-clone")
   public int removeClone(
       @Mixin ChangeOptions change,
@@ -375,7 +358,6 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
   @Command(
       name = "ungroup",
       description = "Remove resources from a group, without deleting them.",
-      footerHeading = "%nExample:%n",
       footer = "  drover resource ungroup site")
   public int ungroup(@Mixin ChangeOptions change, @Mixin GroupMembers members)
       throws IOException, InputException {

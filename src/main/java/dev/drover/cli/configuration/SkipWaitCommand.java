@@ -17,7 +17,6 @@ import picocli.CommandLine.Spec;
     name = "skip-wait",
     description =
         "End the waits that rules impose on a resource now, such as after fencing. Later waits apply again.",
-    footerHeading = "%nExamples:%n",
     footer = "  drover resource skip-wait web")
 public final class SkipWaitCommand implements Callable<Integer> {
   @Mixin private SiteOption site = new SiteOption();

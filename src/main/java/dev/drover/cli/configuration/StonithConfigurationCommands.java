@@ -31,7 +31,6 @@ public abstract class StonithConfigurationCommands extends CommandWithSubcommand
       aliases = {"status", "show"},
       description =
           "List the fencing devices, or print the settings of some. `drover stonith` does the same.",
-      footerHeading = "%nExample:%n",
       footer = "  drover stonith config")
   public int listDevices(
       @Mixin ListOptions options,
@@ -65,7 +64,6 @@ public abstract class StonithConfigurationCommands extends CommandWithSubcommand
   @Command(
       name = "create",
       description = "Add a fencing device.",
-      footerHeading = "%nExamples:%n",
       footer = {
         "  drover stonith create fence-node2 fence_ipmilan ip=192.0.2.102 pcmk_host_list=node2"
       })
@@ -108,7 +106,6 @@ public abstract class StonithConfigurationCommands extends CommandWithSubcommand
   @Command(
       name = "update",
       description = "Change a fencing device. `NAME=` removes a value.",
-      footerHeading = "%nExample:%n",
       footer = "  drover stonith update fence-node1 ip=192.0.2.111")
   public int update(
       @Mixin ChangeOptions change,
@@ -134,7 +131,6 @@ public abstract class StonithConfigurationCommands extends CommandWithSubcommand
       name = "delete",
       aliases = "remove",
       description = "Delete fencing devices, and remove them from fencing levels.",
-      footerHeading = "%nExample:%n",
       footer = "  drover stonith delete fence-node1")
   public int delete(
       @Mixin ChangeOptions change,
@@ -149,7 +145,6 @@ public abstract class StonithConfigurationCommands extends CommandWithSubcommand
   @Command(
       name = "enable",
       description = "Allow the cluster to use disabled fencing devices again.",
-      footerHeading = "%nExample:%n",
       footer = "  drover stonith enable fence-node1")
   public int enable(
       @Mixin ChangeOptions change,
@@ -164,7 +159,6 @@ public abstract class StonithConfigurationCommands extends CommandWithSubcommand
   @Command(
       name = "disable",
       description = "Keep the cluster from using fencing devices until they are enabled.",
-      footerHeading = "%nExample:%n",
       footer = "  drover stonith disable fence-node1")
   public int disable(
       @Mixin ChangeOptions change,

@@ -23,7 +23,6 @@ public final class TagCommand extends CommandWithSubcommands {
       name = "list",
       aliases = {"config", "show"},
       description = "List the tags with their resources. `drover tag` does the same.",
-      footerHeading = "%nExample:%n",
       footer = "  drover tag list")
   int list(@Mixin ListOptions options) throws IOException, InputException {
     return options.print(
@@ -34,7 +33,6 @@ public final class TagCommand extends CommandWithSubcommands {
   @Command(
       name = "create",
       description = "Create a tag.",
-      footerHeading = "%nExample:%n",
       footer = "  drover tag create frontends web nginx")
   int create(
       @Mixin ChangeOptions change,
@@ -59,7 +57,6 @@ public final class TagCommand extends CommandWithSubcommands {
   @Command(
       name = "update",
       description = "Add resources to a tag, or remove some.",
-      footerHeading = "%nExample:%n",
       footer = "  drover tag update databases add cache remove db")
   int update(
       @Mixin ChangeOptions change,
@@ -100,7 +97,6 @@ public final class TagCommand extends CommandWithSubcommands {
       name = "delete",
       aliases = "remove",
       description = "Delete tags, and the constraints that name them.",
-      footerHeading = "%nExample:%n",
       footer = "  drover tag delete databases")
   int delete(
       @Mixin ChangeOptions change,

@@ -17,7 +17,6 @@ public final class TicketCommand extends CommandWithSubcommands {
   @Command(
       name = "grant",
       description = "Grant a ticket to the cluster. Revoke it from every other cluster first.",
-      footerHeading = "%nExample:%n",
       footer = "  drover ticket grant siteA")
   int grant(
       @Mixin ChangeOptions change,
@@ -29,7 +28,6 @@ public final class TicketCommand extends CommandWithSubcommands {
   @Command(
       name = "revoke",
       description = "Revoke a ticket. Its resources stop, unless `loss-policy` says otherwise.",
-      footerHeading = "%nExample:%n",
       footer = "  drover ticket revoke siteA")
   int revoke(
       @Mixin ChangeOptions change,
@@ -42,7 +40,6 @@ public final class TicketCommand extends CommandWithSubcommands {
       name = "standby",
       description =
           "Stop the resources of a ticket, but keep the ticket. `grant` activates it again.",
-      footerHeading = "%nExample:%n",
       footer = "  drover ticket standby siteA")
   int standby(
       @Mixin ChangeOptions change,

@@ -30,7 +30,6 @@ import picocli.CommandLine.Spec;
       "Run the daemon of a member or a witness.",
       "The site file sets the role. A member runs resources, keeps a copy of the cluster state, and decides while it is the leader. A witness only votes. On SIGTERM a member moves its resources to other nodes, and then exits. If systemd restarts it, its resources keep running."
     },
-    footerHeading = "%nExample:%n",
     footer = "  drover daemon --site /etc/drover/site.yaml")
 public final class DaemonCommand implements Callable<Integer> {
   @Mixin private SiteOption site = new SiteOption();

@@ -27,7 +27,6 @@ import picocli.CommandLine.Spec;
       "Run a worker node, which runs resources and has no vote.",
       "`drover cluster init` or `drover cluster node add` declares it with `--agent`. The node connects to all members and runs the operations that the leader assigns. While no member is reachable, its resources continue to run. On SIGTERM it moves its resources to other nodes, and then exits. If systemd restarts it, its resources keep running."
     },
-    footerHeading = "%nExample:%n",
     footer = "  drover agent --reboot-after 60")
 public final class WorkerDaemonCommand implements Callable<Integer> {
   @Mixin private SiteOption site = new SiteOption();

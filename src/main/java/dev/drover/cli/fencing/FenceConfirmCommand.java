@@ -17,7 +17,6 @@ import picocli.CommandLine.Parameters;
       "Confirm that a node is powered off, so that its resources can start on other nodes.",
       "If the node still runs, services may become active twice."
     },
-    footerHeading = "%nExample:%n",
     footer = "  drover fence confirm --it-is-off node2")
 final class FenceConfirmCommand implements Callable<Integer> {
   @Mixin private SiteOption site = new SiteOption();

@@ -32,7 +32,6 @@ public final class StonithCommand extends StonithConfigurationCommands {
   @Command(
       name = "history",
       description = "List which nodes were fenced, when, by which device, and what failed.",
-      footerHeading = "%nExample:%n",
       footer = "  drover stonith history")
   int history(@Mixin SiteOption site) throws IOException, InputException {
     return StatusCommand.printPart(site, Part.FENCING, "No node has been fenced.");

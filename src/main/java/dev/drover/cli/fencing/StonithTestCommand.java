@@ -23,7 +23,6 @@ import picocli.CommandLine.Spec;
       "Check from each member that a fencing device works.",
       "No node is powered off. The exit code is 1 if the check fails on any member."
     },
-    footerHeading = "%nExample:%n",
     footer = "  drover stonith test fence-node1")
 final class StonithTestCommand implements Callable<Integer> {
   @Mixin private SiteOption site = new SiteOption();

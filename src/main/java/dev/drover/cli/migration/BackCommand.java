@@ -52,7 +52,6 @@ import picocli.CommandLine.Option;
       "Stop managing and fencing, and write the configuration and state for Pacemaker.",
       "DIR/cib.xml has the configuration, in maintenance. DIR/status.sh sets the transient attributes and tickets. `drover migrate finish` lets Drover manage again."
     },
-    footerHeading = "%nExample:%n",
     footer = "  drover migrate back --output for-pacemaker")
 final class BackCommand implements Callable<Integer> {
   private static final String WATCHDOG_TIMEOUT = "fencing-watchdog-timeout";

@@ -23,7 +23,6 @@ public final class MigrateCommand extends CommandWithSubcommands {
         "End the maintenance of a migration, so that Drover manages the services.",
         "This is refused until Pacemaker and Corosync are stopped and masked on every node that is not confirmed off, and if a service would be started, stopped, moved, promoted or demoted."
       },
-      footerHeading = "%nExample:%n",
       footer = "  drover migrate finish")
   int finish(
       @Mixin SiteOption site,

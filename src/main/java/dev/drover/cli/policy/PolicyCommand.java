@@ -47,7 +47,6 @@ public final class PolicyCommand extends CommandWithSubcommands {
         "The command first prints which decisions change, both now and after a node failure.",
         "Every member tests the new rules. If a member rejects them or is unreachable, nothing changes."
       },
-      footerHeading = "%nExamples:%n",
       footer = {"  drover policy apply my-rules", "  drover policy apply --built-in"})
   int apply(
       @Mixin SiteOption site,
@@ -86,7 +85,6 @@ public final class PolicyCommand extends CommandWithSubcommands {
       name = "show",
       description =
           "Print which rules a running cluster uses, and how they differ from the built-in ones.",
-      footerHeading = "%nExample:%n",
       footer = "  drover policy show")
   int show(@Mixin SiteOption site) throws IOException, InputException {
     CommandSender sender = site.createSender();
@@ -97,7 +95,6 @@ public final class PolicyCommand extends CommandWithSubcommands {
       name = "export",
       description =
           "Save the rules of a running cluster in a new directory, which `drover policy apply` accepts.",
-      footerHeading = "%nExample:%n",
       footer = "  drover policy export current-rules")
   int export(
       @Mixin SiteOption site,

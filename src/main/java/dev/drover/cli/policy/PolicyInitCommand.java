@@ -24,7 +24,6 @@ import picocli.CommandLine.Spec;
       "Create a policy: a directory for your own rules, which extend the built-in ones.",
       "It starts with a manifest, a rule, a scenario and a feature. The tests pass without changes."
     },
-    footerHeading = "%nExample:%n",
     footer = "  drover policy init my-policy")
 final class PolicyInitCommand implements Callable<Integer> {
   static final String DEFAULT_FOLDER = "my-policy";

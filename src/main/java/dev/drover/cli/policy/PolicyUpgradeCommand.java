@@ -42,7 +42,6 @@ import picocli.CommandLine.Spec;
       "Without a directory, convert the rules of the running cluster, save the policy and apply it.",
       "With a directory, only save the policy. The directory itself stays as it is."
     },
-    footerHeading = "%nExamples:%n",
     footer = {"  drover policy upgrade", "  drover policy upgrade my-rules --to converted"})
 final class PolicyUpgradeCommand implements Callable<Integer> {
   private static final int MAX_OTHER_FILES = 10_000;

@@ -40,7 +40,6 @@ import picocli.CommandLine.Spec;
       RulesNewCommand.class,
       RulesWeightsCommand.class
     },
-    footerHeading = "%nExample:%n",
     footer = "  drover rules --stage 3-score")
 public final class RulesCommand implements Callable<Integer> {
   @Option(
@@ -122,7 +121,6 @@ public final class RulesCommand implements Callable<Integer> {
       name = "show",
       description =
           "Print a rule with its file and line. A partial name prints all rules that match.",
-      footerHeading = "%nExample:%n",
       footer = "  drover rules show quorum")
   static final class ShowCommand implements Callable<Integer> {
     @Parameters(paramLabel = "NAME", description = "The name of the rule, or a part of it.")
@@ -202,7 +200,6 @@ public final class RulesCommand implements Callable<Integer> {
         "All problems are printed with their position and what was expected there.",
         "Warnings point out rules that compile, but are probably wrong."
       },
-      footerHeading = "%nExample:%n",
       footer = "  drover rules check my-rules")
   static final class CheckCommand implements Callable<Integer> {
     @Parameters(

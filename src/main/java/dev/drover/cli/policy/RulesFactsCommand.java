@@ -32,7 +32,6 @@ import picocli.CommandLine.Spec;
       "List the facts that rules can use, by the stage from which they are known.",
       "With a name, show the meaning of that fact, its fields and methods, and the rules that conclude or read it."
     },
-    footerHeading = "%nExample:%n",
     footer = "  drover rules facts Active")
 public final class RulesFactsCommand implements Callable<Integer> {
   @Parameters(

@@ -29,7 +29,6 @@ import picocli.CommandLine.Spec;
       "Create a rule file and a scenario that shows what the rule does. Both run without changes.",
       "They are created in the --rules directory (default: my-rules), such as one that `drover policy init` created. If it does not exist, it is created as a copy of the built-in rules."
     },
-    footerHeading = "%nExample:%n",
     footer = "  drover rules new --rules my-rules 3-score/fast-disk")
 final class RulesNewCommand implements Callable<Integer> {
   private static final Path DEFAULT_FOLDER = Path.of("my-rules");

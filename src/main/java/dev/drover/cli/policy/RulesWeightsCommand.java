@@ -19,7 +19,6 @@ import picocli.CommandLine.Spec;
       "List the scores that rules give to nodes, the highest first.",
       "Use it to choose a score that is high enough, and to see which rules it competes with."
     },
-    footerHeading = "%nExample:%n",
     footer = "  drover rules weights --rules my-rules")
 final class RulesWeightsCommand implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // picocli sets it before the call

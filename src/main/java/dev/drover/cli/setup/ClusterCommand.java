@@ -60,7 +60,6 @@ public final class ClusterCommand extends CommandWithSubcommands {
         "Create the certificate authority of a new cluster, and a directory for each node with its certificate, key and site.yaml.",
         "Existing files are not overwritten. Without --install, no other machine is contacted. The authority is valid for 20 years."
       },
-      footerHeading = "%nExample:%n",
       footer =
           "  drover cluster init --cluster shop --member node1=10.0.0.1 --member node2=10.0.0.2 --output made")
   static final class InitCommand implements Callable<Integer> {

@@ -118,7 +118,6 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
         "Add a member, witness or worker node, and create its directory with a certificate, key and site.yaml.",
         "The node is not fenced before its first start. " + REPEAT_TEXT
       },
-      footerHeading = "%nExample:%n",
       footer = "  drover cluster node add node3=10.0.0.3 made")
   int add(
       @Mixin NodeArrivalOptions arrival,
@@ -136,7 +135,6 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
         "With the same name, this changes the machine or the addresses of a node, and keeps its settings. "
             + REPEAT_TEXT
       },
-      footerHeading = "%nExample:%n",
       footer = "  drover cluster node replace node2 node4=10.0.0.4 made")
   int replace(
       @Mixin NodeArrivalOptions arrival,
@@ -157,7 +155,6 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
         "Move the resources of a node elsewhere, stop its daemon, remove it, and reject its certificate from then on.",
         "An unreachable node must have been fenced or confirmed off. " + REPEAT_TEXT
       },
-      footerHeading = "%nExample:%n",
       footer = "  drover cluster node remove node3")
   int remove(
       @Mixin SiteOption site,
@@ -204,7 +201,6 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
         "Cancel the change of nodes that is in progress.",
         "A node that is being removed stays, although its daemon may have been stopped. A node that is being added is removed."
       },
-      footerHeading = "%nExample:%n",
       footer = "  drover cluster node cancel")
   int cancel(
       @Mixin SiteOption site,
@@ -238,7 +234,6 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
   @Command(
       name = "list",
       description = "List the nodes with their roles and addresses, and a change in progress.",
-      footerHeading = "%nExample:%n",
       footer = "  drover cluster node list")
   int list(
       @Mixin SiteOption site,

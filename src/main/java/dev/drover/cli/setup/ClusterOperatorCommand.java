@@ -34,7 +34,6 @@ final class ClusterOperatorCommand extends CommandWithSubcommands {
         "Create a directory with a certificate, key and site.yaml for a person or program.",
         "The events of the cluster name the operator of each change."
       },
-      footerHeading = "%nExample:%n",
       footer = "  drover cluster operator add ann --role operate made")
   int add(
       @Option(
@@ -87,7 +86,6 @@ final class ClusterOperatorCommand extends CommandWithSubcommands {
         "Revoke all current certificates of an operator in the running cluster. Only a certificate that `operator add` creates later for the same name is accepted.",
         "Members that run an older release ignore the revocation."
       },
-      footerHeading = "%nExample:%n",
       footer = "  drover cluster operator remove ann")
   int remove(
       @Mixin SiteOption site,

@@ -32,7 +32,6 @@ import picocli.CommandLine.Spec;
       "Create new certificates and keys for all nodes and operators, or for one.",
       "The previous files are kept with `.old` added to their names."
     },
-    footerHeading = "%nExamples:%n",
     footer = {"  drover cluster renew made", "  drover cluster renew --node node1 made"})
 final class ClusterRenewCommand implements Callable<Integer> {
   @Option(

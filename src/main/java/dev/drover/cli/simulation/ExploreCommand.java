@@ -35,7 +35,6 @@ import picocli.CommandLine.Spec;
       "Without a file, the command reads the state and the rules of the running cluster, and changes nothing."
     },
     sortOptions = false,
-    footerHeading = "%nExamples:%n",
     footer = {"  drover explore cluster.yaml", "  drover explore --faults 2 --max-sequences 50"})
 public final class ExploreCommand implements Callable<Integer> {
   private static final int MAX_FAULTS = 10;

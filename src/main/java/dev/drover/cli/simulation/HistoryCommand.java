@@ -25,7 +25,6 @@ import picocli.CommandLine.Spec;
       "List the recorded decisions of a cluster, with their reasons.",
       "Each member records the decisions that it makes, if they have actions. `drover why --at` explains one of them, and `drover simulate --at` replays it."
     },
-    footerHeading = "%nExamples:%n",
     footer = {"  drover history", "  drover history --since 12h web"})
 public final class HistoryCommand implements Callable<Integer> {
   @Mixin private HistoryOptions history = new HistoryOptions();

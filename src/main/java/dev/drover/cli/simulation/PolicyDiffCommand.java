@@ -40,7 +40,6 @@ import picocli.CommandLine.Spec;
       "List the recorded decisions that other rules would have changed.",
       "Each decision is replayed from its own recorded state, so a change does not affect the decisions after it."
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  drover policy diff my-rules",
       "  drover policy diff --recorded --check --since 1h"

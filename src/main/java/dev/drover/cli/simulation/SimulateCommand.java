@@ -53,7 +53,6 @@ import picocli.CommandLine.TypeConversionException;
       "A recorded decision is replayed with its own rules and time. Select it with `--at`, or name its file."
     },
     sortOptions = false,
-    footerHeading = "%nExamples:%n",
     footer = {
       "  drover simulate cluster.yaml",
       "  drover simulate --node-fail node1 --explain cluster.yaml"

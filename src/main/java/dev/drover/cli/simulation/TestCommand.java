@@ -33,7 +33,6 @@ import picocli.CommandLine.Spec;
       "Run scenario files and Gherkin features.",
       "Without a path, run the tests of the policy, or else the built-in tests."
     },
-    footerHeading = "%nExample:%n",
     footer = "  drover test web.feature --rules my-rules")
 public final class TestCommand implements Callable<Integer> {
   @Parameters(

@@ -51,7 +51,6 @@ import picocli.CommandLine.Spec;
       "For a resource: why it runs or is promoted where it is, or not at all, and what would change that. For a node: why it was or has to be fenced, or is unavailable or empty.",
       "Without a file, the command asks the running cluster. It also explains anything that `drover simulate` reads, such as a CIB, a cluster file, a scenario or a report."
     },
-    footerHeading = "%nExamples:%n",
     footer = {"  drover why web", "  drover why web --at now", "  drover why node1 cluster.yaml"})
 public final class WhyCommand implements Callable<Integer> {
   public static final String SUBJECT_LABEL = "RESOURCE|NODE";

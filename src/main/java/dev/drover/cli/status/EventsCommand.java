@@ -32,7 +32,6 @@ import picocli.CommandLine.Spec;
       "Print the events of a cluster, with their reasons.",
       "Each line begins with the log index and the time of the event. As JSON, each line is an object."
     },
-    footerHeading = "%nExample:%n",
     footer = "  drover events --since 2h web")
 public final class EventsCommand implements Callable<Integer> {
   private static final long POLL_INTERVAL_MS = 500;

@@ -15,7 +15,6 @@ public final class QuorumCommand extends CommandWithSubcommands {
   @Command(
       name = "status",
       description = "Show the leader, the votes, and which members are reachable.",
-      footerHeading = "%nExample:%n",
       footer = "  drover quorum status")
   int status(@Mixin SiteOption site) throws IOException, InputException {
     return StatusCommand.printPart(site, Part.QUORUM, "");

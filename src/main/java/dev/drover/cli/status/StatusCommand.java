@@ -29,7 +29,6 @@ import picocli.CommandLine.Spec;
       "Show the problems, nodes and resources of a cluster.",
       "Problems come first, with the commands that fix them."
     },
-    footerHeading = "%nExamples:%n",
     footer = {"  drover status", "  drover status --full", "  drover status --output-as=xml"})
 public final class StatusCommand implements Callable<Integer> {
   private enum Format {
