@@ -52,12 +52,14 @@ Feature: The signer does not fail over to a node whose block height lags
     When node "elm" reports "block-height" as "5001"
     Then "signer" runs on "elm"
 
-  Scenario: The height of the active node was outdated when it was lost
+  Scenario: No lag is allowed behind a height that had stopped
     When node "ash" reports "block-height" as "100"
     And 5 minutes pass
-    And node "elm" reports "block-height" as "200"
+    And node "elm" reports "block-height" as "99"
     And node "ash" loses power
     Then "signer" runs nowhere
+    When node "elm" reports "block-height" as "100"
+    Then "signer" runs on "elm"
 
   Scenario: Fencing that takes long does not make that height outdated
     When node "ash" reports "block-height" as "5000"

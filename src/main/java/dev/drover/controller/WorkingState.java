@@ -40,7 +40,9 @@ final class WorkingState {
   }
 
   void addEvent(EventLine event) {
-    events.add(event);
+    if (!event.text().isEmpty()) {
+      events.add(event);
+    }
   }
 
   /** Notes that the dispatcher holds a message until the next state is committed. */

@@ -70,11 +70,14 @@ public final class MemberDaemon implements Daemon {
         runtime.armWatchdog();
         parts.register(
             environment.serveAgentTools(
-                new AgentToolForwarder(
-                    context,
-                    member::toolRequestReceived,
-                    member::answerToolWithoutLeader,
-                    member.nodeWorker()::failResource)));
+                member
+                    .nodeWorker()
+                    .shareTools(
+                        new AgentToolForwarder(
+                            context,
+                            member::toolRequestReceived,
+                            member::answerToolWithoutLeader,
+                            member.nodeWorker()::failResource))));
       }
     } catch (IOException | RuntimeException e) {
       close();

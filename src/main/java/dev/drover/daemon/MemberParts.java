@@ -169,7 +169,7 @@ final class MemberParts {
             replicatedState,
             log,
             new ActiveLeaderFactory(
-                context, rules, sender, membership, runtime.leaseClock, fencing),
+                context, rules, messaging, membership, runtime.leaseClock, fencing),
             failover,
             leaderLossHandler,
             member::isClosed);

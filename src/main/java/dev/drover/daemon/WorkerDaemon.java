@@ -169,8 +169,9 @@ public final class WorkerDaemon implements Daemon {
         MonitoringServer.start(context, environment::condition, this::health, null));
     runtime.parts.register(
         environment.serveAgentTools(
-            new AgentToolForwarder(
-                context, this::sendToolRequest, null, nodeWorker::failResource)));
+            nodeWorker.shareTools(
+                new AgentToolForwarder(
+                    context, this::sendToolRequest, null, nodeWorker::failResource))));
   }
 
   private boolean hasShutDown() {

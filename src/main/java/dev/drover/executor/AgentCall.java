@@ -1,9 +1,13 @@
 package dev.drover.executor;
 
 import dev.drover.model.AgentId;
+import dev.drover.model.Role;
+import dev.drover.model.config.CheckConfig;
 import dev.drover.model.task.TaskName;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A call of a resource agent, with its task, parameters and timeout.
@@ -50,9 +54,24 @@ public record AgentCall(
   }
 
   /** Returns a single call of another task, which has the rest of this call's timeout. */
-  AgentCall followUp(TaskName newTask, Duration elapsed) {
+  public AgentCall followUp(TaskName newTask, Duration elapsed) {
     Duration rest = Duration.ofMillis(Math.max(1, timeout.minus(elapsed).toMillis()));
     return new AgentCall(agent, resource, newTask, Duration.ZERO, rest, parameters, metaAttributes);
+  }
+
+  /** Whether this is the recurring monitor of a promoted instance. */
+  public boolean expectsPromoted() {
+    return Role.parse(metaAttributes.getOrDefault("role", "")).equals(Optional.of(Role.PROMOTED));
+  }
+
+  /**
+   * Returns this call without checks and role commands among its parameters, which are not for
+   * agents.
+   */
+  public AgentCall withoutChecks() {
+    Map<String, String> own = new LinkedHashMap<>(parameters);
+    own.keySet().removeIf(CheckConfig::isCheckOrRoleOption);
+    return new AgentCall(agent, resource, task, interval, timeout, own, metaAttributes, startDelay);
   }
 
   /** Returns this call without its start delay. */

@@ -45,12 +45,6 @@ public record AgentResult(
     this(operationResult, output, "", duration, null, null);
   }
 
-  /** Returns this result with what the agent wrote to standard error. */
-  AgentResult withErrorOutput(String text) {
-    return new AgentResult(
-        operationResult, output, text, duration, nonReloadableParameters, startRecord);
-  }
-
   /** Returns this output with the result of a further step, which took some more time. */
   AgentResult followedBy(OperationResult result, Duration time) {
     return new AgentResult(result, output, errorOutput, duration.plus(time), null, null);
@@ -77,33 +71,20 @@ public record AgentResult(
             programResult.output(),
             errorOutput,
             programResult.duration());
-    AgentResult result = fromEndKind(call, masked);
-    return programResult.endKind() == ProgramResult.EndKind.NOT_STARTED
-        ? result
-        : result.withErrorOutput(errorOutput);
+    String errors = masked.endKind() == ProgramResult.EndKind.NOT_STARTED ? "" : errorOutput;
+    OperationResult result = fromEndKind(call, masked);
+    return new AgentResult(result, masked.output(), errors, masked.duration(), null, null);
   }
 
-  private static AgentResult fromEndKind(AgentCall call, ProgramResult programResult) {
+  private static OperationResult fromEndKind(AgentCall call, ProgramResult programResult) {
     return switch (programResult.endKind()) {
       case EXITED -> fromExitCode(call, programResult);
       case TIMED_OUT ->
-          createResult(
+          withoutExitCode(
               OperationResult.TIMEOUT,
-              OcfExitCode.GENERIC_ERROR,
-              "%s did not complete within %d ms".formatted(call.task(), call.timeout().toMillis()),
-              programResult);
-      case CANCELLED ->
-          createResult(
-              OperationResult.CANCELLED,
-              OcfExitCode.GENERIC_ERROR,
-              call.task() + " was cancelled",
-              programResult);
-      case NOT_STARTED ->
-          createResult(
-              OperationResult.ERROR,
-              OcfExitCode.GENERIC_ERROR,
-              truncate(programResult.errorOutput()),
-              programResult);
+              "%s did not complete within %d ms".formatted(call.task(), call.timeout().toMillis()));
+      case CANCELLED -> withoutExitCode(OperationResult.CANCELLED, call.task() + " was cancelled");
+      case NOT_STARTED -> withoutExitCode(OperationResult.ERROR, programResult.errorOutput());
     };
   }
 
@@ -135,27 +116,18 @@ public record AgentResult(
 
   /** Creates the result of an operation that could not be carried out. */
   public static AgentResult error(String reason, Duration duration) {
-    return new AgentResult(
-        new OperationResult(OperationResult.ERROR, OcfExitCode.GENERIC_ERROR, truncate(reason)),
-        "",
-        duration);
+    return new AgentResult(withoutExitCode(OperationResult.ERROR, reason), "", duration);
   }
 
   /** Creates the result of an operation that exceeded its timeout. */
   public static AgentResult timedOut(String reason, Duration duration) {
-    return new AgentResult(
-        new OperationResult(OperationResult.TIMEOUT, OcfExitCode.GENERIC_ERROR, truncate(reason)),
-        "",
-        duration);
+    return new AgentResult(withoutExitCode(OperationResult.TIMEOUT, reason), "", duration);
   }
 
   /** Creates the result of an operation that was cancelled. */
   public static AgentResult cancelled(AgentCall call, Duration duration) {
-    return new AgentResult(
-        new OperationResult(
-            OperationResult.CANCELLED, OcfExitCode.GENERIC_ERROR, call.task() + " was cancelled"),
-        "",
-        duration);
+    String reason = call.task() + " was cancelled";
+    return new AgentResult(withoutExitCode(OperationResult.CANCELLED, reason), "", duration);
   }
 
   /** Checks whether a monitor found the resource running, in any role. */
@@ -173,25 +145,18 @@ public record AgentResult(
     return new AgentResult(new OperationResult(status, exitCode, reason), "", Duration.ZERO);
   }
 
-  private static AgentResult fromExitCode(AgentCall call, ProgramResult programResult) {
+  private static OperationResult fromExitCode(AgentCall call, ProgramResult programResult) {
     if (isSignal(programResult.exitCode())) {
       int signal = programResult.exitCode() - SIGNAL_OFFSET;
-      return createResult(
-          OperationResult.ERROR,
-          OcfExitCode.GENERIC_ERROR,
-          call.task() + " was interrupted by signal " + signal,
-          programResult);
+      return withoutExitCode(
+          OperationResult.ERROR, call.task() + " was interrupted by signal " + signal);
     }
-    return createResult(
-        OperationResult.DONE, programResult.exitCode(), findReason(programResult), programResult);
+    return new OperationResult(
+        OperationResult.DONE, programResult.exitCode(), findReason(programResult));
   }
 
-  private static AgentResult createResult(
-      int status, int exitCode, String reason, ProgramResult programResult) {
-    return new AgentResult(
-        new OperationResult(status, exitCode, reason),
-        programResult.output(),
-        programResult.duration());
+  private static OperationResult withoutExitCode(int status, String reason) {
+    return new OperationResult(status, OcfExitCode.GENERIC_ERROR, truncate(reason));
   }
 
   /**

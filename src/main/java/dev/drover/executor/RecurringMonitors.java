@@ -2,6 +2,8 @@ package dev.drover.executor;
 
 import dev.drover.executor.ResourceAgent.RunningCall;
 import dev.drover.model.status.OperationResult;
+import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecurringMonitors {
   private final ScheduledExecutorService timerThread;
+  private final MonitorChecks monitorChecks;
 
   /** Controls a recurring monitor. Cancelling it also ends its current run. */
   public interface MonitorHandle extends RunningCall {
@@ -37,8 +40,9 @@ public final class RecurringMonitors {
    * @param timerThread has exactly one thread, which starts the runs and reports the results; its
    *     owner shuts it down, after cancelling the monitors that must not continue
    */
-  public RecurringMonitors(ScheduledExecutorService timerThread) {
+  public RecurringMonitors(ScheduledExecutorService timerThread, MonitorChecks monitorChecks) {
     this.timerThread = timerThread;
+    this.monitorChecks = monitorChecks;
   }
 
   /**
@@ -59,7 +63,7 @@ public final class RecurringMonitors {
               .formatted(call.interval()));
     }
     RecurringMonitor monitor = new RecurringMonitor(agent, call, whenChanged);
-    onTimerThread(startNow ? monitor::run : monitor::scheduleNext);
+    onTimerThread(() -> monitor.begin(startNow));
     return monitor;
   }
 
@@ -82,6 +86,7 @@ public final class RecurringMonitors {
     private @Nullable OperationResult lastResult;
     private @Nullable RunningCall runningCall;
     private boolean isRunning;
+    private MonitorChecks.Started checks = MonitorChecks.NONE;
     private @Nullable ScheduledFuture<?> nextRun;
     private @Nullable Consumer<AgentResult> runNowCallback;
 
@@ -90,6 +95,17 @@ public final class RecurringMonitors {
       this.agent = agent;
       this.call = call;
       this.whenChanged = whenChanged;
+    }
+
+    private void begin(boolean startNow) {
+      checks =
+          monitorChecks.startChecks(
+              call, () -> runNow(Objects.requireNonNullElse(runNowCallback, result -> {})));
+      if (startNow) {
+        run();
+      } else {
+        scheduleNext();
+      }
     }
 
     private void run() {
@@ -105,10 +121,12 @@ public final class RecurringMonitors {
       }
     }
 
-    private void handleResult(AgentResult result, @Nullable Consumer<AgentResult> callback) {
+    private void handleResult(AgentResult found, @Nullable Consumer<AgentResult> callback) {
       if (cancelled) {
         return;
       }
+      AgentResult result =
+          found.followedBy(checks.verdict().apply(found.operationResult()), Duration.ZERO);
       isRunning = false;
       if (runNowCallback == null) {
         scheduleNext();
@@ -167,6 +185,7 @@ public final class RecurringMonitors {
             if (nextRun != null) {
               nextRun.cancel(false);
             }
+            checks.cancellation().run();
             if (runningCall != null) {
               // Has no effect on a run that has completed.
               runningCall.cancel();

@@ -122,6 +122,8 @@ final class EventApplier {
     } else if (event instanceof ConfigurationChange change) {
       configuration = change.applyTo(configuration);
       membership.setConfiguration(configuration);
+    } else if (event instanceof ScenarioEvent.CheckReturns result) {
+      monitors.setCheckResult(result);
     } else if (event instanceof ScenarioEvent.LeaderChanges) {
       membership.partitions().forEach(Partition::changeLeader);
     } else if (event instanceof ScenarioEvent.ClusterRechecks) {
@@ -166,7 +168,7 @@ final class EventApplier {
       machines.startAnswering(node, event.description());
       membership.update();
     } else if (event instanceof NodeEvent.ShutsDown) {
-      setAttribute(node, "shutdown", Long.toString(machines.clock().getEpochSecond()));
+      membership.setAttribute(node, "shutdown", Long.toString(machines.clock().getEpochSecond()));
     } else if (event instanceof NodeEvent.ConfirmedOff) {
       for (Partition partition : membership.partitions()) {
         if (!partition.contains(node)) {
@@ -182,15 +184,7 @@ final class EventApplier {
         }
       }
     } else if (event instanceof NodeEvent.AttributeChanged reported) {
-      setAttribute(node, reported.name(), reported.value());
-    }
-  }
-
-  private void setAttribute(String node, String name, String value) {
-    for (Partition partition : membership.partitions()) {
-      if (partition.contains(node) || !membership.isMember(node)) {
-        membership.setAttribute(partition, node, name, value, false);
-      }
+      membership.setAttribute(node, reported.name(), reported.value());
     }
   }
 

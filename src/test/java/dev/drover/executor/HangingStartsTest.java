@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.drover.executor.local.LocalAgentRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
+import dev.drover.executor.process.ProgramRegistry;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.model.AgentId;
 import dev.drover.model.task.TaskName;
@@ -52,7 +53,8 @@ class HangingStartsTest {
             ocfRoot,
             null,
             line -> {},
-            new ProcessLimits(MAX_CONCURRENT, 8, 1000, Duration.ofMillis(200)))) {
+            new ProcessLimits(MAX_CONCURRENT, 8, 1000, Duration.ofMillis(200)),
+            ProgramRegistry.NONE)) {
       List<CompletableFuture<AgentResult>> starts = new ArrayList<>();
       for (int i = 0; i <= MAX_CONCURRENT; i++) {
         CompletableFuture<AgentResult> start = new CompletableFuture<>();

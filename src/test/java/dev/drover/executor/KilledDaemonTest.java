@@ -69,7 +69,7 @@ class KilledDaemonTest {
             "a",
             "boot",
             new OcfAgent(ocfRoot, null, supervisor, null),
-            new RecurringMonitors(timerThread),
+            new RecurringMonitors(timerThread, (monitored, onChange) -> MonitorChecks.NONE),
             new ProcessWatch(countingProcessTable(watched), timer, Duration.ofMillis(50)),
             eventLoop,
             reports::add);

@@ -57,7 +57,8 @@ class OperationEnvironmentTest {
             "a",
             "boot",
             new OcfAgent(ocfRoot, null, supervisor, null),
-            new RecurringMonitors(new ManualTimerThread()),
+            new RecurringMonitors(
+                new ManualTimerThread(), (monitored, onChange) -> MonitorChecks.NONE),
             new ProcessWatch(new FakeProcessTable(), new ManualTimer(), Duration.ZERO),
             eventLoop,
             reports::add);

@@ -29,7 +29,7 @@ class PausedMonitorsTest {
           "a",
           "boot",
           agents,
-          new RecurringMonitors(timerThread),
+          new RecurringMonitors(timerThread, (monitored, onChange) -> MonitorChecks.NONE),
           new ProcessWatch(processTable, timer, Duration.ofMillis(50)),
           Runnable::run,
           reports::add);

@@ -60,7 +60,7 @@ class RecurringMonitorsTest {
   void delaysOnlyFirstRun() {
     List<Duration> startDelays = new ArrayList<>();
     AgentCall call = createCall(Duration.ofSeconds(10));
-    new RecurringMonitors(timerThread)
+    new RecurringMonitors(timerThread, (monitored, onChange) -> MonitorChecks.NONE)
         .start(
             (now, whenEnded) -> {
               startDelays.add(now.startDelay());
@@ -84,7 +84,7 @@ class RecurringMonitorsTest {
 
   @Test
   void canStartAfterOneInterval() {
-    new RecurringMonitors(timerThread)
+    new RecurringMonitors(timerThread, (monitored, onChange) -> MonitorChecks.NONE)
         .start(
             agent,
             createCall(Duration.ofSeconds(10)),
@@ -149,7 +149,7 @@ class RecurringMonitorsTest {
   void canBeCancelledByResultCallback() {
     AtomicReference<ResourceAgent.RunningCall> monitor = new AtomicReference<>();
     monitor.set(
-        new RecurringMonitors(timerThread)
+        new RecurringMonitors(timerThread, (monitored, onChange) -> MonitorChecks.NONE)
             .start(agent, createCall(Duration.ofSeconds(10)), true, r -> monitor.get().cancel()));
     endRun(0);
     timerThread.advance(60_000);
@@ -162,7 +162,7 @@ class RecurringMonitorsTest {
         Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "the-clock"));
     try {
       BlockingQueue<String> names = new LinkedBlockingQueue<>();
-      new RecurringMonitors(one)
+      new RecurringMonitors(one, (monitored, onChange) -> MonitorChecks.NONE)
           .start(
               agent,
               createCall(Duration.ofHours(1)),
@@ -228,7 +228,7 @@ class RecurringMonitorsTest {
   }
 
   private RecurringMonitors.MonitorHandle startMonitor(Duration interval) {
-    return new RecurringMonitors(timerThread)
+    return new RecurringMonitors(timerThread, (monitored, onChange) -> MonitorChecks.NONE)
         .start(
             agent,
             createCall(interval),

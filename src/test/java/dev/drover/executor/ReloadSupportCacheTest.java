@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.drover.executor.ReloadSupportCache.ReloadSupport;
 import dev.drover.executor.local.LocalAgentRunner;
+import dev.drover.executor.process.ProgramRegistry;
 import dev.drover.executor.process.ProgramRunner;
 import dev.drover.executor.process.ProgramRunner.Program;
 import dev.drover.executor.process.ProgramRunner.ProgramResult;
@@ -345,7 +346,8 @@ class ReloadSupportCacheTest {
             ocfRoot,
             (agent, text) -> Optional.of(new ReloadSupport(text.strip(), PORT)),
             warnings::add,
-            TestPrograms.LIMITS)) {
+            TestPrograms.LIMITS,
+            ProgramRegistry.NONE)) {
       CompletableFuture<AgentResult> started = new CompletableFuture<>();
       machine.start(TestAgentCalls.create(TestAgentCalls.OCF, "start"), started::complete);
       assertEquals(PORT, TestPrograms.await(started).nonReloadableParameters());

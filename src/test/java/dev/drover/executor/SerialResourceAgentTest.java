@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.drover.executor.ResourceAgent.RunningCall;
 import dev.drover.executor.local.LocalAgentRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
+import dev.drover.executor.process.ProgramRegistry;
 import dev.drover.executor.process.TestPrograms;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.task.TaskName;
@@ -86,7 +87,14 @@ class SerialResourceAgentTest {
         [ -e "$OCF_ROOT/recovered" ]
         """);
     try (LocalAgentRunner agents =
-        new LocalAgentRunner(ocfRoot, null, ocfRoot, null, line -> {}, ProcessLimits.defaults(2))) {
+        new LocalAgentRunner(
+            ocfRoot,
+            null,
+            ocfRoot,
+            null,
+            line -> {},
+            ProcessLimits.defaults(2),
+            ProgramRegistry.NONE)) {
       CompletableFuture<AgentResult> notification = new CompletableFuture<>();
       agents.start(createCall("notify", "db"), notification::complete);
       AgentResult monitor = TestAgentCalls.runAndWait(agents, createCall("monitor", "db"));

@@ -8,6 +8,7 @@ import dev.drover.executor.compose.ComposeAgent;
 import dev.drover.executor.local.LocalAgentRunner;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
+import dev.drover.executor.process.ProgramRegistry;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentCall;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
 import dev.drover.fencing.agent.FenceAgentAction;
@@ -82,7 +83,8 @@ public record LocalAgents(Path ocfRoot, List<Path> fenceAgentFolders) implements
             LocalAgentRunner.INIT_SCRIPTS,
             null,
             line -> {},
-            ProcessLimits.defaults(1))) {
+            ProcessLimits.defaults(1),
+            ProgramRegistry.NONE)) {
       CompletableFuture<AgentResult> ended = new CompletableFuture<>();
       runner.start(call, ended::complete);
       return ended.join();

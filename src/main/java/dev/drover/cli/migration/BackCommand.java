@@ -14,6 +14,7 @@ import dev.drover.format.cib.CibWriter;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlTreeReader;
+import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
 import dev.drover.model.config.ConfigurationSettings.Section;
@@ -146,6 +147,9 @@ final class BackCommand implements Callable<Integer> {
         .matches("0+[a-z]*")) {
       sender.warn(
           "`%s` was left out, because Pacemaker needs SBD for it".formatted(WATCHDOG_TIMEOUT));
+    }
+    if (CheckConfig.hasChecksOrRoles(configuration)) {
+      sender.warn("Pacemaker runs neither `checks` nor `roles`");
     }
     if (!snapshot.rules().isEmpty()) {
       sender.warn("Pacemaker does not run the cluster's own rules");

@@ -3,6 +3,7 @@ package dev.drover.controller.transition;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.model.SessionState;
+import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.status.ClusterState;
@@ -82,6 +83,7 @@ public final class ResourceCleanup {
       NodeDraft node, Set<String> historyNames, Set<String> migrating, Set<Instance> kept) {
     for (String name : historyNames) {
       ClusterActionEffects.clearFailures(node, name);
+      node.attributes().remove(CheckConfig.FAILED_AT + name);
       if (migrating.contains(name) || kept.contains(new Instance(name, node.name()))) {
         node.removeOperations(name, OperationRecord::recordsLastFailure);
         node.requestProbe(name);

@@ -2,6 +2,7 @@ package dev.drover.daemon.command;
 
 import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.state.StatusDraft;
+import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class TransientAttributeUpdates {
   /** Port: reads and changes the cluster's status, equal only for the same leadership. */
   interface StatusWriter {
-    /** Changes the status, and adds an event line. */
+    /** Changes the status, and adds an event line unless it is empty. */
     void change(Consumer<StatusDraft> edit, String eventLine);
 
     /** Changes a part of the status that no decision reads. */
@@ -249,7 +250,12 @@ final class TransientAttributeUpdates {
 
   private static void change(StatusWriter leader, Map<Name, PendingValue> changes) {
     List<String> lines = new ArrayList<>();
-    changes.forEach(
+    // The values of checks change all the time, and would displace all other events.
+    List<String> measured =
+        CheckConfig.in(leader.state().configuration()).map(CheckConfig::attribute).toList();
+    Map<Name, PendingValue> logged = new LinkedHashMap<>(changes);
+    logged.keySet().removeIf(name -> measured.contains(name.attribute));
+    logged.forEach(
         (name, pendingValue) ->
             lines.add(
                 "attribute `%s` of %s is %s"

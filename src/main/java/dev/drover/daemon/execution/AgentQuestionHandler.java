@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -113,10 +114,16 @@ public final class AgentQuestionHandler {
         services.remove(NODE);
         if (!node.equals(request.arguments().get(NODE))) {
           respond.accept(CommandResponse.rejected("the request is for another node"));
+        } else if (autostartFinder == null) {
+          respond.accept(CommandResponse.ok(""));
         } else if (request.command().equals(UNITS_COMMAND)) {
-          describeUnits(services, respond);
+          autostartFinder.queryUnits(services, units -> respondWith(units, "systemd", respond));
         } else {
-          findAutostartedServices(services, respond);
+          autostartFinder.find(
+              services,
+              found ->
+                  respondWith(
+                      found.map(names -> String.join("\n", names)), "systemd or docker", respond));
         }
       }
       default -> {
@@ -132,39 +139,11 @@ public final class AgentQuestionHandler {
         result -> loop.execute(() -> respond.accept(toResponse(result))));
   }
 
-  private void describeUnits(Set<String> units, Consumer<CommandResponse> respond) {
-    if (autostartFinder == null) {
-      respond.accept(CommandResponse.ok(""));
-      return;
-    }
-    autostartFinder.queryUnits(
-        units,
-        answer ->
-            loop.execute(
-                () ->
-                    respond.accept(
-                        answer
-                            .map(CommandResponse::ok)
-                            .orElseGet(
-                                () ->
-                                    CommandResponse.unavailable("the query of systemd failed")))));
-  }
-
-  private void findAutostartedServices(Set<String> services, Consumer<CommandResponse> respond) {
-    if (autostartFinder == null) {
-      respond.accept(CommandResponse.ok(""));
-      return;
-    }
-    autostartFinder.find(
-        services,
-        found -> {
-          CommandResponse response =
-              found
-                  .map(names -> CommandResponse.ok(String.join("\n", names)))
-                  .orElseGet(
-                      () -> CommandResponse.unavailable("the query of systemd or docker failed"));
-          loop.execute(() -> respond.accept(response));
-        });
+  /** Responds on the event loop with the answer of a program, if there is one. */
+  private void respondWith(
+      Optional<String> answer, String asked, Consumer<CommandResponse> respond) {
+    CommandResponse failure = CommandResponse.unavailable("the query of " + asked + " failed");
+    loop.execute(() -> respond.accept(answer.map(CommandResponse::ok).orElse(failure)));
   }
 
   /** Returns the call by which an agent prints its metadata. */

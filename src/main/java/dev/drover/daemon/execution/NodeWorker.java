@@ -17,6 +17,7 @@ import dev.drover.executor.ProcessWatch;
 import dev.drover.executor.RecurringMonitors;
 import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.process.SystemTimer;
+import dev.drover.executor.tools.ToolRequestFolder;
 import dev.drover.model.PacemakerState;
 import java.util.List;
 import java.util.UUID;
@@ -33,7 +34,7 @@ public final class NodeWorker implements AutoCloseable {
 
   private final String node;
   private final @Nullable String machineStartId;
-  private final ResourceAgent resourceAgent;
+  private final CheckService checks;
   private final NodeEventLoop loop;
   private final MessageSender messageSender;
   private final DaemonLogger daemonLogger;
@@ -78,7 +79,6 @@ public final class NodeWorker implements AutoCloseable {
         };
     this.node = context.node();
     this.machineStartId = machine.bootId().isEmpty() ? null : machine.bootId();
-    this.resourceAgent = resourceAgent;
     this.loop = context.loop();
     this.messageSender = messageSender;
     this.random = machine.random();
@@ -91,7 +91,15 @@ public final class NodeWorker implements AutoCloseable {
             processTimer,
             context.site().resourceAgents().processCheckInterval());
     this.startRecords = startRecords;
+    SystemTimer checkTimer = new SystemTimer(monitorTimer, machine.monotonicClock());
+    this.checks = new CheckService(context, resourceAgent, startRecords, checkTimer);
     this.executor = newExecutor();
+  }
+
+  /** Lets health checks use the handler of the agents' tools, and returns it. */
+  public ToolRequestFolder.RequestHandler shareTools(ToolRequestFolder.RequestHandler handler) {
+    checks.tools.complete(handler);
+    return handler;
   }
 
   private OperationExecutor newExecutor() {
@@ -99,9 +107,9 @@ public final class NodeWorker implements AutoCloseable {
     return new OperationExecutor(
         node,
         startId,
-        new DelayedResourceAgent(resourceAgent, monitorTimer),
+        new DelayedResourceAgent(checks, monitorTimer),
         startRecords,
-        new RecurringMonitors(monitorTimer),
+        new RecurringMonitors(monitorTimer, checks),
         processWatch,
         loop,
         this::sendResult,

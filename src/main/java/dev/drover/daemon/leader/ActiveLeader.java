@@ -19,6 +19,7 @@ import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.PauseDetector;
 import dev.drover.daemon.membership.NodeLossConfirmation;
 import dev.drover.daemon.messaging.MessageSender;
+import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.watchdog.LeaseClock;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.ExecutionPolicy;
@@ -71,6 +72,7 @@ public final class ActiveLeader
       Supplier<NodeList> nodes,
       NodeEventLoop loop,
       MessageSender messageSender,
+      NodeProtocolVersions versions,
       Supplier<Set<String>> reachableNodes,
       Supplier<Set<String>> fencingMembers,
       NodeLossConfirmation lossConfirmation,
@@ -436,7 +438,9 @@ public final class ActiveLeader
    */
   private void sendOperation(OperationAssignment assignment) {
     String node = assignment.operation().node();
-    if (!dependencies
+    if (dependencies.versions().wouldDisregardChecks(assignment)) {
+      operationUnanswered(assignment, node + " runs a release without `checks` and `roles`");
+    } else if (!dependencies
             .messageSender()
             .send(node, new ClusterMessage.OperationAssignmentMessage(assignment))
         && !dependencies.reachableNodes().get().contains(node)

@@ -18,7 +18,7 @@ import dev.drover.daemon.membership.Membership;
 import dev.drover.daemon.membership.NodeLossConfirmation;
 import dev.drover.daemon.membership.OpenLog;
 import dev.drover.daemon.membership.ReachableNodes;
-import dev.drover.daemon.messaging.MessageSender;
+import dev.drover.daemon.messaging.Messaging;
 import dev.drover.daemon.noquorum.LeaderLossHandler;
 import dev.drover.daemon.noquorum.PausableLeadership;
 import dev.drover.daemon.noquorum.TwoMemberFailover;
@@ -291,7 +291,7 @@ public final class LeadershipManager implements PausableLeadership {
 
     private final NodeContext context;
     private final ClusterRules rules;
-    private final MessageSender messageSender;
+    private final Messaging messaging;
     private final ReachableNodes reachableNodes;
     private final NodeLossConfirmation lossConfirmation;
     private final LeaseClock leaseClock;
@@ -300,13 +300,13 @@ public final class LeadershipManager implements PausableLeadership {
     public ActiveLeaderFactory(
         NodeContext context,
         ClusterRules rules,
-        MessageSender messageSender,
+        Messaging messaging,
         Membership membership,
         LeaseClock leaseClock,
         FencingService fencingService) {
       this.context = context;
       this.rules = rules;
-      this.messageSender = messageSender;
+      this.messaging = messaging;
       this.reachableNodes = membership.reachableNodes();
       this.lossConfirmation = membership.lossConfirmation();
       this.leaseClock = leaseClock;
@@ -332,7 +332,8 @@ public final class LeadershipManager implements PausableLeadership {
               context.node(),
               () -> context.site().nodeList(),
               context.loop(),
-              messageSender,
+              messaging.sender(),
+              messaging.protocolVersions(),
               reachableNodes::names,
               reachableNodes::members,
               lossConfirmation,

@@ -2,9 +2,14 @@ package dev.drover.daemon.messaging;
 
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.MessageCodec;
+import dev.drover.controller.protocol.OperationAssignment;
+import dev.drover.model.config.CheckConfig;
+import dev.drover.model.task.Task;
+import dev.drover.model.task.TaskName;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +27,9 @@ public final class NodeProtocolVersions {
 
   /** The version since which members report their health, and hand over votes. */
   public static final int HEALTH_VERSION = 3;
+
+  /** The version since which nodes run health checks and role commands. */
+  public static final int CHECKS_VERSION = 3;
 
   private final String self;
   private final BooleanSupplier isNodeListReplicated;
@@ -67,6 +75,14 @@ public final class NodeProtocolVersions {
         : version
             <= versions.getOrDefault(
                 node, isNodeListReplicated.getAsBoolean() ? NODE_LIST_VERSION : OLDEST_VERSION);
+  }
+
+  /** Returns whether an older node would start or monitor a service without its checks or roles. */
+  public boolean wouldDisregardChecks(OperationAssignment assignment) {
+    return hasReportedOlder(assignment.operation().node(), CHECKS_VERSION)
+        && Set.<TaskName>of(Task.START, Task.MONITOR)
+            .contains(assignment.operation().entry().task())
+        && assignment.call().meta().keySet().stream().anyMatch(CheckConfig::isCheckOrRoleOption);
   }
 
   /** Returns whether a node has reported a version before the given one. */

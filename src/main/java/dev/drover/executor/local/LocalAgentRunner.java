@@ -11,6 +11,7 @@ import dev.drover.executor.ResourceAgent;
 import dev.drover.executor.ResourceAgent.RunningCall;
 import dev.drover.executor.SerialResourceAgent;
 import dev.drover.executor.ServiceAgent;
+import dev.drover.executor.check.RequestAgent;
 import dev.drover.executor.compose.ComposeAgent;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
@@ -19,6 +20,7 @@ import dev.drover.executor.systemd.SystemdAgent;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
+import dev.drover.transport.http.EndpointClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,9 +35,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs the resource agents of this machine, whatever their standard.
  *
- * <p>Stops, monitors, metadata requests and all other tasks have separate limits, so that hanging
- * starts do not delay stops and monitors of other resources. The calls of one resource run one at a
- * time.
+ * <p>Stops, monitors, checks, metadata requests and all other tasks have separate limits, so that
+ * hanging starts do not delay stops and monitors of other resources. The calls of one resource run
+ * one at a time.
  */
 public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
   /** The directory for OCF agents on Debian and Red Hat, unless {@code OCF_ROOT} is set. */
@@ -54,30 +56,14 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
       Set.of(Task.MONITOR, Task.STATUS, Task.VALIDATE_ALL);
 
   private final List<LocalProgramRunner> supervisors = new ArrayList<>();
+  private final EndpointClient endpoints = new EndpointClient();
   private final SystemdAgent systemdAgent;
+  private final Map<String, ResourceAgent> checkAgents;
   private final Map<String, ResourceAgent> stopAgents;
   private final Map<String, ResourceAgent> monitorAgents;
   private final Map<String, ResourceAgent> metadataAgents;
   private final Map<String, ResourceAgent> otherAgents;
   private final ResourceAgent serialAgent = new SerialResourceAgent(this::startNow);
-
-  /** Creates agents that no later process needs to find. */
-  public LocalAgentRunner(
-      Path ocfRoot,
-      @Nullable Path toolFolder,
-      Path initScriptFolder,
-      @Nullable ReloadSupportReader metadataReader,
-      Consumer<String> logger,
-      ProcessLimits limits) {
-    this(
-        ocfRoot,
-        toolFolder,
-        initScriptFolder,
-        metadataReader,
-        logger,
-        limits,
-        ProgramRegistry.NONE);
-  }
 
   /**
    * Creates the agents, which are looked up in the given directories.
@@ -117,15 +103,17 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
         supervisor -> {
           supervisors.add(supervisor);
           LsbAgent lsbAgent = new LsbAgent(initScriptFolder, supervisor, unitsOfScripts);
-          return Map.of(
-              "ocf", new OcfAgent(ocfRoot, toolCheck, supervisor, reloadSupportCache),
-              "lsb", lsbAgent,
-              "systemd", systemdAgent,
-              "service", new ServiceAgent(lsbAgent, systemdAgent),
-              "compose", new ComposeAgent(ComposeAgent.DEFAULT_FOLDERS, supervisor));
+          return Map.ofEntries(
+              Map.entry("ocf", new OcfAgent(ocfRoot, toolCheck, supervisor, reloadSupportCache)),
+              Map.entry("lsb", lsbAgent),
+              Map.entry("systemd", systemdAgent),
+              Map.entry("service", new ServiceAgent(lsbAgent, systemdAgent)),
+              Map.entry("compose", new ComposeAgent(ComposeAgent.DEFAULT_FOLDERS, supervisor)),
+              Map.entry("check", new RequestAgent(supervisor, endpoints)));
         };
     stopAgents = createAgents.apply(new LocalProgramRunner(limits, registry));
     monitorAgents = createAgents.apply(new LocalProgramRunner(limits));
+    checkAgents = createAgents.apply(new LocalProgramRunner(limits));
     metadataAgents = createAgents.apply(new LocalProgramRunner(metadataLimits(limits)));
     otherAgents = createAgents.apply(new LocalProgramRunner(limits, registry));
   }
@@ -158,7 +146,8 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
   }
 
   private RunningCall startNow(AgentCall call, Consumer<AgentResult> whenEnded) {
-    Map<String, ResourceAgent> agents = agentsFor(call.task());
+    boolean isCheck = call.task() == Task.STATUS && call.agent().equals(RequestAgent.ID);
+    Map<String, ResourceAgent> agents = isCheck ? checkAgents : agentsFor(call.task());
     ResourceAgent agent = agents.get(call.agent().standard());
     if (agent == null) {
       return ResourceAgent.completeWithoutRunning(
@@ -177,5 +166,6 @@ public final class LocalAgentRunner implements ResourceAgent, AutoCloseable {
     supervisors.forEach(LocalProgramRunner::cancelAll);
     supervisors.forEach(LocalProgramRunner::close);
     systemdAgent.close();
+    endpoints.close();
   }
 }

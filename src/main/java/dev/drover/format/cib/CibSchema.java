@@ -60,7 +60,7 @@ record CibSchema(int major, int minor) {
     return switch (attribute) {
       case "id" -> element.equals("node") || value.matches("[\\p{L}_][\\p{L}\\p{N}_.-]*");
       case "on-fail" -> !value.equals("migrate");
-      case "class" -> element.equals("rsc_expression") || !value.equals("compose");
+      case "class" -> element.equals("rsc_expression") || !value.matches("compose|check");
       case DateTest.ZONE -> false;
       default -> true;
     };

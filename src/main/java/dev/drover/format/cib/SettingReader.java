@@ -7,6 +7,7 @@ import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.configuration.OptionMistake;
 import dev.drover.format.xml.XmlElement;
 import dev.drover.model.Score;
+import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.ConditionExpression;
 import dev.drover.model.config.SettingSet;
 import java.util.ArrayList;
@@ -123,6 +124,7 @@ final class SettingReader {
       if (isKnown
           || !name.isEmpty()
               && !OptionCatalogue.isCustom(name)
+              && !CheckConfig.isCheckOrRoleOption(name)
               && !isFree
               && (!mayBelongToAgent || OptionMistake.ofName(name, scopes).hasSuggestion())) {
         warnIfIneffective(pair, name, kind.currentValue(name, pair.get("value", "")), scopes);

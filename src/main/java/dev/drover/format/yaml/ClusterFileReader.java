@@ -38,6 +38,7 @@ public final class ClusterFileReader {
           "nodes",
           "templates",
           "resources",
+          "checks",
           "constraints",
           "fencing",
           "tags",
@@ -149,7 +150,11 @@ public final class ClusterFileReader {
     ResourceReader reader = new ResourceReader(problems, names, builder);
     templates = mapReader.items("templates").stream().map(reader::readTemplate).toList();
     List<ResourceConfig> resources = new ArrayList<>();
-    for (YamlNode each : mapReader.items("resources")) {
+    List<YamlNode> items = new ArrayList<>(mapReader.items("resources"));
+    if (mapReader.hasKey("checks")) {
+      items.add(CheckSections.nodeClone(mapReader.requiredNode("checks")));
+    }
+    for (YamlNode each : items) {
       ResourceConfig resource = reader.read(each);
       if (resource != null) {
         resources.add(resource);
@@ -160,11 +165,9 @@ public final class ClusterFileReader {
         new ConstraintReader(problems, names, builder::locate).read(mapReader.items("constraints"));
     List<FencingLevel> levels =
         new FencingLevelReader(problems, names).read(mapReader.items("fencing"));
-    YamlNode defaults = mapReader.node("defaults");
+    YamlNode defaults = Objects.requireNonNullElse(mapReader.node("defaults"), YamlNodes.map());
     MapReader defaultsReader =
-        defaults == null
-            ? null
-            : MapReader.open(defaults, "defaults", List.of("resource", "operation"), problems);
+        MapReader.open(defaults, "defaults", List.of("resource", "operation"), problems);
     Configuration configuration =
         new Configuration(
             readOptions(mapReader),
@@ -175,13 +178,9 @@ public final class ClusterFileReader {
             constraints.orders(),
             constraints.tickets(),
             settingReader.readOptions(
-                defaultsReader == null ? null : defaultsReader.node("resource"),
-                "resource-defaults",
-                OptionScope.RESOURCE),
+                defaultsReader.node("resource"), "resource-defaults", OptionScope.RESOURCE),
             settingReader.readOptions(
-                defaultsReader == null ? null : defaultsReader.node("operation"),
-                "operation-defaults",
-                OptionScope.OPERATION),
+                defaultsReader.node("operation"), "operation-defaults", OptionScope.OPERATION),
             levels,
             tags,
             new AlertReader(problems, settingReader).read(mapReader.items("alerts")));

@@ -1,9 +1,11 @@
 package dev.drover.format.yaml;
 
 import dev.drover.format.yaml.YamlNode.TextPosition;
+import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.SettingSet;
 import dev.drover.model.status.ResourceHistory;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -64,6 +66,15 @@ public final class KnownNames {
     resource.meta().stream()
         .flatMap(set -> Stream.ofNullable(set.values().get("remote-node")))
         .forEach(this::addGuestNode);
+  }
+
+  /** Returns the names of the checks of a primitive, or of all if it is null. */
+  public List<String> healthChecks(@Nullable String primitive) {
+    return resources.values().stream()
+        .filter(each -> primitive == null || each.id().equals(primitive))
+        .flatMap(each -> CheckConfig.in(SettingSet.combine(each.meta())).stream())
+        .map(CheckConfig::name)
+        .toList();
   }
 
   private void addGuestNode(String node) {

@@ -6,6 +6,7 @@ import dev.drover.format.configuration.ConfigurationBuilder;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.model.AgentId;
 import dev.drover.model.ResourceKind;
+import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.ContainerConfig;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
@@ -20,9 +21,18 @@ import org.jspecify.annotations.Nullable;
 /** Reads resources and templates of a cluster file. */
 final class ResourceReader {
   private static final List<String> KINDS = List.of("primitive", "group", "clone", "bundle");
-  private static final List<String> PRIMITIVE_KEYS =
+  private static final List<String> TEMPLATE_KEYS =
       List.of(
-          "primitive", "agent", "template", "options", "parameters", "utilization", "operations");
+          "template",
+          "agent",
+          "options",
+          "parameters",
+          "utilization",
+          "operations",
+          "checks",
+          "roles");
+  private static final List<String> PRIMITIVE_KEYS =
+      Stream.concat(Stream.of("primitive", "agent"), TEMPLATE_KEYS.stream()).distinct().toList();
   static final List<String> CONTAINER_KEYS =
       List.of(
           "engine",
@@ -52,18 +62,12 @@ final class ResourceReader {
 
   /** Reads a template. Call this before reading the resources that use it. */
   ResourceConfig readTemplate(YamlNode node) {
-    List<String> keys = PRIMITIVE_KEYS.stream().filter(key -> !key.equals("template")).toList();
-    MapReader mapReader =
-        MapReader.open(node, "a template", replaceFirst(keys, "template"), problems);
+    MapReader mapReader = MapReader.open(node, "a template", TEMPLATE_KEYS, problems);
     String id = mapReader.newName("template");
     names.addTemplateOrTag(id, mapReader.valuePosition("template"));
     ResourceConfig template = readPrimitive(mapReader, id, null);
     templates.put(id, template);
     return template;
-  }
-
-  private static List<String> replaceFirst(List<String> keys, String first) {
-    return Stream.concat(Stream.of(first), keys.stream().skip(1)).toList();
   }
 
   /** Reads a resource with its members. */
@@ -135,14 +139,21 @@ final class ResourceReader {
     boolean isFenceDevice = agent != null && agent.isFenceDevice();
     OptionScope[] parameterScopes =
         isFenceDevice ? new OptionScope[] {OptionScope.FENCE_DEVICE} : new OptionScope[0];
+    if (mapReader.hasKey("roles")
+        && agent != null
+        && agent.standard().matches("ocf|stonith|check")) {
+      String expected = "a systemd, Compose or LSB service with `roles`";
+      problems.add(mapReader.valuePosition("roles"), agent.toString(), expected, null);
+    }
+    List<SettingSet> options =
+        settingReader.readOptions(mapReader.node("options"), id + "-options", OptionScope.RESOURCE);
     return builder.completePrimitive(
         new ResourceConfig(
             id,
             ResourceKind.PRIMITIVE,
             agent,
             template == null ? null : template.id(),
-            settingReader.readOptions(
-                mapReader.node("options"), id + "-options", OptionScope.RESOURCE),
+            CheckSections.read(mapReader, id, options, problems),
             settingReader.readValues(
                 mapReader.node("parameters"), id + "-parameters", parameterScopes),
             settingReader.readValues(mapReader.node("utilization"), id + "-utilization"),
@@ -174,9 +185,7 @@ final class ResourceReader {
           "a group with at least one member under `members`",
           null);
     }
-    List<SettingSet> meta =
-        settingReader.readOptions(
-            mapReader.node("options"), id + "-options", OptionScope.RESOURCE, OptionScope.GROUP);
+    List<SettingSet> meta = readOptions(mapReader, id, OptionScope.GROUP);
     return collectiveResource(mapReader, id, ResourceKind.GROUP, meta, members, null);
   }
 
@@ -184,16 +193,14 @@ final class ResourceReader {
     MapReader mapReader =
         MapReader.open(node, "a clone", List.of("clone", "options", "parameters", "of"), problems);
     String id = readNewId(mapReader, "clone");
-    List<SettingSet> meta =
-        settingReader.readOptions(
-            mapReader.node("options"), id + "-options", OptionScope.RESOURCE, OptionScope.CLONE);
-    return collectiveResource(
-        mapReader,
-        id,
-        ResourceKind.CLONE,
-        meta,
-        readContent(mapReader, true, List.of("primitive", "group")),
-        null);
+    List<SettingSet> meta = readOptions(mapReader, id, OptionScope.CLONE);
+    List<ResourceConfig> content = readContent(mapReader, true, List.of("primitive", "group"));
+    return collectiveResource(mapReader, id, ResourceKind.CLONE, meta, content, null);
+  }
+
+  private List<SettingSet> readOptions(MapReader collective, String id, OptionScope scope) {
+    return settingReader.readOptions(
+        collective.node("options"), id + "-options", OptionScope.RESOURCE, scope);
   }
 
   private List<ResourceConfig> readContent(
@@ -244,16 +251,9 @@ final class ResourceReader {
             mapReader.map("network"),
             readMaps(mapReader, "ports"),
             readMaps(mapReader, "storage"));
-    List<SettingSet> meta =
-        settingReader.readOptions(
-            mapReader.node("options"), id + "-options", OptionScope.RESOURCE, OptionScope.CLONE);
-    return collectiveResource(
-        mapReader,
-        id,
-        ResourceKind.BUNDLE,
-        meta,
-        readContent(mapReader, false, List.of("primitive")),
-        config);
+    List<SettingSet> meta = readOptions(mapReader, id, OptionScope.CLONE);
+    List<ResourceConfig> content = readContent(mapReader, false, List.of("primitive"));
+    return collectiveResource(mapReader, id, ResourceKind.BUNDLE, meta, content, config);
   }
 
   private List<Map<String, String>> readMaps(MapReader mapReader, String key) {
@@ -294,7 +294,8 @@ final class ResourceReader {
       boolean ocf = words[0].equals("ocf");
       boolean complete =
           words.length == (ocf ? 3 : 2) && List.of(words).stream().noneMatch(String::isEmpty);
-      if (complete && STANDARDS.contains(words[0])) {
+      if ((complete && STANDARDS.contains(words[0]))
+          || text.equals(CheckConfig.NODE_AGENT.toString())) {
         return AgentId.parse(text);
       }
       problems.add(

@@ -6,6 +6,7 @@ import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.OptionDefinition.OptionType;
 import dev.drover.format.configuration.ResourceTemplates;
 import dev.drover.model.DurationParser;
+import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.ContainerConfig;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.ResourceConfig.OperationConfig;
@@ -212,10 +213,13 @@ final class ResourceWriter {
     OptionScope[] parameterScopes =
         isFenceDevice ? new OptionScope[] {OptionScope.FENCE_DEVICE} : new OptionScope[0];
     String id = primitive.id();
-    return map.put("options", settingWriter.options(primitive.meta(), id, OptionScope.RESOURCE))
+    List<SettingSet> options =
+        SettingSet.without(primitive.meta(), CheckConfig::isCheckOrRoleOption);
+    return map.put("options", settingWriter.options(options, id, OptionScope.RESOURCE))
         .put("parameters", settingWriter.values(primitive.parameters(), id, parameterScopes))
         .put("utilization", settingWriter.values(primitive.utilization(), id))
-        .put("operations", operations(primitive));
+        .put("operations", operations(primitive))
+        .putAll(CheckSections.write(primitive.meta()));
   }
 
   /**

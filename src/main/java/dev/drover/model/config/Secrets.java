@@ -39,7 +39,7 @@ public final class Secrets {
   /** Matches the names of secrets, but not of files or scripts with one, nor of failure records. */
   private static final Pattern SECRET_NAME =
       Pattern.compile(
-          "(?is)(?!fail-count-|last-failure-|.*(script|file)$).*("
+          "(?is)(?!fail-count-|last-failure-|#check-|drover-check\\.(?!.*\\.token$)|.*(script|file)$).*("
               + SECRET_WORD
               + "|(api|private|access)_?key|key$).*");
 

@@ -2,6 +2,7 @@ package dev.drover.model.fact;
 
 import dev.drover.model.FormerName;
 import dev.drover.model.ResourceKind;
+import dev.drover.model.RoleCommand;
 import dev.drover.model.contract.InputFact;
 import dev.drover.model.contract.Stage;
 import java.util.Map;
@@ -40,6 +41,9 @@ public record Resource(
     @FormerName("remote") boolean remoteConnection,
     Map<String, String> options)
     implements HasOptions {
+  /** Begins the options that hold the settings of health checks. */
+  public static final String CHECK_PREFIX = "drover-check.";
+
   /** Uses only the id, which is unique, because facts are looked up very often. */
   @Override
   public int hashCode() {
@@ -48,6 +52,16 @@ public record Resource(
 
   public boolean isPrimitive() {
     return kind == ResourceKind.PRIMITIVE;
+  }
+
+  /** Whether it has health checks. */
+  public boolean hasChecks() {
+    return options.keySet().stream().anyMatch(name -> name.startsWith(CHECK_PREFIX));
+  }
+
+  /** Whether commands promote and demote it, instead of its agent. */
+  public boolean hasRoleCommands() {
+    return has(RoleCommand.QUERY.option());
   }
 
   public boolean isClone() {

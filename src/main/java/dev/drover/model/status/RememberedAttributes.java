@@ -80,7 +80,12 @@ public record RememberedAttributes(Map<String, Value> values) {
   public static boolean isClusterAttribute(String name) {
     return name.equals("shutdown")
         || Stream.of(
-                "fail-count-", "last-failure-", FailureTimes.PREFIX, "#digests-", "#node-unfenced")
+                "fail-count-",
+                "last-failure-",
+                FailureTimes.PREFIX,
+                "#digests-",
+                "#check-",
+                "#node-unfenced")
             .anyMatch(name::startsWith);
   }
 

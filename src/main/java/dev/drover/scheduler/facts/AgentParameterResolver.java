@@ -120,7 +120,9 @@ public final class AgentParameterResolver {
     return new DigestInput(
         primitive.agent(),
         resolve(primitive, nodeId),
-        operationParameters,
+        intervalMs > 0
+            ? operations.withChecks(primitive, operation, operationParameters)
+            : operationParameters,
         operation.timeoutMs(),
         null);
   }

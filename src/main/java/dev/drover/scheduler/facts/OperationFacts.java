@@ -1,6 +1,9 @@
 package dev.drover.scheduler.facts;
 
 import dev.drover.model.DurationParser;
+import dev.drover.model.Role;
+import dev.drover.model.RoleCommand;
+import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.ResourceConfig.OperationConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.DuplicateOperation;
@@ -15,10 +18,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates one fact for each operation, with its options resolved. */
 public final class OperationFacts {
+  private static final long IMPLIED_MONITOR_MS = 10_000;
+
   private final List<SettingSet> defaults;
   private final Instant now;
 
@@ -56,6 +62,59 @@ public final class OperationFacts {
                 primitive.name(), factName(operation.name(), interval), interval));
       }
     }
+    if (primitive.options().keySet().stream().anyMatch(CheckConfig::isCheckOrRoleOption)) {
+      addMonitorIfMissing(primitive, false);
+      if (primitive.isInClone()) {
+        addMonitorIfMissing(primitive, true);
+      }
+    }
+  }
+
+  /** Adds a monitor for a role, because checks and role queries run only with one. */
+  private void addMonitorIfMissing(PrimitiveDefinition primitive, boolean isPromoted) {
+    if (monitors(primitive, isPromoted).findAny().isEmpty()) {
+      String name = Task.MONITOR.text();
+      long interval = IMPLIED_MONITOR_MS;
+      while (find(primitive, name, interval) != null) {
+        interval += 1000;
+      }
+      Map<String, String> options = isPromoted ? Map.of("role", "Promoted") : Map.of();
+      var config = new OperationConfig("", name, interval + "ms", options, List.of(), List.of());
+      add(primitive, createOperation(primitive, "", name, interval, config));
+    }
+  }
+
+  private Stream<Operation> monitors(PrimitiveDefinition primitive, boolean isPromoted) {
+    return operationsOf(primitive).stream()
+        .filter(each -> each.configured() && each.recurs() && Task.MONITOR.matches(each.name()))
+        .filter(
+            each -> each.role() != Role.STOPPED && (each.role() == Role.PROMOTED) == isPromoted);
+  }
+
+  /**
+   * Adds checks and role commands to the parameters of a monitor, so that a change restarts the
+   * monitor, and not the service. Only the first enabled monitor of each role runs the checks.
+   */
+  Map<String, String> withChecks(
+      PrimitiveDefinition primitive, Operation operation, Map<String, String> parameters) {
+    Map<String, String> all = new LinkedHashMap<>(parameters);
+    primitive
+        .options()
+        .forEach(
+            (name, value) -> {
+              if (name.startsWith(RoleCommand.PREFIX)
+                  || (name.startsWith(CheckConfig.PREFIX) && runsChecks(primitive, operation))) {
+                all.put(name, value);
+              }
+            });
+    return all;
+  }
+
+  private boolean runsChecks(PrimitiveDefinition primitive, Operation operation) {
+    return monitors(primitive, operation.role() == Role.PROMOTED)
+        .filter(each -> !each.isOff("enabled"))
+        .limit(1)
+        .anyMatch(operation::equals);
   }
 
   /** Returns an operation with its options, and creates it if it is not configured. */

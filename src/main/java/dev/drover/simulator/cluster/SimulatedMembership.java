@@ -214,6 +214,15 @@ public final class SimulatedMembership {
     }
   }
 
+  /** Sets an attribute in each partition that the node reaches. */
+  public void setAttribute(String node, String name, String value) {
+    for (Partition partition : partitions()) {
+      if (partition.contains(node) || !isMember(node)) {
+        setAttribute(partition, node, name, value, false);
+      }
+    }
+  }
+
   /** Sets an attribute as the agent on a node does. */
   void write(Partition partition, String node, AgentSetsAttribute write) {
     String target = Objects.requireNonNullElse(write.target(), node);

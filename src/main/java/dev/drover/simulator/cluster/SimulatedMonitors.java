@@ -12,11 +12,13 @@ import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
+import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent.AgentSetsAttribute;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs recurring monitors on the simulated nodes. */
 public final class SimulatedMonitors {
   /** A recurring monitor and the time of its next run. */
-  private record DueMonitor(
+  record DueMonitor(
       Instant time,
       Partition partition,
       String node,
@@ -39,9 +41,15 @@ public final class SimulatedMonitors {
   private final SimulatedAgents agents;
   private final InjectedFaults faults;
 
-  public SimulatedMonitors(
-      SimulatedMachines machines, SimulatedMembership membership, InjectedFaults faults) {
-    this.machines = machines;
+  private final SimulatedWorld world;
+  private final Map<List<Object>, SimulatedChecks> checks = new LinkedHashMap<>();
+
+  /** The last one that applies to a check counts. */
+  final List<SimulatedChecks.Answer> checkAnswers = new ArrayList<>();
+
+  SimulatedMonitors(SimulatedWorld world, SimulatedMembership membership, InjectedFaults faults) {
+    this.world = world;
+    this.machines = world.machines();
     this.membership = membership;
     this.faults = faults;
     agents = new SimulatedAgents(machines, faults);
@@ -62,6 +70,27 @@ public final class SimulatedMonitors {
     }
     machines.setClock(next.get());
     return () -> changing.stream().filter(due -> due.time.equals(next.get())).forEach(this::run);
+  }
+
+  public void setCheckResult(ScenarioEvent.CheckReturns event) {
+    checkAnswers.add(new SimulatedChecks.Answer(event, machines.clock()));
+  }
+
+  /** Starts and ends checks with their monitors, once a scenario has set any result. */
+  void updateChecks() {
+    if (checkAnswers.isEmpty()) {
+      return;
+    }
+    Map<List<Object>, DueMonitor> running = new LinkedHashMap<>();
+    findActiveMonitors().stream()
+        .filter(due -> OcfExitCode.isRunning(due.operation.exitCode()))
+        .forEach(due -> running.put(List.of(due.partition, due.node, due.operation), due));
+    checks.entrySet().stream()
+        .filter(each -> !running.containsKey(each.getKey()))
+        .forEach(ended -> ended.getValue().stop());
+    checks.keySet().retainAll(running.keySet());
+    running.forEach(
+        (key, due) -> checks.computeIfAbsent(key, k -> new SimulatedChecks(world, due)));
   }
 
   /** Returns the time to which {@link #advanceToNextChange} would advance. */
@@ -147,7 +176,7 @@ public final class SimulatedMonitors {
     report(dueMonitor, result);
   }
 
-  private void report(DueMonitor dueMonitor, OperationResult result) {
+  void report(DueMonitor dueMonitor, OperationResult result) {
     OperationRecord monitor = dueMonitor.operation;
     String service = monitor.resource();
     OperationHistoryWriter.HistoryEntry entry =

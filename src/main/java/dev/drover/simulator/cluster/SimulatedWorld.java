@@ -53,7 +53,7 @@ public final class SimulatedWorld {
     int members = (int) machines.machines().stream().filter(each -> each.isMember()).count();
     quorum = new QuorumCalculator(quorumRule, members, state.status().quorate());
     membership = new SimulatedMembership(this, state);
-    monitors = new SimulatedMonitors(machines, membership, faults);
+    monitors = new SimulatedMonitors(this, membership, faults);
   }
 
   /** Runs events before any controller decides about them. */
@@ -108,6 +108,7 @@ public final class SimulatedWorld {
         log.addError("the cluster still changes after " + events + " timed events; pass less time");
         break;
       }
+      runTogether(monitors::updateChecks);
       Instant next = timer.nextTime().filter(due -> due.isBefore(until)).orElse(until);
       Runnable monitor = monitors.advanceToNextChange(next);
       if (monitor == null && next.equals(until)) {

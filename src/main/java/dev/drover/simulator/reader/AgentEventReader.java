@@ -45,6 +45,7 @@ final class AgentEventReader {
       case "dies" -> List.of(readServiceDeath(event.requiredNode(eventName)));
       case "started-manually" -> List.of(readManualStart(event.requiredNode(eventName)));
       case "agent-sets" -> List.of(readAttributeWrite(event.requiredNode(eventName)));
+      case "check" -> List.of(readCheck(event.requiredNode(eventName)));
       case "fence-device-fails" ->
           readDeviceEvents(event, eventName, AgentEvent.FencingDeviceFails::new);
       case "fence-device-hangs" ->
@@ -72,10 +73,9 @@ final class AgentEventReader {
             "a failure",
             List.of("resource", "operation", "on", "code", "times", "reason"),
             problemCollector);
-    String operation = readOperation(mapReader, true);
     return new AgentEvent.OperationFails(
         readResource(mapReader),
-        Objects.requireNonNullElse(operation, Task.MONITOR.text()),
+        Objects.requireNonNullElse(readOperation(mapReader, true), Task.MONITOR.text()),
         names.readNode(mapReader, "on"),
         mapReader.integer("code", 1, 255, GENERIC_ERROR),
         readTimes(mapReader),
@@ -86,10 +86,9 @@ final class AgentEventReader {
     MapReader mapReader =
         MapReader.open(
             node, "a hang", List.of("resource", "operation", "on", "times"), problemCollector);
-    String operation = readOperation(mapReader, true);
     return new AgentEvent.OperationHangs(
         readResource(mapReader),
-        Objects.requireNonNullElse(operation, Task.MONITOR.text()),
+        Objects.requireNonNullElse(readOperation(mapReader, true), Task.MONITOR.text()),
         names.readNode(mapReader, "on"),
         readTimes(mapReader));
   }
@@ -132,6 +131,22 @@ final class AgentEventReader {
         mapReader.requiredText("name"),
         Objects.requireNonNullElse(mapReader.text("value"), ""),
         mapReader.booleanValue("private", false));
+  }
+
+  private ScenarioEvent readCheck(YamlNode node) {
+    List<String> keys = List.of("name", "resource", "on", "fails", "value", "rises-per-minute");
+    MapReader result = MapReader.open(node, "a result of a check", keys, problemCollector);
+    String name = result.requiredText("name");
+    String resource = result.hasKey("resource") ? readResource(result) : null;
+    List<String> known = names.healthChecks(resource);
+    if (!known.contains(name)) {
+      problemCollector.addUnknownWord(result.valuePosition("name"), name, "a check's name", known);
+    }
+    boolean fails = result.booleanValue("fails", false);
+    int rise = result.integer("rises-per-minute", 0, 1_000_000, 0);
+    String value = fails ? null : rise > 0 ? result.requiredText("value") : result.text("value");
+    String on = names.readNode(result, "on");
+    return new ScenarioEvent.CheckReturns(name, resource, on, fails, value, rise);
   }
 
   /** Opens a map. A plain name is a short form for a map with only the key {@code resource}. */

@@ -1,5 +1,6 @@
 package dev.drover.simulator.scenario;
 
+import dev.drover.model.status.ResourceHistory;
 import dev.drover.simulator.scenario.Scenario.QuorumRule;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +15,7 @@ public sealed interface ScenarioEvent
         ConfigurationChange,
         ScenarioEvent.TimePasses,
         ScenarioEvent.During,
+        ScenarioEvent.CheckReturns,
         ScenarioEvent.LeaderChanges,
         ScenarioEvent.ClusterRechecks,
         ScenarioEvent.QuorumChanged,
@@ -58,6 +60,30 @@ public sealed interface ScenarioEvent
     @Override
     public String description() {
       return "the leader changes";
+    }
+  }
+
+  /** A health check has a result from now on. A resource or node that is null stands for all. */
+  record CheckReturns(
+      String check,
+      @Nullable String resource,
+      @Nullable String node,
+      boolean fails,
+      @Nullable String value,
+      int risePerMinute)
+      implements ScenarioEvent {
+    public boolean appliesTo(String name, String service, String onNode) {
+      return check.equals(name)
+          && (node == null || node.equals(onNode))
+          && (resource == null || resource.equals(ResourceHistory.withoutInstanceNumber(service)));
+    }
+
+    @Override
+    public String description() {
+      String subject = check + (resource == null ? "" : " of " + resource);
+      String result = value != null ? " returns " + value : fails ? " fails" : " passes";
+      String rise = risePerMinute == 0 ? "" : " and rises";
+      return "check " + subject + result + rise + (node == null ? "" : " on " + node);
     }
   }
 

@@ -144,6 +144,27 @@
 - event: {agent-sets: {resource: $2, operation: $1, name: $3, value: $4, private: true}}
   sentence: the {word} of {names} privately sets {string} to {string}
   example: the pre-promote of "web" privately sets "position" to "42"
+- event: {check: {name: $1, on: $2, fails: true}}
+  sentence: check {string} fails on {names}
+  example: check "up" fails on "node1"
+- event: {check: {name: $1, resource: $2, on: $3, fails: true}}
+  sentence: check {string} of {names} fails on {names}
+  example: check "up" of "web" fails on "node1"
+- event: {check: {name: $1, fails: true}}
+  sentence: check {string} fails everywhere
+  example: check "up" fails everywhere
+- event: {check: {name: $1, on: $2}}
+  sentence: check {string} passes on {names}
+  example: check "up" passes on "node1"
+- event: {check: {name: $1}}
+  sentence: check {string} passes everywhere
+  example: check "up" passes everywhere
+- event: {check: {name: $1, value: $2, on: $3}}
+  sentence: check {string} returns {string} on {names}
+  example: check "up" returns "5000" on "node1"
+- event: {check: {name: $1, value: $2, on: $3, rises-per-minute: $4}}
+  sentence: check {string} returns {string} on {names} and rises by {int} per minute
+  example: check "up" returns "5000" on "node1" and rises by 30 per minute
 - event: {cleaned-up: everything}
   sentence: all failures are cleaned up
   example: all failures are cleaned up

@@ -12,6 +12,7 @@ import dev.drover.executor.AgentResult;
 import dev.drover.executor.FakeProcessTable;
 import dev.drover.executor.FakeResourceAgent;
 import dev.drover.executor.ManualTimerThread;
+import dev.drover.executor.MonitorChecks;
 import dev.drover.executor.NonReloadableParameters;
 import dev.drover.executor.ProcessWatch;
 import dev.drover.executor.RecurringMonitors;
@@ -32,7 +33,7 @@ class OperationExecutorTest {
           "a",
           "boot",
           agents,
-          new RecurringMonitors(clock),
+          new RecurringMonitors(clock, (monitored, onChange) -> MonitorChecks.NONE),
           new ProcessWatch(new FakeProcessTable(), new ManualTimer(), Duration.ZERO),
           Runnable::run,
           reports::add);

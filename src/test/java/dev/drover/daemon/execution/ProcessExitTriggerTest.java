@@ -6,6 +6,7 @@ import dev.drover.controller.protocol.OperationReport;
 import dev.drover.executor.FakeProcessTable;
 import dev.drover.executor.FakeResourceAgent;
 import dev.drover.executor.ManualTimerThread;
+import dev.drover.executor.MonitorChecks;
 import dev.drover.executor.ProcessWatch;
 import dev.drover.executor.RecurringMonitors;
 import dev.drover.fencing.ManualTimer;
@@ -31,7 +32,8 @@ class ProcessExitTriggerTest {
           "a",
           "boot",
           agents,
-          new RecurringMonitors(new ManualTimerThread()),
+          new RecurringMonitors(
+              new ManualTimerThread(), (monitored, onChange) -> MonitorChecks.NONE),
           new ProcessWatch(processes, time, CHECK_INTERVAL),
           Runnable::run,
           reports::add);

@@ -243,7 +243,10 @@ final class ClusterFile {
     }
     if (setup.has(Feature.PROMOTABLE)) {
       resources.add(
-          "{clone: db-clone, options: {promotable: true, notify: true}, of: {primitive: db, agent: \"ocf:simulated:database\","
+          "{clone: db-clone, options: {promotable: true, notify: true}, of: {primitive: db, "
+              + (setup.has(Feature.CHECKS)
+                  ? SimulatedRequests.ROLES
+                  : "agent: \"ocf:simulated:database\",")
               + " operations: [{operation: monitor, interval: 9s, role: Promoted}, {operation: monitor, interval: 10s, role: Unpromoted}]}}");
       resources.add(primitive("address", ""));
     }
@@ -253,7 +256,8 @@ final class ClusterFile {
   private String webResource() {
     String primitive =
         "primitive: %s, agent: \"ocf:simulated:%s\", operations: %s"
-            .formatted(web, webAgent, webOperations());
+                .formatted(web, webAgent, webOperations())
+            + (setup.has(Feature.CHECKS) ? SimulatedRequests.CHECKS : "");
     String parameters = webParameters.isEmpty() ? "" : ", parameters: " + mapping(webParameters);
     return setup.has(Feature.VALIDATOR)
         ? "{group: peer, options: %s, members: [%s, {%s%s}]}"

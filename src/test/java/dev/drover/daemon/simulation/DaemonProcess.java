@@ -182,7 +182,7 @@ final class DaemonProcess implements DaemonEnvironment {
     VirtualThread results = threads.newThread(AGENTS);
     return new SerialResourceAgent(
         (call, whenEnded) ->
-            machine.services.run(
+            machine.services.requests.run(
                 this, call, result -> results.execute(() -> whenEnded.accept(result))));
   }
 

@@ -11,7 +11,9 @@ enum Mix {
   /** Remote and guest nodes: see {@link RemoteMix}. */
   REMOTE(RemoteMix.FEATURES),
   /** Changes of nodes: see {@link MembersMix}. */
-  MEMBERS(MembersMix.FEATURES);
+  MEMBERS(MembersMix.FEATURES),
+  /** Health checks and role commands: see {@link SimulatedRequests}. */
+  CHECKS(Set.of(Setup.Feature.CHECKS));
 
   /** The features that only this mix draws. */
   @SuppressWarnings("ImmutableEnumChecker")

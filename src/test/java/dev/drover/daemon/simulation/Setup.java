@@ -71,7 +71,9 @@ record Setup(long seed, int members, int workers, Set<Feature> features) {
     /** A policy disables the safety rules that have nodes fenced: see {@link UnsafePolicy}. */
     NO_FENCING_RULES,
     /** A policy disables the safety rules that order actions. */
-    NO_ORDERING_RULES
+    NO_ORDERING_RULES,
+    /** Only a health check notices a failure of {@code web}, and {@code db} has role commands. */
+    CHECKS
   }
 
   /** Members whose names come before and after those of the others, a witness and a worker node. */

@@ -16,7 +16,8 @@ final class SetupGenerator {
             : dice.pick(List.of(1, 1, 4, 4, 4, 5, 5, 6, 7));
     Set<Feature> features = EnumSet.noneOf(Feature.class);
     for (Feature feature : Feature.values()) {
-      if (dice.chance(probability(feature, members, features))) {
+      // A further draw would change the story of every seed.
+      if (feature != Feature.CHECKS && dice.chance(probability(feature, members, features))) {
         features.add(feature);
       }
     }

@@ -62,6 +62,11 @@ final class SimulatedServices {
   /** Whether {@code web} has died or failed here since the machine was booted. */
   boolean hasWebFailed;
 
+  final SimulatedRequests requests;
+
+  /** Whether {@code web} is broken in a way that its agent does not notice. */
+  private boolean isWebHanging;
+
   private final SimulatedCluster cluster;
   private final SimulatedMachine machine;
   private final VirtualTime time;
@@ -83,6 +88,7 @@ final class SimulatedServices {
     this.cluster = cluster;
     this.machine = machine;
     this.time = cluster.time;
+    this.requests = new SimulatedRequests(this, time);
   }
 
   State state(String service) {
@@ -109,6 +115,7 @@ final class SimulatedServices {
     } else if (state != State.BROKEN && state != State.STOPPING) {
       promotedServices.remove(service);
     }
+    isWebHanging &= !service.equals("web");
     cluster.restarts.stateChanged(machine, service, state(service), state);
     hasWebFailed |= service.equals("web") && (state == State.DEAD || state == State.BROKEN);
     if (states.put(service, state) != state) {
@@ -129,7 +136,9 @@ final class SimulatedServices {
     if (state(service) == State.STARTED || state(service) == State.PROMOTED) {
       cluster.log(machine.name, service + " dies");
       cluster.failedServices.add(service);
-      setState(service, State.DEAD);
+      boolean hangs = service.equals("web") && cluster.setup.has(Setup.Feature.CHECKS);
+      setState(service, hangs ? State.BROKEN : State.DEAD);
+      isWebHanging |= hangs;
     }
   }
 
@@ -251,7 +260,9 @@ final class SimulatedServices {
               step(
                   time.between(0, 30),
                   () -> end(AgentResult.completed(exitCode, "", Duration.ZERO)));
-      if (service.equals("db") && call.task() != Task.NOTIFY) {
+      if (service.equals("db")
+          && call.task() != Task.NOTIFY
+          && !cluster.setup.has(Setup.Feature.CHECKS)) {
         setPromotionScore(exit);
       } else {
         exit.run();
@@ -291,7 +302,8 @@ final class SimulatedServices {
               senders(service).findAny().isPresent() ? OcfExitCode.OK : OcfExitCode.NOT_RUNNING;
           case STARTED, PROMOTING, STOPPING -> OcfExitCode.OK;
           case PROMOTED, DEMOTING -> OcfExitCode.PROMOTED;
-          case BROKEN -> OcfExitCode.GENERIC_ERROR;
+          case BROKEN ->
+              isWebHanging && service.equals("web") ? OcfExitCode.OK : OcfExitCode.GENERIC_ERROR;
         };
       }
       if (call.task().isMigration()) {

@@ -40,10 +40,16 @@ final class StoryGenerator {
     if (mixes.contains(Mix.MEMBERS)) {
       setup = MembersMix.addSpares(setup);
     }
+    if (mixes.contains(Mix.CHECKS)) {
+      setup = setup.with(Feature.CHECKS);
+    }
     List<Step> steps = new ArrayList<>(new ConfigurationGenerator(setup, dice).draw());
     BurstGenerator bursts = new BurstGenerator(setup, dice);
     for (long start : StepGenerator.BURST_STARTS) {
       steps.addAll(bursts.draw(start));
+      if (mixes.contains(Mix.CHECKS)) {
+        steps.add(SimulatedRequests.hang(seed, start));
+      }
       if (mixes.contains(Mix.REMOTE)) {
         steps.addAll(remoteMix.steps(setup, start));
       }

@@ -11,6 +11,7 @@ import dev.drover.daemon.execution.OperationExecutor;
 import dev.drover.daemon.execution.TestExecutors;
 import dev.drover.daemon.watchdog.WatchdogLease.LeaseRequirement;
 import dev.drover.executor.FakeProcessTable;
+import dev.drover.executor.MonitorChecks;
 import dev.drover.executor.ProcessWatch;
 import dev.drover.executor.RecurringMonitors;
 import dev.drover.fencing.KernelWatchdog.DeviceOpener;
@@ -67,7 +68,9 @@ class WatchdogFeederTest {
             "a",
             "a-1",
             (call, ended) -> () -> {},
-            new RecurringMonitors(Executors.newSingleThreadScheduledExecutor()),
+            new RecurringMonitors(
+                Executors.newSingleThreadScheduledExecutor(),
+                (monitored, onChange) -> MonitorChecks.NONE),
             new ProcessWatch(new FakeProcessTable(), new ManualTimer(), Duration.ZERO),
             Runnable::run,
             report -> {});

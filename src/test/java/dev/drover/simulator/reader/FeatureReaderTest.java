@@ -37,7 +37,7 @@ class FeatureReaderTest {
         """
         nodes: [node1, node2, node3]
         resources:
-          - {primitive: web, agent: "systemd:nginx"}
+          - {primitive: web, agent: "systemd:nginx", checks: {up: {command: "true"}}}
           - {primitive: db, agent: "systemd:postgresql"}
           - {clone: all, of: {primitive: ntp, agent: "systemd:chrony"}}
           - {primitive: fence-node1, agent: "stonith:fence_ipmilan"}

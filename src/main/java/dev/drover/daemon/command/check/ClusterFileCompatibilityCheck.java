@@ -4,15 +4,21 @@ import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.format.InputException;
+import dev.drover.format.configuration.CheckMistake;
 import dev.drover.format.yaml.ProblemCollector;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.format.yaml.YamlTreeReader;
+import dev.drover.model.config.CheckConfig;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.MigrationPhase;
+import dev.drover.model.config.NodeConfig;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Rejects a cluster file that a member of an earlier release could not read, because that member
@@ -60,6 +66,7 @@ public final class ClusterFileCompatibilityCheck {
    */
   public void checkAddedOptions(
       String name, Configuration configuration, String presentName, Configuration present) {
+    checkHealthChecks(name, configuration, present);
     List<String> formerMembers = membersBefore(NEW_OPTIONS_PROTOCOL_VERSION);
     for (String option : NEW_OPTIONS) {
       if (!formerMembers.isEmpty()
@@ -88,6 +95,30 @@ public final class ClusterFileCompatibilityCheck {
       throw new IllegalArgumentException(
           "%s:%d: found an alias of a single value, but %s runs an older release that cannot read it, or has not reported its release yet%nhint: repeat the value, or start or upgrade every member first"
               .formatted(name, alias.get().line(), String.join(", ", formerMembers)));
+    }
+  }
+
+  /**
+   * Older nodes would disregard checks and role commands, and no reader validates those of a CIB.
+   */
+  private void checkHealthChecks(String name, Configuration configuration, Configuration present) {
+    List<CheckMistake> mistakes =
+        CheckConfig.in(configuration).map(CheckMistake::findAll).flatMap(List::stream).toList();
+    if (!mistakes.isEmpty()) {
+      CheckMistake mistake = mistakes.get(0);
+      throw new IllegalArgumentException(
+          "%s: found `%s`, expected %s".formatted(name, mistake.found(), mistake.expected()));
+    }
+    int version = NodeProtocolVersions.CHECKS_VERSION;
+    Set<String> older =
+        new TreeSet<>(CheckConfig.hasChecksOrRoles(present) ? List.of() : membersBefore(version));
+    Stream.concat(configuration.nodes().stream().map(NodeConfig::name), members.get().stream())
+        .filter(node -> protocolVersions.hasReportedOlder(node, version))
+        .forEach(older::add);
+    if (!older.isEmpty() && CheckConfig.hasChecksOrRoles(configuration)) {
+      throw new IllegalArgumentException(
+          "%s: found `checks` or `roles`, but %s runs an older release that cannot run them, or has not reported its release yet%nhint: start or upgrade every node first"
+              .formatted(name, String.join(", ", older)));
     }
   }
 

@@ -13,6 +13,26 @@ import org.junit.jupiter.api.Test;
 
 class ClusterFileCompatibilityCheckTest {
   @Test
+  void rejectsChecksInAnyFormatUntilAllNodesRunThem() throws Exception {
+    Configuration without = ClusterFileReader.read("{nodes: [a, b, w]}", "test").configuration();
+    Configuration with =
+        ClusterFileReader.read("{nodes: [a, b, w], checks: {up: {command: x}}}", "test")
+            .configuration();
+    NodeProtocolVersions versions = new NodeProtocolVersions("a");
+    var check = new ClusterFileCompatibilityCheck(() -> List.of("a", "b"), versions);
+    check.checkAddedOptions("c.yaml", with, "c.yaml", with);
+    versions.recordVersion("w", new LogStatus("w", 1, "6c2f", true, false, false, 2, true));
+    for (String name : List.of("c.yaml", "c.xml")) {
+      String rejection =
+          assertThrows(
+                  IllegalArgumentException.class,
+                  () -> check.checkAddedOptions(name, with, name, without))
+              .getMessage();
+      assertTrue(rejection.contains("but b, w runs an older release"), rejection);
+    }
+  }
+
+  @Test
   void rejectsAddingThePowerCheckUntilAllMembersKnowIt() throws Exception {
     Configuration without = ClusterFileReader.read("{nodes: [a]}", "test").configuration();
     Configuration with =

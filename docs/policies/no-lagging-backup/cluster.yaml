@@ -1,0 +1,75 @@
+# yaml-language-server: $schema=../../schema/cluster.schema.json
+#
+# Two machines run one validator. The peer signs on the active machine, and a citizen node follows the chain on the
+# other one. Two peers that sign at the same time do more harm than none, so Peer must never run twice.
+# Health checks read the block height of both. Apply this file together with the policy in this directory.
+cluster: validator
+
+options:
+  # If the two nodes lose their connection, the one that runs Peer fences the other one first.
+  priority-fencing-delay: 15s
+  # The backup does not wait that long if the active machine has no power.
+  priority-fencing-power-check: true
+  x-suppress-fencing-shares-power:
+    The example has only IPMI. Give each machine two power supplies, or add a switched outlet as a second fencing level.
+  x-suppress-stop-timeout-too-short: A service that does not stop within 20 s is fenced, so that the backup signs sooner.
+
+defaults:
+  resource:
+    # Resources do not move back when a node returns.
+    resource-stickiness: 100
+    # A resource restarts on its node once. The second failure moves its group.
+    migration-threshold: 2
+    failure-timeout: 10min
+  operation: {timeout: 20s}
+
+nodes: [pcmk1, pcmk2]
+
+resources:
+  - group: Peer
+    options: {priority: 10}
+    members:
+      - primitive: VIP1
+        agent: ocf:heartbeat:IPaddr2
+        parameters: {ip: 192.0.2.11, cidr_netmask: 24}
+        operations: {monitor: 10s}
+      - primitive: peerservice
+        agent: systemd:peer
+        # More than the blocks of 15 s, because the nodes publish their heights at different times.
+        options: {x-max-lag: 30}
+        checks:
+          height: &height
+            http: http://127.0.0.1:8545
+            post: '{"jsonrpc": "2.0", "id": 1, "method": "eth_blockNumber", "params": []}'
+            value: /result
+            attribute: block-height
+            advances-within: 30s
+            interval: 5s
+            startup: 1min
+
+  - group: Ctz
+    members:
+      - primitive: VIP2
+        agent: ocf:heartbeat:IPaddr2
+        parameters: {ip: 192.0.2.12, cidr_netmask: 24}
+        operations: {monitor: 10s}
+      - primitive: ctzservice
+        agent: systemd:ctz
+        checks: {height: *height}
+
+  - primitive: fence-pcmk1
+    agent: stonith:fence_ipmilan
+    parameters: {pcmk_host_list: pcmk1, ip: 192.0.2.201}
+  - primitive: fence-pcmk2
+    agent: stonith:fence_ipmilan
+    parameters: {pcmk_host_list: pcmk2, ip: 192.0.2.202}
+
+constraints:
+  # Peer is placed first. Ctz runs on the other node, or nowhere if only one node is available.
+  - {colocate: Ctz, with: Peer, score: -INFINITY}
+  # If one group must make room for the other, it stops before the other one starts.
+  - {order: [stop Ctz, start Peer], symmetrical: false}
+  - {order: [stop Peer, start Ctz], symmetrical: false}
+  # A fencing device does not run on the node that it fences.
+  - {locate: fence-pcmk1, on: pcmk1, score: -INFINITY}
+  - {locate: fence-pcmk2, on: pcmk2, score: -INFINITY}

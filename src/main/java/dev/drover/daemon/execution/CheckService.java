@@ -1,0 +1,140 @@
+package dev.drover.daemon.execution;
+
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.executor.AgentCall;
+import dev.drover.executor.AgentResult;
+import dev.drover.executor.MonitorChecks;
+import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.check.CheckHost;
+import dev.drover.executor.check.CheckReading;
+import dev.drover.executor.check.ResourceChecks;
+import dev.drover.executor.check.RoleOperation;
+import dev.drover.executor.process.TaskTimer;
+import dev.drover.executor.tools.ToolRequestFolder;
+import dev.drover.executor.tools.ToolRequestFolder.AgentToolResponse;
+import dev.drover.model.RoleCommand;
+import dev.drover.model.config.CheckConfig;
+import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.task.Task;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Adds health checks and role commands to the agents of this node. Checks set attributes by the
+ * same requests as agents do.
+ */
+final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
+  /** A line of {@code attrd_updater --query --all}. */
+  private static final Pattern NODE_VALUE = Pattern.compile(" host=\"([^\"]*)\" value=\"(.*)\"");
+
+  private final NodeContext context;
+  private final ResourceAgent agents;
+  private final StartRecords startRecords;
+  private final TaskTimer timer;
+
+  /** Completes during the start of the daemon. */
+  final CompletableFuture<ToolRequestFolder.RequestHandler> tools = new CompletableFuture<>();
+
+  /** The attributes that the checks of each resource set. On the timer's thread only. */
+  private final Map<String, Set<String>> attributes = new HashMap<>();
+
+  CheckService(
+      NodeContext context, ResourceAgent agents, StartRecords startRecords, TaskTimer timer) {
+    this.context = context;
+    this.agents = agents;
+    this.startRecords = startRecords;
+    this.timer = timer;
+  }
+
+  @Override
+  public RunningCall start(AgentCall call, Consumer<AgentResult> whenEnded) {
+    if (call.task() == Task.STOP && !attributesOf(call).isEmpty()) {
+      // An earlier daemon may have set them.
+      timer.schedule(Duration.ZERO, () -> replaceAttributes(call.resource(), attributesOf(call)));
+      timer.schedule(Duration.ZERO, () -> replaceAttributes(call.resource(), Set.of()));
+    }
+    if (call.agent().standard().equals(CheckConfig.NODE_AGENT.standard())) {
+      boolean isStopped = call.task() == Task.MONITOR && startRecords.find(call.resource()) == null;
+      int code = isStopped ? OcfExitCode.NOT_RUNNING : OcfExitCode.OK;
+      return ResourceAgent.completeWithoutRunning(
+          AgentResult.completed(code, "", Duration.ZERO), whenEnded);
+    }
+    return call.metaAttributes().containsKey(RoleCommand.QUERY.option())
+        ? new RoleOperation(agents, timer, call.withoutChecks(), whenEnded).start()
+        : agents.start(call.withoutChecks(), whenEnded);
+  }
+
+  @Override
+  public Started startChecks(AgentCall monitor, Runnable onChange) {
+    replaceAttributes(monitor.resource(), attributesOf(monitor));
+    ResourceChecks checks = new ResourceChecks(this, monitor.resource(), monitor.agent(), onChange);
+    checks.start(monitor.parameters(), monitor.expectsPromoted(), monitor.startDelay());
+    return new Started(checks::applyTo, checks::cancel);
+  }
+
+  private static Set<String> attributesOf(AgentCall call) {
+    return ResourceChecks.attributesOf(call.agent(), call.metaAttributes());
+  }
+
+  /** Removes the former attributes of a resource that no check on this node sets any more. */
+  private void replaceAttributes(String resource, Set<String> names) {
+    Set<String> former =
+        names.isEmpty() ? attributes.remove(resource) : attributes.put(resource, names);
+    for (String name : Objects.requireNonNullElse(former, Set.<String>of())) {
+      if (attributes.values().stream().noneMatch(used -> used.contains(name))) {
+        request(Map.of("do", "delete", "scope", "transient", "name", name), response -> {});
+      }
+    }
+  }
+
+  @Override
+  public RunningCall read(String resource, CheckConfig check, Consumer<CheckReading> then) {
+    return CheckReading.take(agents, resource, check, onTimer(then));
+  }
+
+  @Override
+  public void publish(String attribute, String value, Runnable then) {
+    var fields = Map.of("do", "set", "scope", "transient", "name", attribute, "value", value);
+    request(fields, response -> then.run());
+  }
+
+  @Override
+  public void readOtherNodes(String attribute, Consumer<Optional<List<String>>> then) {
+    request(Map.of("do", "get-all", "name", attribute), answer -> then.accept(otherValues(answer)));
+  }
+
+  private Optional<List<String>> otherValues(AgentToolResponse response) {
+    Stream<MatchResult> lines = NODE_VALUE.matcher(response.text()).results();
+    List<String> values =
+        lines.filter(line -> !line.group(1).equals(context.node())).map(m -> m.group(2)).toList();
+    return response.exitCode() == AgentToolResponse.OK ? Optional.of(values) : Optional.empty();
+  }
+
+  private void request(Map<String, String> fields, Consumer<AgentToolResponse> then) {
+    var unused = tools.thenAccept(handler -> handler.handleRequest(fields, onTimer(then)));
+  }
+
+  private <T> Consumer<T> onTimer(Consumer<T> then) {
+    return result -> timer.schedule(Duration.ZERO, () -> then.accept(result));
+  }
+
+  @Override
+  public TaskTimer timer() {
+    return timer;
+  }
+
+  @Override
+  public long currentTimeMillis() {
+    return context.currentTimeMillis();
+  }
+}

@@ -1,0 +1,71 @@
+package dev.drover.executor.check;
+
+import dev.drover.executor.AgentCall;
+import dev.drover.executor.AgentResult;
+import dev.drover.executor.ResourceAgent;
+import dev.drover.format.JsonValues;
+import dev.drover.model.config.CheckConfig;
+import dev.drover.model.task.Task;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of one run of a check. Of a response, only a number is ever passed on.
+ *
+ * @param problem null if the run has succeeded
+ */
+public record CheckReading(@Nullable String problem, @Nullable BigDecimal value) {
+  public static final CheckReading PASSED = new CheckReading(null, null);
+
+  private static final Pattern DECIMAL =
+      Pattern.compile("-?\\d{1,40}(\\.\\d{1,40})?([eE][-+]?\\d\\d?)?");
+  private static final Pattern HEXADECIMAL = Pattern.compile("0[xX]\\p{XDigit}{1,64}");
+
+  public static CheckReading failed(String problem) {
+    return new CheckReading(problem, null);
+  }
+
+  /** Runs a check once, by an agent that passes calls on to the {@link RequestAgent}. */
+  public static ResourceAgent.RunningCall take(
+      ResourceAgent agents, String resource, CheckConfig check, Consumer<CheckReading> then) {
+    // Under a name of its own, it neither delays nor waits for the operations of its resource.
+    String name = resource + "/" + check.name();
+    AgentCall call = RequestAgent.call(name, Task.STATUS, check.timeout(), check.settings());
+    return agents.start(call, result -> then.accept(of(check, result)));
+  }
+
+  private static CheckReading of(CheckConfig check, AgentResult result) {
+    String problem = RequestAgent.findProblem(result);
+    String pointer = check.settings().get("value");
+    if (problem != null || pointer == null) {
+      return problem != null ? failed(problem) : ofValue(check, result.output().strip());
+    }
+    return JsonValues.find(result.output(), pointer)
+        .map(value -> ofValue(check, value))
+        .orElseGet(() -> failed("the response has no JSON value at " + pointer));
+  }
+
+  /** Evaluates the value that was taken from a response. */
+  public static CheckReading ofValue(CheckConfig check, String text) {
+    String expected = check.settings().getOrDefault("expect", text);
+    if (!expected.equals(text)) {
+      return failed("the value is not `" + expected + "`");
+    }
+    if (!check.needsNumber()) {
+      return PASSED;
+    }
+    BigDecimal number = parseNumber(text);
+    return new CheckReading(number == null ? "the value is not a number" : null, number);
+  }
+
+  /** Reads a number, which is hexadecimal if it begins with {@code 0x}; null if it is none. */
+  public static @Nullable BigDecimal parseNumber(String text) {
+    if (HEXADECIMAL.matcher(text).matches()) {
+      return new BigDecimal(new BigInteger(text.substring(2), 16));
+    }
+    return DECIMAL.matcher(text).matches() ? new BigDecimal(text) : null;
+  }
+}

@@ -1,0 +1,230 @@
+package dev.drover.executor.check;
+
+import dev.drover.executor.AgentResult;
+import dev.drover.executor.ResourceAgent;
+import dev.drover.format.configuration.CheckMistake;
+import dev.drover.model.AgentId;
+import dev.drover.model.config.CheckConfig;
+import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repeats the health checks of one resource while its monitor runs, and publishes their values. On
+ * the host's thread only.
+ */
+public final class ResourceChecks {
+  /** Unchanged attributes are sent again, because a request may be lost. That costs no decision. */
+  private static final Duration REPEAT_INTERVAL = Duration.ofMinutes(1);
+
+  private final CheckHost host;
+  private final String resource;
+  private final boolean isAboutNode;
+  private final Runnable onChange;
+  private final Duration startTime;
+  private final List<RepeatedCheck> checks = new ArrayList<>();
+  private final Map<String, Published> published = new HashMap<>();
+  private @Nullable String failure;
+  private @Nullable String passedAt;
+  private boolean isCancelled;
+
+  private record Published(String value, Duration time) {}
+
+  /** Creates an instance that calls back whenever {@link #applyTo} gives another result. */
+  public ResourceChecks(
+      CheckHost host, String resource, @Nullable AgentId agent, Runnable onChange) {
+    this.host = host;
+    this.resource = resource;
+    this.isAboutNode = CheckConfig.NODE_AGENT.equals(agent);
+    this.onChange = onChange;
+    this.startTime = host.timer().now();
+  }
+
+  /** Starts the checks among a resource's options that apply to its role. */
+  public void start(Map<String, String> options, boolean isPromoted, Duration delay) {
+    for (CheckConfig check : CheckConfig.in(options)) {
+      if (!CheckMistake.findAll(check).isEmpty()) {
+        failure = "check `%s` is invalid".formatted(check.name());
+        return;
+      } else if (check.appliesTo(isPromoted)) {
+        checks.add(new RepeatedCheck(check));
+      }
+    }
+    checks.forEach(each -> host.timer().schedule(delay, each::run));
+  }
+
+  /** Returns the attributes that are removed when a resource with these options stops. */
+  public static Set<String> attributesOf(@Nullable AgentId agent, Map<String, String> options) {
+    boolean isAboutNode = CheckConfig.NODE_AGENT.equals(agent);
+    return CheckConfig.in(options).stream()
+        .flatMap(each -> Stream.of(each.attribute(), isAboutNode ? healthAttribute(each) : null))
+        .filter(Objects::nonNull)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static String healthAttribute(CheckConfig check) {
+    return "#health-" + check.name();
+  }
+
+  /**
+   * Turns the result of a monitor that found the service running into a failure, if a check fails.
+   */
+  public OperationResult applyTo(OperationResult result) {
+    if (failure == null || !AgentResult.isRunning(result)) {
+      return result;
+    }
+    int found = OcfExitCode.withoutDegraded(Task.MONITOR, result.exitCode());
+    int code = found == OcfExitCode.OK ? OcfExitCode.GENERIC_ERROR : OcfExitCode.FAILED_PROMOTED;
+    return new OperationResult(OperationResult.DONE, code, failure);
+  }
+
+  public void cancel() {
+    isCancelled = true;
+    checks.forEach(each -> each.running.cancel());
+  }
+
+  private void publish(String attribute, String value, Duration minInterval) {
+    Published last = published.get(attribute);
+    if (last == null
+        || hasElapsed(last.time, last.value.equals(value) ? REPEAT_INTERVAL : minInterval)) {
+      published.put(attribute, new Published(value, host.timer().now()));
+      host.publish(attribute, value, () -> {});
+    }
+  }
+
+  private boolean hasElapsed(Duration since, Duration time) {
+    return host.timer().now().minus(since).compareTo(time) >= 0;
+  }
+
+  /** Keeps the first reason, because a monitor reports each new reason as another failure. */
+  private void setFailure(@Nullable String reason) {
+    if (!isCancelled && (failure == null) != (reason == null)) {
+      failure = reason;
+      onChange.run();
+    }
+  }
+
+  private final class RepeatedCheck {
+    private final CheckConfig check;
+    private ResourceAgent.RunningCall running = () -> {};
+    private @Nullable BigDecimal lastValue;
+    private Duration advancedAt = startTime;
+    private int failures;
+
+    /**
+     * Whether it has passed since it began, or last failed. A value must have advanced for that.
+     */
+    private boolean hasPassed;
+
+    RepeatedCheck(CheckConfig check) {
+      this.check = check;
+    }
+
+    void run() {
+      if (!isCancelled) {
+        running = host.read(resource, check, this::evaluate);
+      }
+    }
+
+    private void evaluate(CheckReading reading) {
+      BigDecimal value = reading.value();
+      if (value == null || isCancelled) {
+        finishRun(reading.problem(), reading.problem() == null);
+        return;
+      }
+      String attribute = check.attribute();
+      if (attribute != null) {
+        publish(attribute, value.toPlainString(), check.publishInterval());
+      }
+      boolean passes =
+          check.advancesWithin().isZero() || (lastValue != null && value.compareTo(lastValue) > 0);
+      if (passes || lastValue == null) {
+        advancedAt = host.timer().now();
+      }
+      lastValue = value;
+      if (passes || !hasElapsed(advancedAt, check.advancesWithin())) {
+        finishRun(null, passes);
+        return;
+      }
+      String stall = "the value has stopped at " + value.toPlainString();
+      if (attribute == null) {
+        finishRun(stall, false);
+      } else {
+        host.readOtherNodes(
+            attribute,
+            others ->
+                finishRun(
+                    others.filter(all -> isOwnStall(value, all)).isPresent() ? stall : null,
+                    false));
+      }
+    }
+
+    /** If other nodes have the value too, and none is ahead, its source has halted. */
+    private static boolean isOwnStall(BigDecimal value, List<String> others) {
+      return others.stream()
+          .flatMap(text -> Stream.ofNullable(CheckReading.parseNumber(text)))
+          .max(Comparator.naturalOrder())
+          .map(highest -> highest.compareTo(value) > 0)
+          .orElse(true);
+    }
+
+    private boolean hasFailed() {
+      return failures >= check.failures();
+    }
+
+    private void finishRun(@Nullable String problem, boolean passes) {
+      if (isCancelled) {
+        return;
+      }
+      hasPassed |= passes;
+      if (problem == null) {
+        failures = 0;
+      } else if (!hasFailed() && (hasPassed || hasElapsed(startTime, check.startup()))) {
+        failures++;
+      }
+      hasPassed &= !hasFailed();
+      if (isAboutNode) {
+        if (problem == null || hasFailed()) {
+          publish(healthAttribute(check), hasFailed() ? "red" : "green", Duration.ZERO);
+        }
+      } else if (hasFailed() && failure == null) {
+        reportFailure("check `%s` failed: %s".formatted(check.name(), problem));
+        return;
+      } else if (checks.stream().noneMatch(RepeatedCheck::hasFailed)) {
+        setFailure(null);
+        if (passedAt == null && checks.stream().allMatch(each -> each.hasPassed)) {
+          passedAt = Long.toString(host.currentTimeMillis());
+        }
+        if (passedAt != null) {
+          publish(CheckConfig.PASSED_AT + resource, passedAt, Duration.ZERO);
+        }
+      }
+      host.timer().schedule(check.interval(), this::run);
+    }
+
+    /** Publishes the time first, so that the rules know of it when the monitor fails. */
+    private void reportFailure(String reason) {
+      passedAt = null;
+      Runnable report =
+          () -> {
+            setFailure(reason);
+            host.timer().schedule(check.interval(), this::run);
+          };
+      String now = Long.toString(host.currentTimeMillis());
+      host.publish(CheckConfig.FAILED_AT + resource, now, report);
+    }
+  }
+}

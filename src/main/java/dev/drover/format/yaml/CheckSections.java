@@ -1,0 +1,74 @@
+package dev.drover.format.yaml;
+
+import dev.drover.format.configuration.CheckMistake;
+import dev.drover.model.RoleCommand;
+import dev.drover.model.config.CheckConfig;
+import dev.drover.model.config.SettingSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Converts the sections {@code checks} and {@code roles} to resource options, and back. */
+final class CheckSections {
+  private CheckSections() {}
+
+  /** Returns the options of a primitive, with one more set if it has these sections. */
+  static List<SettingSet> read(
+      MapReader primitive, String id, List<SettingSet> options, ProblemCollector problems) {
+    Map<String, String> values = new LinkedHashMap<>();
+    if (primitive.hasKey("checks")) {
+      MapReader.openWithAnyKeys(primitive.requiredNode("checks"), "checks by name", problems)
+          .entries()
+          .forEach((name, entry) -> readCheck(name, entry, values, problems));
+    }
+    if (primitive.hasKey("roles")) {
+      List<String> keys = Stream.of(RoleCommand.values()).map(RoleCommand::key).toList();
+      MapReader roles = MapReader.open(primitive.requiredNode("roles"), "roles", keys, problems);
+      keys.forEach(key -> values.put(RoleCommand.PREFIX + key, roles.requiredText(key)));
+    }
+    SettingSet added = SettingSet.unconditional(id + "-checks", values);
+    return values.isEmpty() ? options : Stream.concat(options.stream(), Stream.of(added)).toList();
+  }
+
+  private static void readCheck(
+      String name, YamlNode.Entry entry, Map<String, String> values, ProblemCollector problems) {
+    if (!name.matches("[\\w-]{1,50}") || !(entry.value() instanceof YamlNode.Mapping)) {
+      problems.add(entry.keyPosition(), name, "a named check such as `up: {tcp: HOST:PORT}`", null);
+      return;
+    }
+    MapReader check = MapReader.open(entry.value(), "a check", CheckConfig.KEYS, problems);
+    Map<String, String> settings = MapReader.texts(check);
+    settings.keySet().retainAll(CheckConfig.KEYS);
+    for (CheckMistake each : CheckMistake.findAll(new CheckConfig(name, settings))) {
+      problems.add(check.valuePosition(each.key()), each.found(), each.expected(), null);
+    }
+    settings.forEach((key, value) -> values.put(CheckConfig.PREFIX + name + "." + key, value));
+  }
+
+  /** Returns the clone that the checks at the top of a file stand for. */
+  static YamlNode nodeClone(YamlNode checks) {
+    MapBuilder primitive = new MapBuilder().put("primitive", "node-check");
+    primitive.put("agent", CheckConfig.NODE_AGENT.toString()).put("checks", checks);
+    return new MapBuilder()
+        .put("clone", "node-checks")
+        .put("options", YamlNodes.texts(Map.of("allow-unhealthy-nodes", "true")))
+        .put("of", primitive.build())
+        .build();
+  }
+
+  /** Returns the sections for the options of a primitive. */
+  static MapBuilder write(List<SettingSet> options) {
+    Map<String, String> values = new TreeMap<>(SettingSet.combine(options));
+    MapBuilder checks = new MapBuilder();
+    CheckConfig.in(values)
+        .forEach(each -> checks.put(each.name(), YamlNodes.texts(each.settings())));
+    MapBuilder roles = new MapBuilder();
+    Stream.of(RoleCommand.values())
+        .forEach(each -> roles.put(each.key(), values.get(each.option())));
+    return new MapBuilder()
+        .put("checks", checks.buildUnlessEmpty())
+        .put("roles", roles.buildUnlessEmpty());
+  }
+}

@@ -1,0 +1,114 @@
+package dev.drover.model.config;
+
+import dev.drover.model.AgentId;
+import dev.drover.model.DurationParser;
+import dev.drover.model.RoleCommand;
+import dev.drover.model.fact.Resource;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A health check of a resource. Its settings are stored as the resource options {@code
+ * drover-check.NAME.KEY}, so that templates, CIBs, recordings and agent calls carry them.
+ */
+public record CheckConfig(String name, Map<String, String> settings) {
+  public static final String PREFIX = Resource.CHECK_PREFIX;
+
+  /** The agent of a resource without a service, whose checks are about its node. */
+  public static final AgentId NODE_AGENT = new AgentId("check", null, "node");
+
+  /** With a resource's name, the node attribute for the time at which a check of it last failed. */
+  public static final String FAILED_AT = "#check-failed-";
+
+  /** Likewise, for the time since which all its checks have passed. */
+  public static final String PASSED_AT = "#check-passed-";
+
+  public static final List<String> KINDS = List.of("http", "tcp", "command");
+  private static final List<String> RUN_KEYS =
+      List.of("post", "token", "interval", "timeout", "startup", "failures", "role");
+  private static final List<String> VALUE_KEYS =
+      List.of("value", "expect", "attribute", "advances-within", "publish-interval");
+  public static final List<String> KEYS =
+      Stream.of(KINDS, RUN_KEYS, VALUE_KEYS).flatMap(List::stream).toList();
+
+  /** Returns the checks among the options of a resource, sorted by name. */
+  public static List<CheckConfig> in(Map<String, String> options) {
+    Map<String, Map<String, String>> checks = new TreeMap<>();
+    options.forEach(
+        (option, value) -> {
+          int dot = option.startsWith(PREFIX) ? option.indexOf('.', PREFIX.length()) : -1;
+          if (dot > 0) {
+            String name = option.substring(PREFIX.length(), dot);
+            String key = option.substring(dot + 1);
+            checks.computeIfAbsent(name, first -> new LinkedHashMap<>()).put(key, value);
+          }
+        });
+    return checks.entrySet().stream().map(e -> new CheckConfig(e.getKey(), e.getValue())).toList();
+  }
+
+  /** Returns the checks of all resources. */
+  public static Stream<CheckConfig> in(Configuration configuration) {
+    return configuration.allResources().flatMap(r -> in(SettingSet.combine(r.meta())).stream());
+  }
+
+  /** Whether a resource option belongs to a check, or to {@link RoleCommand role commands}. */
+  public static boolean isCheckOrRoleOption(String option) {
+    return option.startsWith(PREFIX) || option.startsWith(RoleCommand.PREFIX);
+  }
+
+  public static boolean hasChecksOrRoles(Configuration configuration) {
+    return ConfigurationSettings.list(configuration).stream()
+        .anyMatch(setting -> isCheckOrRoleOption(setting.name()));
+  }
+
+  public Duration interval() {
+    return duration("interval", 10);
+  }
+
+  public Duration timeout() {
+    return duration("timeout", 5);
+  }
+
+  public Duration startup() {
+    return duration("startup", 60);
+  }
+
+  public Duration publishInterval() {
+    return duration("publish-interval", 10);
+  }
+
+  /** Returns the time in which the value must rise; zero if it need not. */
+  public Duration advancesWithin() {
+    return duration("advances-within", 0);
+  }
+
+  public int failures() {
+    return Integer.parseInt(settings.getOrDefault("failures", "3"));
+  }
+
+  public @Nullable String attribute() {
+    return settings.get("attribute");
+  }
+
+  public boolean needsNumber() {
+    return attribute() != null || !advancesWithin().isZero();
+  }
+
+  public boolean readsResponse() {
+    return VALUE_KEYS.stream().anyMatch(settings::containsKey);
+  }
+
+  public boolean appliesTo(boolean isPromoted) {
+    return !(isPromoted ? "Unpromoted" : "Promoted").equals(settings.get("role"));
+  }
+
+  private Duration duration(String key, int defaultSeconds) {
+    String text = settings.getOrDefault(key, defaultSeconds + "s");
+    return Duration.ofMillis(DurationParser.parseMillisOrZero(text));
+  }
+}

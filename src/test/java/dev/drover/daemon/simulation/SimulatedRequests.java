@@ -1,0 +1,84 @@
+package dev.drover.daemon.simulation;
+
+import dev.drover.executor.AgentCall;
+import dev.drover.executor.AgentResult;
+import dev.drover.executor.ResourceAgent;
+import dev.drover.executor.check.RequestAgent;
+import dev.drover.model.status.OcfExitCode;
+import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
+import dev.drover.virtual.VirtualTime;
+import java.time.Duration;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Answers the health checks and role commands of one machine from the true state of its services.
+ */
+final class SimulatedRequests {
+  static final String CHECKS =
+      ", checks: {height: {http: \"http://192.0.2.1/\", value: /result, attribute: block-height,"
+          + " advances-within: 10s, interval: 2s, startup: 4s, failures: 2}}";
+  static final String ROLES =
+      "agent: \"systemd:db\", roles: {promote: promote, demote: demote, query: monitor},";
+
+  /** The value that checks find. */
+  LongSupplier height;
+
+  /** Whether checks fail although their services run. */
+  boolean isRefusing;
+
+  private final SimulatedServices services;
+
+  SimulatedRequests(SimulatedServices services, VirtualTime time) {
+    this.services = services;
+    this.height = () -> 5000 + time.millis() / 1000;
+  }
+
+  /** Returns a step in which {@code web} hangs, at about the time of other faults. */
+  static Step hang(long seed, long burstStart) {
+    long delay = new SplittableRandom(seed * 31 + burstStart).nextLong(10_000);
+    return StepGenerator.exact(burstStart + delay, Step.Kind.KILL_SERVICE, "n1", "web", 0);
+  }
+
+  ResourceAgent.RunningCall run(
+      DaemonProcess daemon, AgentCall call, Consumer<AgentResult> whenEnded) {
+    if (!call.agent().equals(RequestAgent.ID)) {
+      // A unit is just active, whatever its role.
+      boolean isUnit = call.agent().standard().equals("systemd");
+      return services.run(
+          daemon,
+          call,
+          result -> whenEnded.accept(isUnit && isPromoted(result) ? output("") : result));
+    }
+    if (call.task() == Task.STATUS) {
+      boolean answers =
+          !isRefusing
+              && services.state(ClusterFile.serviceOf(call.resource().replaceFirst("/.*", "")))
+                  != SimulatedServices.State.BROKEN;
+      return ResourceAgent.completeWithoutRunning(
+          answers
+              ? output("{\"result\": \"0x%x\"}".formatted(height.getAsLong()))
+              : AgentResult.error("Connection refused", Duration.ZERO),
+          whenEnded);
+    }
+    AgentCall command = call.followUp(Task.find(call.parameters().get("command")), Duration.ZERO);
+    return services.run(
+        daemon,
+        command,
+        result ->
+            whenEnded.accept(
+                AgentResult.isRunning(result.operationResult())
+                    ? output(isPromoted(result) ? "promoted" : "unpromoted")
+                    : result));
+  }
+
+  private static boolean isPromoted(AgentResult result) {
+    return result.operationResult().exitCode() == OcfExitCode.PROMOTED;
+  }
+
+  private static AgentResult output(String text) {
+    return new AgentResult(OperationResult.exited(0), text, Duration.ZERO);
+  }
+}

@@ -1,0 +1,122 @@
+package dev.drover.executor.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.drover.executor.process.LocalProgramRunner;
+import dev.drover.model.config.CheckConfig;
+import dev.drover.transport.http.EndpointClient;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Scanner;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Runs single checks against real sockets and shells. */
+class CheckReadingTest {
+  private final LocalProgramRunner programs =
+      new LocalProgramRunner(LocalProgramRunner.ProcessLimits.defaults(1));
+  private final EndpointClient endpoints = new EndpointClient();
+  private String request = "";
+
+  @AfterEach
+  void close() {
+    programs.close();
+    endpoints.close();
+  }
+
+  private CompletableFuture<String> take(String... pairs) {
+    Map<String, String> settings = new HashMap<>(Map.of("timeout", "30s"));
+    for (int i = 0; i < pairs.length; i += 2) {
+      settings.put(pairs[i], pairs[i + 1]);
+    }
+    CompletableFuture<CheckReading> reading = new CompletableFuture<>();
+    CheckReading.take(
+        new RequestAgent(programs, endpoints),
+        "web",
+        new CheckConfig("up", settings),
+        reading::complete);
+    return reading
+        .thenApply(
+            each ->
+                each.problem() != null ? each.problem() : Objects.toString(each.value(), "passed"))
+        .orTimeout(1, TimeUnit.MINUTES);
+  }
+
+  private static ServerSocket listen() throws IOException {
+    ServerSocket server = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"));
+    server.setSoTimeout(30_000);
+    return server;
+  }
+
+  private String answer(String response) throws IOException {
+    try (ServerSocket server = listen()) {
+      var result =
+          take(
+              "http",
+              "http://localhost:" + server.getLocalPort() + "/rpc?a=1",
+              "post",
+              "{}",
+              "token",
+              "t0",
+              "value",
+              "/result",
+              "attribute",
+              "height");
+      try (Socket client = server.accept()) {
+        request =
+            new Scanner(client.getInputStream(), StandardCharsets.UTF_8).useDelimiter("}").next();
+        client.getOutputStream().write(response.getBytes(StandardCharsets.UTF_8));
+      }
+      return result.join();
+    }
+  }
+
+  @Test
+  void takesOnlyANumberFromAResponse() throws IOException {
+    String ok = "HTTP/1.1 200 OK\r\n\r\n";
+    assertThat(answer(ok + "{\"result\": \"0x1388\"}")).isEqualTo("5000");
+    assertThat(request).contains("POST /rpc?a=1 ", "application/json", "Bearer t0");
+    assertThat(answer("HTTP/1.1 103 Early Hints\r\n\r\n" + ok + "{\"result\": 1.5}"))
+        .isEqualTo("1.5");
+    assertThat(answer(ok + "{\"result\": \"n/a\"}")).isEqualTo("the value is not a number");
+    assertThat(answer(ok + "{\"result\": \"1e999999999\"}")).isEqualTo("the value is not a number");
+    assertThat(answer(ok + "{\"error\": {}}"))
+        .isEqualTo("the response has no JSON value at /result");
+    assertThat(answer(ok + "[".repeat(50_000)))
+        .isEqualTo("the response has no JSON value at /result");
+    assertThat(answer(ok + " ".repeat(65_537))).isEqualTo("the response exceeds 65536 bytes");
+    assertThat(answer("HTTP/1.1 302 Found\r\nLocation: /\r\n\r\n")).isEqualTo("HTTP status 302");
+    assertThat(answer("HTTP/1.1 200 OK\r\nContent-Length: 99\r\n\r\n{\"result\": 1}"))
+        .contains("without a complete response");
+    assertThat(answer("one two three\r\n")).isEqualTo("the response is not valid HTTP");
+  }
+
+  @Test
+  void hangingServerPassesOnlyATcpCheck() throws IOException {
+    String address;
+    try (ServerSocket server = listen()) {
+      address = "127.0.0.1:" + server.getLocalPort();
+      assertThat(take("tcp", address).join()).isEqualTo("passed");
+      assertThat(take("http", "http://" + address, "timeout", "100ms").join())
+          .isEqualTo("no response within 100 ms");
+    }
+    assertThat(take("tcp", address).join()).contains("Connection refused");
+  }
+
+  @Test
+  void runsCommands() {
+    assertThat(take("command", "echo 0xff", "attribute", "a").join()).isEqualTo("255");
+    assertThat(take("command", "echo no", "expect", "yes").join())
+        .isEqualTo("the value is not `yes`");
+    assertThat(take("command", "false; true").join()).isEqualTo("exit code 1");
+    assertThat(take("command", "exec sleep 60", "timeout", "100ms").join()).isEqualTo("timed out");
+  }
+}
