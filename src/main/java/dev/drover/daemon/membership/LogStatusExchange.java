@@ -7,6 +7,9 @@ import dev.drover.raft.replica.RaftReplica;
 import java.io.IOException;
 import java.net.BindException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -26,6 +29,10 @@ public final class LogStatusExchange {
   private final BooleanSupplier isShuttingDown;
   private final Predicate<String> isSwitchingOff;
   private final Consumer<String> onReplicationFailure;
+
+  /** The members that still need a status, because it also names this member's version. */
+  private final Set<String> withheldFrom = new TreeSet<>();
+
   private int blockedElections;
 
   /**
@@ -83,6 +90,7 @@ public final class LogStatusExchange {
           .filter(member -> !member.name().equals(context.node()))
           .forEach(member -> send(member.name()));
     } else {
+      List.copyOf(withheldFrom).forEach(this::send);
       try {
         logSelection.deleteReplacedLog();
       } catch (IOException e) {
@@ -94,7 +102,10 @@ public final class LogStatusExchange {
   /** Sends the status of this member's log to another member. */
   public void send(String member) {
     try {
-      if (!isSwitchingOff.test(member)) {
+      if (isSwitchingOff.test(member)) {
+        withheldFrom.add(member);
+      } else {
+        withheldFrom.remove(member);
         messageSender.send(member, logSelection.logStatus());
       }
     } catch (IOException e) {
