@@ -583,3 +583,14 @@ cluster:
 steps:
   - when: []
   - when: [{fails: {resource: addr, operation: stop, times: always}}, {standby: n1}]
+---
+scenario: unfencing-fails
+# why store: store does not run yet: n1 has to be unfenced first, which has failed.
+# why n1: n1 is to run store, which has not started there yet: n1 has to be unfenced first, which has failed.
+cluster:
+  nodes: [n1, n2]
+  resources:
+    - {primitive: store, agent: "systemd:store"}
+    - {primitive: san, agent: "stonith:fence_scsi", options: {provides: unfencing}, parameters: {pcmk_host_list: "n1 n2"}}
+steps:
+  - when: [{fence-device-fails: san}]

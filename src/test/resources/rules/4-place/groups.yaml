@@ -69,3 +69,19 @@
   silent:
     - with: {Stays: [ip, unmanaged]}
     - changed: {Stays: {resource: ip}}
+
+"If a rule holds a stopped member of a group, the other stopped members do not start":
+  fires:
+    given:
+      - HeldByPolicy: web
+      - Stays: [web, a backup]
+      - GroupMember: {group: site, member: ip}
+      - GroupMember: [site, web, ip, 1]
+      - LeadingMember: [site, ip]
+      - Online: n1
+    concludes: [{Stays: [ip, another member of its group stays]}]
+  silent:
+    - without: HeldByPolicy
+    - with: {HoldLifted: web}
+    - with: {Active: [web, n1, STARTED]}
+    - with: {Active: [ip, n1, STARTED]}

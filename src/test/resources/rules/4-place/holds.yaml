@@ -55,3 +55,19 @@
     - without: HeldByPolicy
     - without: Failed
     - changed: {Ban: {node: n2}}
+
+"A policy cannot hold a member of a group that a failed member makes leave its node":
+  fires:
+    given:
+      - HeldByPolicy: web
+      - GroupMember: {group: site, member: ip}
+      - GroupMember: [site, web, ip, 1]
+      - LeadingMember: [site, ip]
+      - TotalFailCount: [ip, n1, 3]
+      - Ban: [ip, n1, its failures]
+    concludes: [{HoldLifted: web}]
+  silent:
+    - without: HeldByPolicy
+    - without: TotalFailCount
+    - changed: {Ban: {node: n2}}
+    - with: {Active: [web, n2, STARTED]}

@@ -30,6 +30,7 @@ import dev.drover.scheduler.explanation.reason.Reason.Failure;
 import dev.drover.scheduler.explanation.reason.Reason.Joint;
 import dev.drover.scheduler.explanation.reason.Reason.Link;
 import dev.drover.scheduler.explanation.reason.Reason.Noted;
+import dev.drover.scheduler.explanation.reason.Reason.OtherAction;
 import dev.drover.scheduler.explanation.reason.Reason.Pair;
 import dev.drover.scheduler.explanation.reason.Reason.Progress;
 import dev.drover.scheduler.explanation.reason.Reason.Topic;
@@ -241,11 +242,31 @@ record ActiveResourceExplainer(ExplanationContext context) {
         .orElse(reason);
   }
 
-  /** Follows the providers that restart with each other, and adds the event that began it. */
-  private Reason addTrigger(Reason reason, Interrupted restart) {
+  /** Follows the providers that restart with each other, and adds the rule and event behind it. */
+  private Reason addTrigger(Reason direct, Interrupted restart) {
     Set<Class<?>> chain =
-        Set.of(RestartDue.class, TakesRole.class, RoleDue.class, Interrupted.class);
-    return context.conclusions.derivation(restart, fact -> chain.contains(fact.getClass())).stream()
+        Set.of(
+            RestartDue.class,
+            RestartsWith.class,
+            TakesRole.class,
+            RoleDue.class,
+            Interrupted.class);
+    List<Conclusion> steps =
+        context.conclusions.derivation(restart, fact -> chain.contains(fact.getClass()));
+    Reason reason =
+        direct instanceof OtherAction
+            ? steps.stream()
+                .filter(step -> context.citations.isFromPolicy(step.rule()))
+                .flatMap(
+                    step ->
+                        context
+                            .facts
+                            .findOwnRule(step.fact(), Effect.RESTARTS, "", direct)
+                            .stream())
+                .findFirst()
+                .orElse(direct)
+            : direct;
+    return steps.stream()
         .flatMap(step -> step.fact() instanceof RestartDue due ? Stream.of(due) : Stream.empty())
         .flatMap(due -> context.primitivesNamed(due.cause().subject()).stream())
         .flatMap(provider -> context.past.findTrigger(provider).stream())

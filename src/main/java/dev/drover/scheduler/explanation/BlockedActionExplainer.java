@@ -79,7 +79,12 @@ record BlockedActionExplainer(ExplanationContext context) {
                 action.kind() == Action.ExecutorKind.FENCE
                     && context.findAwaitedFencing(start).isEmpty())
         .findFirst()
-        .map(unfencing -> Topic.UNFENCED_FIRST.of(String.valueOf(unfencing.node())))
+        .map(
+            unfencing ->
+                context
+                    .fencing
+                    .findFailedUnfencing(String.valueOf(unfencing.node()))
+                    .orElse(Topic.UNFENCED_FIRST.of(String.valueOf(unfencing.node()))))
         .or(
             () ->
                 context

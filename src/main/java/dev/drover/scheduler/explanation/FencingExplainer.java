@@ -231,4 +231,15 @@ record FencingExplainer(ExplanationContext context) {
     }
     return reasons.isEmpty() ? List.of(Condition.DEVICES_MISSING) : reasons;
   }
+
+  /** Returns that a node has not been unfenced despite an attempt; otherwise empty. */
+  Optional<Reason> findFailedUnfencing(String node) {
+    return context
+        .decision
+        .assessment()
+        .findNode(node)
+        .flatMap(context::reportOf)
+        .filter(report -> report.failureCount(NodeState.UNFENCING_FAILURES) > 0)
+        .map(report -> Topic.UNFENCING_FAILED.of(node));
+  }
 }

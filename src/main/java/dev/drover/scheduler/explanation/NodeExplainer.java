@@ -20,6 +20,7 @@ import dev.drover.scheduler.explanation.reason.Reason.Relation;
 import dev.drover.scheduler.explanation.reason.Reason.WasFenced;
 import dev.drover.scheduler.explanation.reason.Remedy;
 import dev.drover.scheduler.explanation.reason.Sentences;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,15 +116,26 @@ record NodeExplainer(ExplanationContext context) {
   }
 
   private Reason findReason(NodeAssessment node) {
-    List<String> running = runningOn(node).map(ResourceAssessment::id).toList();
-    return context
-        .obstacles
-        .findForAll(node)
-        .orElseGet(
-            () ->
-                running.isEmpty()
-                    ? explainEmptyNode(node)
-                    : new Between(Relation.RUN_BY, running, node.name()));
+    return context.obstacles.findForAll(node).orElseGet(() -> listResources(node));
+  }
+
+  private Reason listResources(NodeAssessment node) {
+    List<String> running = new ArrayList<>();
+    List<String> coming = new ArrayList<>();
+    runningOn(node)
+        .forEach(each -> (each.activeOn().contains(node.name()) ? running : coming).add(each.id()));
+    Reason present = new Between(Relation.RUN_BY, running, node.name());
+    if (coming.isEmpty()) {
+      return running.isEmpty() ? explainEmptyNode(node) : present;
+    }
+    Reason planned = new Between(Relation.NOT_YET_RUN_BY, coming, node.name());
+    Reason future =
+        context
+            .fencing
+            .findFailedUnfencing(node.name())
+            .<Reason>map(failure -> new Pair(planned, Joint.EXPLAINED_BY, failure))
+            .orElse(planned);
+    return running.isEmpty() ? future : new Pair(present, Joint.ASIDE, future);
   }
 
   private Reason explainEmptyNode(NodeAssessment node) {

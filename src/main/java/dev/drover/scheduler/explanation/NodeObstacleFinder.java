@@ -4,6 +4,7 @@ import dev.drover.model.Role;
 import dev.drover.model.fact.Colocation;
 import dev.drover.model.fact.DefaultNodeScore;
 import dev.drover.model.fact.HistorySummary;
+import dev.drover.model.fact.HoldLifted;
 import dev.drover.model.fact.InMaintenance;
 import dev.drover.model.fact.NodeCapacity;
 import dev.drover.model.fact.NodePending;
@@ -20,6 +21,7 @@ import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.StateReference;
 import dev.drover.model.plan.StateReference.Kind;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.rules.Conclusion;
 import dev.drover.scheduler.explanation.reason.Reason;
 import dev.drover.scheduler.explanation.reason.Reason.Cited;
 import dev.drover.scheduler.explanation.reason.Reason.Colocated;
@@ -218,14 +220,22 @@ record NodeObstacleFinder(ExplanationContext context) {
           .map(occupant -> explainOccupant(occupant, node).citing(List.of(cause)))
           .orElseGet(() -> context.facts.explainBan(cause, effect, node.name()));
     } else if (cause instanceof CapacityShortage shortage) {
-      return new Shortage(
-              node.name(), shortage.missingAmounts(), findUsers(primitive, node, shortage))
+      List<String> users = findUsers(primitive, node, shortage);
+      Reason lack = new Shortage(node.name(), shortage.missingAmounts(), users);
+      return users.stream()
+          .flatMap(this::ownHolds)
+          .findFirst()
+          .flatMap(context.facts::findOwnRule)
+          .<Reason>map(hold -> new Noted(lack, List.of(Topic.HELD_BY_RULE.of(hold.rule()))))
+          .orElse(lack)
           .citing(
               context
                   .conclusions
                   .about(node.id(), NodeCapacity.class, NodeCapacity::node)
                   .filter(limit -> shortage.missingAmounts().containsKey(limit.name()))
                   .toList());
+    } else if (cause instanceof Stays && context.facts.findOwnRule(cause).isPresent()) {
+      return context.facts.explain(cause);
     } else if (cause instanceof InstanceLimit limit) {
       return Relation.INSTANCE_LIMIT.of(node.name(), limit.collective());
     }
@@ -259,8 +269,10 @@ record NodeObstacleFinder(ExplanationContext context) {
   /** Returns the resources that took a capacity of a node before a primitive was placed. */
   private List<String> findUsers(String primitive, NodeAssessment node, CapacityShortage shortage) {
     Set<String> missing = shortage.missingAmounts().keySet();
-    return context.decision.transition().placementOrder().stream()
-        .takeWhile(id -> !id.equals(primitive))
+    return Stream.concat(
+            context.decision.transition().placementOrder().stream()
+                .takeWhile(id -> !id.equals(primitive)),
+            context.conclusions.facts(Stays.class).stream().map(Stays::resource))
         .filter(id -> context.placedNode(id).equals(Optional.of(node.name())))
         .flatMap(id -> context.resource(id).stream())
         .filter(each -> context.capacitiesUsedBy(each).anyMatch(missing::contains))
@@ -269,6 +281,31 @@ record NodeObstacleFinder(ExplanationContext context) {
         .distinct()
         .sorted()
         .toList();
+  }
+
+  /** Returns the holds of a primitive that come from users' rules, and are in force. */
+  private Stream<Stays> ownHolds(String primitive) {
+    return context
+        .conclusions
+        .about(primitive, Stays.class, Stays::resource)
+        .filter(hold -> context.facts.findOwnRule(hold).isPresent())
+        .filter(
+            hold ->
+                context
+                    .conclusions
+                    .about(primitive, HoldLifted.class, HoldLifted::resource)
+                    .findAny()
+                    .isEmpty());
+  }
+
+  private Optional<Via> explainImmobility(ResourceAssessment primary) {
+    return context
+        .active
+        .findFailure(primary)
+        .filter(failure -> primary.blocked())
+        .map(Reason.class::cast)
+        .or(() -> ownHolds(primary.id()).findFirst().map(context.facts::explain))
+        .map(reason -> new Via(Link.PRIMARY_HELD, primary.baseName(), reason));
   }
 
   private Reason explainColocation(
@@ -288,17 +325,7 @@ record NodeObstacleFinder(ExplanationContext context) {
         !colocation.score().isPositive()
             ? Optional.empty()
             : follows
-                ? parts.stream()
-                    .filter(part -> part.failed() && part.blocked())
-                    .findFirst()
-                    .flatMap(
-                        held ->
-                            context
-                                .active
-                                .findFailure(held)
-                                .map(
-                                    failure ->
-                                        new Via(Link.PRIMARY_HELD, held.baseName(), failure)))
+                ? parts.stream().flatMap(part -> explainImmobility(part).stream()).findFirst()
                 : sources.stream()
                     .filter(term -> term.score().isMinusInfinity())
                     .findFirst()
@@ -309,7 +336,13 @@ record NodeObstacleFinder(ExplanationContext context) {
                                 ResourceHistory.withoutInstanceNumber(term.resource()),
                                 explain(term.resource(), node, term)));
     Via cause = further.filter(via -> !via.leadsTo(names)).orElse(null);
-    return new Colocated(colocation, other, isPromoted, node.name(), otherNodes, cause)
+    String rule =
+        context.conclusions.conclusionsOf(colocation).stream()
+            .map(Conclusion::rule)
+            .filter(context.citations::isFromPolicy)
+            .findFirst()
+            .orElse(null);
+    return new Colocated(colocation, other, isPromoted, node.name(), otherNodes, cause, rule)
         .referringTo(cause == null || follows ? referencesTo(colocation) : List.of());
   }
 

@@ -39,6 +39,7 @@ class GroupHoldsTest {
               - {primitive: ip, agent: "systemd:ip"}
               - {primitive: fs, agent: "systemd:fs"}
               - {primitive: web, agent: "systemd:web"}
+          - {primitive: mail, agent: "systemd:mail", operations: {monitor: 10s}}
       steps:
         - when: []
         - when: [%s]
@@ -66,6 +67,22 @@ class GroupHoldsTest {
             subject ->
                 assertThat(why(explanation, subject))
                     .contains("the rule \"The attribute " + attribute + " concludes"));
+  }
+
+  @Test
+  void ruleBehindAColocationIsNamed() throws InputException {
+    assertThat(why(after("{reports: {node: a, name: apart, value: mail}}, {standby: b}"), "mail"))
+        .contains("the rule \"The attribute apart concludes");
+  }
+
+  @Test
+  void ruleThatRestartsTheFirstMemberIsNamedForTheLast() throws InputException {
+    assertThat(
+            why(
+                after(
+                    "{reports: {node: a, name: restarts, value: mail}}, {dies: mail}, {time-passes: 1min}"),
+                "web"))
+        .contains("the rule \"The attribute restarts concludes");
   }
 
   @Test

@@ -202,12 +202,13 @@ class PastMovesTest {
   void holdIsNotBlamedForAStop() throws InputException {
     DecisionExplanation explanation =
         after(
-            cluster("{group: g, members: [{a, options: {migration-threshold: 1}}, {b}]}"),
+            cluster("{a}, {b}"),
+            "add-constraint: {colocate: b, with: a, score: INFINITY}",
             "reports: {node: n1, name: backup, value: b}",
-            A_FAILS);
+            "standby: n1");
     assertThat(why(explanation, "b"))
         .isEqualTo(
-            "b does not run: it stopped, after a failed on n1 (migration-threshold=1), and stays stopped because of the rule \"A resource stays on its node during its backup\".");
+            "b does not run: it stopped, after n1 was put into standby, and stays stopped because of the rule \"A resource stays on its node during its backup\".");
   }
 
   @Test

@@ -118,6 +118,8 @@ final class Phrases {
       case STARTS_ON -> "it starts on %s now";
       case START_PENDING -> "its start on %s has not completed yet";
       case UNFENCED_FIRST -> "%s has to be unfenced first";
+      case UNFENCING_FAILED -> "%s has to be unfenced first, which has failed";
+      case HELD_BY_RULE -> "held there by the rule \"%s\"";
       case UNFENCED -> "%s is unfenced again";
       case LEFT_RUNNING -> "it was left running on %s, which has not returned";
       case REFUSED_BY_GATE -> "the safety gate refuses to start it, because it may be active on %s";
@@ -143,6 +145,7 @@ final class Phrases {
 
   static String of(Relation relation) {
     return switch (relation) {
+      case NOT_YET_RUN_BY -> "%2$s is to run %1$s, which {has|have} not started there yet";
       case RUN_BY -> "%2$s runs %1$s";
       case PLACED_ON -> "%s {is|are} on %s";
       case INSTANCE_LIMIT -> "no more instances of %2$s may run on %1$s";

@@ -157,7 +157,9 @@ public sealed interface Reason {
     NOT_OPTED_IN,
     STARTS_ON,
     START_PENDING,
+    HELD_BY_RULE,
     UNFENCED_FIRST,
+    UNFENCING_FAILED,
     UNFENCED,
     LEFT_RUNNING,
     REFUSED_BY_GATE,
@@ -191,6 +193,7 @@ public sealed interface Reason {
   /** Lists what a {@link Between} can state. */
   enum Relation {
     RUN_BY,
+    NOT_YET_RUN_BY,
     PLACED_ON,
     INSTANCE_LIMIT,
     SEPARATED,
@@ -398,7 +401,8 @@ public sealed interface Reason {
       boolean isPromoted,
       String node,
       List<String> otherNodes,
-      @Nullable Via further)
+      @Nullable Via further,
+      @Nullable String rule)
       implements Reason {
     @Override
     public List<Reason> causes() {

@@ -202,7 +202,9 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
           ? via(further, colocated.node())
           : note(
               colocation(colocated),
-              namesId ? "colocation `%s`".formatted(colocated.colocation().id()) : "");
+              colocated.rule() != null && former == null
+                  ? of(Topic.RULE.of(colocated.rule()))
+                  : namesId ? "colocation `%s`".formatted(colocated.colocation().id()) : "");
     } else if (reason instanceof MemberBanned ban) {
       return say(
           "%2$s cannot run on %1$s, because %3$s", ban.node(), ban.member(), of(ban.reason()));
@@ -562,6 +564,9 @@ record Wording(Length length, @Nullable FormerWording former, String one, List<S
               ? "a ban by a command"
               : constraint(ban.id()));
     } else if (reason instanceof Colocated colocated && colocated.further() == null) {
+      if (colocated.rule() != null) {
+        return Optional.of(of(Topic.RULE.of(colocated.rule())));
+      }
       String id = colocated.colocation().id();
       return Optional.of(
           (id.startsWith("#") ? "its colocation" : "the colocation `%s`".formatted(id))
