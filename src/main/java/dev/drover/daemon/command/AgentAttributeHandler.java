@@ -5,7 +5,6 @@ import dev.drover.controller.protocol.NameCheck;
 import dev.drover.controller.protocol.OperatorRequest.SetAttribute;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
-import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.command.AgentToolRequests.AttributeName;
 import dev.drover.daemon.command.AgentToolRequests.AttributeScope;
 import dev.drover.daemon.command.AgentToolRequests.BanResource;
@@ -15,7 +14,6 @@ import dev.drover.daemon.command.AgentToolRequests.ReadAttribute;
 import dev.drover.daemon.command.AgentToolRequests.ReadMetaOption;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
-import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.executor.tools.ToolRequestFolder.AgentToolResponse;
 import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition.OptionScope;
@@ -41,28 +39,13 @@ import org.jspecify.annotations.Nullable;
  * Reads and changes what resource agents store in the cluster: attributes and capacities, cluster
  * options, and bans. On the event loop only.
  */
-final class AgentAttributeHandler {
+record AgentAttributeHandler(
+    NodeContext context, StoredConfiguration stored, AttributeCommandHandler attributes) {
   /** The maximum number of transient attributes of a node, and of overrides of the cluster. */
   private static final int MAX_ATTRIBUTES = 10_000;
 
   /** The maximum length of all overrides in characters: each snapshot contains them. */
   private static final int MAX_TOTAL_LENGTH = 1 << 20;
-
-  private final NodeContext context;
-  private final ReplicatedState replicatedState;
-  private final AttributeCommandHandler attributes;
-  private final LogEntryAppender logEntryAppender;
-
-  AgentAttributeHandler(
-      NodeContext context,
-      ReplicatedState replicatedState,
-      AttributeCommandHandler attributes,
-      LogEntryAppender logEntryAppender) {
-    this.context = context;
-    this.replicatedState = replicatedState;
-    this.attributes = attributes;
-    this.logEntryAppender = logEntryAppender;
-  }
 
   void read(ReadAttribute command, AgentQuery request) {
     AttributeName attribute = command.attribute();
@@ -116,12 +99,10 @@ final class AgentAttributeHandler {
   }
 
   private static void respondWithValue(String name, @Nullable String value, AgentQuery request) {
-    request
-        .respond()
-        .accept(
-            value == null
-                ? CommandResponse.of(AgentToolResponse.NO_SUCH, "`" + name + "` has no value")
-                : CommandResponse.ok(value));
+    request.respond(
+        value == null
+            ? CommandResponse.of(AgentToolResponse.NO_SUCH, "`" + name + "` has no value")
+            : CommandResponse.ok(value));
   }
 
   /** Responds with a line for each node that has the attribute, like {@code attrd_updater -A}. */
@@ -135,13 +116,11 @@ final class AgentAttributeHandler {
       }
     }
     String lines = joiner.toString();
-    request
-        .respond()
-        .accept(
-            lines.isEmpty()
-                ? CommandResponse.of(
-                    AgentToolResponse.NO_SUCH, "`" + name + "` has no value on any node")
-                : CommandResponse.ok(lines));
+    request.respond(
+        lines.isEmpty()
+            ? CommandResponse.of(
+                AgentToolResponse.NO_SUCH, "`" + name + "` has no value on any node")
+            : CommandResponse.ok(lines));
   }
 
   /** Returns the context in which the leader answers a request that changes nothing. */
@@ -186,10 +165,7 @@ final class AgentAttributeHandler {
   }
 
   private void append(ConfigurationOverride override, LeaderCommandContext request) {
-    logEntryAppender.append(
-        new LogEntry.OverrideChange(
-            List.of(override), request.requestedBy(), context.currentTimeMillis()),
-        request.respond());
+    stored.changeOverrides(List.of(override), request.requestedBy(), request.respond());
   }
 
   private void changeTransient(ChangeAttribute command, LeaderCommandContext request) {
@@ -345,7 +321,7 @@ final class AgentAttributeHandler {
   }
 
   private List<ConfigurationOverride> overrides() {
-    return replicatedState.current().snapshot().overrides();
+    return stored.snapshot().overrides();
   }
 
   private long totalOverrideLength() {

@@ -13,12 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Shows operators which agents the nodes have, and what the agents do. On the event loop only. */
-final class AgentCatalogueHandler {
-  private final NodeSurvey survey;
-
-  AgentCatalogueHandler(NodeSurvey survey) {
-    this.survey = survey;
-  }
+record AgentCatalogueHandler(NodeSurvey survey) {
 
   /**
    * Responds with a line for each agent. If only some of the nodes that answer have it, their names
@@ -59,16 +54,14 @@ final class AgentCatalogueHandler {
             Map.of(AgentQuestionHandler.AGENT, command.agent())),
         request.requestedBy(),
         responses ->
-            request
-                .respond()
-                .accept(
-                    responses.values().stream()
-                        .findFirst()
-                        .map(response -> CommandResponse.ok(response.text()))
-                        .orElseGet(
-                            () ->
-                                CommandResponse.rejected(
-                                    "no node has metadata for `%s`".formatted(command.agent())))));
+            request.respond(
+                responses.values().stream()
+                    .findFirst()
+                    .map(response -> CommandResponse.ok(response.text()))
+                    .orElseGet(
+                        () ->
+                            CommandResponse.rejected(
+                                "no node has metadata for `%s`".formatted(command.agent())))));
   }
 
   private List<Question> questions(String command, Map<String, String> arguments) {

@@ -17,6 +17,10 @@ record AgentQuery(
     ClusterState state,
     Function<String, Map<String, String>> latestValues,
     Consumer<CommandResponse> respond) {
+  void respond(CommandResponse response) {
+    respond.accept(response);
+  }
+
   void respondOk(String text) {
     respond.accept(CommandResponse.ok(text));
   }

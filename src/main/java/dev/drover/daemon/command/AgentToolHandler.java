@@ -107,9 +107,9 @@ public final class AgentToolHandler {
     String kind = AgentToolRequests.kindOf(arguments);
     Handler<CommandArguments> handler = handlers.get(kind);
     if (handler == null) {
-      request.respond().accept(CommandRouter.unknown(kind));
+      request.respond(CommandRouter.unknown(kind));
     } else if (!changeOrder.accept(request.requestedBy(), arguments)) {
-      request.respond().accept(CommandResponse.unavailable("a later request has arrived first"));
+      request.respond(CommandResponse.unavailable("a later request has arrived first"));
     } else {
       handler.handle(arguments, request);
     }

@@ -82,9 +82,8 @@ final class AttributeCommandHandler {
     if (leadershipManager.activeLeader() == request.leader()) {
       request.respondOnceCommitted("");
     } else {
-      request
-          .respond()
-          .accept(CommandResponse.unavailable("the leader has changed, and nothing was modified"));
+      request.respond(
+          CommandResponse.unavailable("the leader has changed, and nothing was modified"));
     }
   }
 

@@ -11,14 +11,7 @@ import java.time.InstantSource;
 import java.util.Set;
 
 /** Forgets the failures of a resource, so that it is probed again. On the event loop only. */
-final class CleanupHandler {
-  private final InstantSource clock;
-  private final ClusterRules rules;
-
-  CleanupHandler(InstantSource clock, ClusterRules rules) {
-    this.clock = clock;
-    this.rules = rules;
-  }
+record CleanupHandler(InstantSource clock, ClusterRules rules) {
 
   void cleanUp(CleanUpResource command, LeaderCommandContext request) {
     String resource = command.resource();

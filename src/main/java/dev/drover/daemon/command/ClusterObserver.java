@@ -272,8 +272,7 @@ public final class ClusterObserver {
 
   /** Counts the voters of the log if it is open, because the site file may list others. */
   public Votes votes() {
-    List<String> listed =
-        context.site().members().stream().map(SiteConfiguration.Member::name).toList();
+    List<String> listed = context.site().memberNames();
     List<String> loggedVoters = dependencies.membership().voters().namesWithLeavingPartner();
     List<String> voters = loggedVoters.isEmpty() ? listed : loggedVoters;
     long reachable =

@@ -16,7 +16,6 @@ import dev.drover.daemon.membership.ReachableNodes;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.noquorum.PowerOffConfirmation;
 import dev.drover.daemon.rules.ClusterRules;
-import dev.drover.transport.peer.SiteConfiguration;
 import java.util.function.Consumer;
 
 /** Creates the handlers of one member, to which {@link CommandTable} assigns the commands. */
@@ -56,37 +55,26 @@ final class CommandHandlers {
     NodeSurvey survey = new NodeSurvey(dependencies);
     localNode = dependencies.localNode();
     replicatedState = dependencies.replicatedState();
+    StoredConfiguration stored = new StoredConfiguration(context, replicatedState, appender);
     status = new StatusReporter(dependencies, observer, queryThread);
     explanations = new ExplanationHandler(context, replicatedState, rules, queryThread);
-    migration = new MigrationHandler(dependencies, survey, appender);
+    migration = new MigrationHandler(dependencies, survey, stored);
     exporter = new StateExporter(replicatedState, rules, queryThread);
     PrivateParameterSurvey privateParameters = new PrivateParameterSurvey(survey);
     recordings = new RecordingHandler(context, rules.recorder(), privateParameters);
-    locations =
-        new LocationCommandHandler(
-            context,
-            replicatedState,
-            rules,
-            replicatedState.configurationReader(),
-            versions,
-            appender);
+    locations = new LocationCommandHandler(context, stored, rules, versions);
     verification = new VerificationHandler(context, replicatedState, rules, survey);
     configuration =
         new ConfigurationCommandHandler(
             context,
-            replicatedState,
+            stored,
             rules,
-            replicatedState.configurationReader(),
-            new ClusterFileCompatibilityCheck(
-                () ->
-                    context.site().members().stream().map(SiteConfiguration.Member::name).toList(),
-                versions),
+            new ClusterFileCompatibilityCheck(() -> context.site().memberNames(), versions),
             versions,
             privateParameters,
             verification,
             locations,
-            migration,
-            appender);
+            migration);
     rulesUpdate =
         new RulesUpdateHandler(
             context,
@@ -116,14 +104,12 @@ final class CommandHandlers {
     deviceTester = new FencingDeviceTester(context, replicatedState, localNode.fencingService());
     agentTools =
         new AgentToolHandler(
-            new AgentAttributeHandler(context, replicatedState, attributes, appender),
+            new AgentAttributeHandler(context, stored, attributes),
             new AgentQueryHandler(context, rules, reachableNodes),
             replicatedState,
             reachableNodes);
     agentCatalogue = new AgentCatalogueHandler(survey);
-    new EndedOverrideRemover(
-            context, replicatedState, appender, () -> leadership.activeLeader() != null)
-        .start();
+    new EndedOverrideRemover(context, stored, () -> leadership.activeLeader() != null).start();
   }
 
   void showEvents(ShowEvents command, LeaderCommandContext request) {

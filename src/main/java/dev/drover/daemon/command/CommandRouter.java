@@ -40,6 +40,14 @@ public final class CommandRouter {
    */
   record LeaderCommandContext(
       ActiveLeader leader, String requestedBy, Consumer<CommandResponse> respond) {
+    void respond(CommandResponse response) {
+      respond.accept(response);
+    }
+
+    void reject(String reason) {
+      respond(CommandResponse.rejected(reason));
+    }
+
     void respondOk(String text) {
       respond.accept(CommandResponse.ok(text));
     }

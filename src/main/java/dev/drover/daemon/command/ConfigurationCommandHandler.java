@@ -1,6 +1,5 @@
 package dev.drover.daemon.command;
 
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.NameCheck;
 import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ConfigurationFile;
@@ -10,10 +9,8 @@ import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfigurationIndex;
 import dev.drover.controller.protocol.ResponseData.ConfigurationState;
-import dev.drover.controller.state.ClusterStateMachine;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.ConfigurationOverride;
-import dev.drover.controller.state.ConfigurationOverride.Overrides;
 import dev.drover.controller.state.ListedNodes;
 import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
@@ -35,70 +32,39 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.rules.source.InvalidRulesException;
 import dev.drover.transport.peer.NodeList;
 import dev.drover.transport.peer.OperatorRole;
-import dev.drover.transport.peer.SiteConfiguration;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** Shows and changes the cluster's configuration. On the event loop only. */
-final class ConfigurationCommandHandler {
+record ConfigurationCommandHandler(
+    NodeContext context,
+    StoredConfiguration stored,
+    ClusterRules rules,
+    ClusterFileCompatibilityCheck compatibilityCheck,
+    NodeProtocolVersions versions,
+    PrivateParameterSurvey privateParameters,
+    VerificationHandler verification,
+    LocationCommandHandler locations,
+    MigrationHandler migration) {
   private static final String HEADING = "Overrides set by commands:";
 
   /** Clients of 0.2.0 find the comment by this heading. */
   private static final String PARSED_HEADING = "Beside this file, by commands:";
 
-  private final NodeContext context;
-  private final ReplicatedState replicatedState;
-  private final ClusterRules rules;
-  private final ClusterStateMachine.ConfigurationReader configurationReader;
-  private final ClusterFileCompatibilityCheck compatibilityCheck;
-  private final NodeProtocolVersions versions;
-  private final PrivateParameterSurvey privateParameters;
-  private final VerificationHandler verification;
-  private final LocationCommandHandler locations;
-  private final MigrationHandler migration;
-  private final LogEntryAppender logEntryAppender;
-
-  ConfigurationCommandHandler(
-      NodeContext context,
-      ReplicatedState replicatedState,
-      ClusterRules rules,
-      ClusterStateMachine.ConfigurationReader configurationReader,
-      ClusterFileCompatibilityCheck compatibilityCheck,
-      NodeProtocolVersions versions,
-      PrivateParameterSurvey privateParameters,
-      VerificationHandler verification,
-      LocationCommandHandler locations,
-      MigrationHandler migration,
-      LogEntryAppender logEntryAppender) {
-    this.context = context;
-    this.replicatedState = replicatedState;
-    this.rules = rules;
-    this.configurationReader = configurationReader;
-    this.compatibilityCheck = compatibilityCheck;
-    this.versions = versions;
-    this.privateParameters = privateParameters;
-    this.verification = verification;
-    this.locations = locations;
-    this.migration = migration;
-    this.logEntryAppender = logEntryAppender;
-  }
-
   void show(ShowConfiguration command, LeaderCommandContext request) {
-    ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
+    ClusterStateSnapshot snapshot = stored.snapshot();
     String text = format(snapshot, command);
     List<ConfigurationOverride> overrides =
         snapshot.overrides().stream().map(ConfigurationOverride::withoutSecret).toList();
     int commentLength = overrides.isEmpty() ? 0 : comment(snapshot, command).length();
-    request
-        .respond()
-        .accept(
-            new ConfigurationState(snapshot.configurationIndex(), commentLength, overrides)
-                .toResponse(text));
+    request.respond(
+        new ConfigurationState(snapshot.configurationIndex(), commentLength, overrides)
+            .toResponse(text));
   }
 
   /** Responds without secrets, and without comments, which could contain some. */
   void showMasked(ShowConfiguration command, LeaderCommandContext request) {
-    ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
+    ClusterStateSnapshot snapshot = stored.snapshot();
     ConfigurationState state =
         new ConfigurationState(
             snapshot.configurationIndex(),
@@ -108,53 +74,39 @@ final class ConfigurationCommandHandler {
                 .filter(override -> override.value() != null)
                 .toList());
     if (snapshot.configurationText().isBlank()) {
-      request.respond().accept(state.toResponse(""));
+      request.respond(state.toResponse(""));
       return;
     }
-    Configuration file =
-        configurationReader.read(snapshot.configurationName(), snapshot.configurationText());
+    Configuration file = stored.file();
     privateParameters.findPrivate(
         file,
         request.requestedBy(),
         isPrivate -> {
           Configuration masked = Secrets.replace(file, isPrivate, secret -> Secrets.MASK);
-          request.respond().accept(state.toResponse(ClusterFileWriter.write(masked)));
+          request.respond(state.toResponse(ClusterFileWriter.write(masked)));
         });
   }
 
   void showIndex(ShowConfigurationIndex command, LeaderCommandContext request) {
-    request.respondOk(Long.toString(replicatedState.current().snapshot().configurationIndex()));
+    request.respondOk(Long.toString(stored.snapshot().configurationIndex()));
   }
 
   /** A leader that is cut off, or has uncommitted changes, must not claim that nothing changes. */
   void confirmIndex(ConfirmConfigurationIndex command, LeaderCommandContext request) {
-    logEntryAppender.appendBarrier(
-        () -> showIndex(new ShowConfigurationIndex(), request), request.respond());
+    stored
+        .appender()
+        .appendBarrier(() -> showIndex(new ShowConfigurationIndex(), request), request.respond());
   }
 
   /** Responds with the actions that a configuration would cause, and with warnings. */
   void preview(PreviewConfiguration command, LeaderCommandContext request) {
     Configuration configuration = read(command.file());
-    ClusterState after = stateWith(configuration, command.overrideChanges(), request);
-    List<ConfigurationOverride> overrides = overridesWith(command.overrideChanges());
+    ClusterState after =
+        new ClusterState(
+            stored.effective(configuration, command.overrideChanges()), request.state().status());
+    List<ConfigurationOverride> overrides = stored.overridesWith(command.overrideChanges());
     Decision decision = decide(after);
     verification.preview(command, overrides, after, decision, request);
-  }
-
-  private ClusterState stateWith(
-      Configuration configuration,
-      List<ConfigurationOverride> changes,
-      LeaderCommandContext request) {
-    Configuration overridden =
-        new Overrides(overridesWith(changes))
-            .apply(
-                ListedNodes.applyTo(configuration, replicatedState.current().snapshot().nodes()));
-    return new ClusterState(overridden, request.state().status());
-  }
-
-  private List<ConfigurationOverride> overridesWith(List<ConfigurationOverride> changes) {
-    return Overrides.change(
-        replicatedState.current().snapshot().overrides(), changes, context.currentTimeMillis());
   }
 
   private Decision decide(ClusterState state) {
@@ -170,16 +122,12 @@ final class ConfigurationCommandHandler {
 
   /** Applies a file for an operator who may change only the {@link OperatingSettings}. */
   void applyStates(ApplyConfiguration command, LeaderCommandContext request) {
-    ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
-    Configuration present =
-        configurationReader.read(snapshot.configurationName(), snapshot.configurationText());
+    ClusterStateSnapshot snapshot = stored.snapshot();
+    Configuration present = stored.read(snapshot.configurationName(), snapshot.configurationText());
     if (!OperatingSettings.isOnlyDifference(present, read(command.file()))) {
-      request
-          .respond()
-          .accept(
-              CommandResponse.rejected(
-                  CommandPermissions.rejection(
-                      request.requestedBy(), OperatorRole.OPERATE, OperatorRole.ADMINISTER)));
+      request.reject(
+          CommandPermissions.rejection(
+              request.requestedBy(), OperatorRole.OPERATE, OperatorRole.ADMINISTER));
       return;
     }
     // The file is applied only to the configuration that it was compared with.
@@ -204,7 +152,7 @@ final class ConfigurationCommandHandler {
     privateParameters.forget();
     verification.guard(
         file,
-        stateWith(configuration, List.of(), request),
+        new ClusterState(stored.effective(configuration, List.of()), request.state().status()),
         request,
         () ->
             migration.guard(
@@ -216,16 +164,16 @@ final class ConfigurationCommandHandler {
                       .leader()
                       .clusterController()
                       .prepareConfiguration(configuration, context.clock().instant());
-                  logEntryAppender.append(entry, request.respond());
+                  stored.appender().append(entry, request.respond());
                 }));
   }
 
   private Configuration read(ConfigurationFile file) {
-    Configuration configuration = configurationReader.read(file.name(), file.text());
+    Configuration configuration = stored.read(file.name(), file.text());
     compatibilityCheck.check(file.name(), file.text());
-    ReplicatedState.View present = replicatedState.current();
+    ReplicatedState.View present = stored.replicatedState().current();
     new RemoteNodeCheck(
-            context.site().members().stream().map(SiteConfiguration.Member::name).toList(),
+            context.site().memberNames(),
             context.site().workerNodes().stream()
                 .filter(node -> !context.site().nodeList().isIn(NodeList.Phase.LEAVING, node))
                 .toList(),
@@ -268,20 +216,15 @@ final class ConfigurationCommandHandler {
   /** Returns whether an override ends, whose resource or node may be gone. */
   private boolean isRemoval(ConfigurationOverride override) {
     return override.value() == null
-        && replicatedState.current().snapshot().overrides().stream()
-            .anyMatch(override::hasSameSubject);
+        && stored.snapshot().overrides().stream().anyMatch(override::hasSameSubject);
   }
 
   private void append(List<ConfigurationOverride> overrides, LeaderCommandContext request) {
     migration.guard(
-        migration::storedFile,
+        stored::file,
         overrides,
         request,
-        () ->
-            logEntryAppender.append(
-                new LogEntry.OverrideChange(
-                    overrides, request.requestedBy(), context.currentTimeMillis()),
-                request.respond()));
+        () -> stored.changeOverrides(overrides, request.requestedBy(), request.respond()));
   }
 
   /** Returns the file with the comments. The result can be applied again. */

@@ -1,9 +1,7 @@
 package dev.drover.daemon.command;
 
 import dev.drover.controller.state.ConfigurationOverride;
-import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.core.NodeContext;
-import dev.drover.daemon.core.ReplicatedState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -20,19 +18,13 @@ final class EndedOverrideRemover {
   private static final String AUTHOR = "drover";
 
   private final NodeContext context;
-  private final ReplicatedState replicatedState;
-  private final LogEntryAppender logEntryAppender;
+  private final StoredConfiguration stored;
   private final BooleanSupplier isLeader;
   private boolean isRemoving;
 
-  EndedOverrideRemover(
-      NodeContext context,
-      ReplicatedState replicatedState,
-      LogEntryAppender logEntryAppender,
-      BooleanSupplier isLeader) {
+  EndedOverrideRemover(NodeContext context, StoredConfiguration stored, BooleanSupplier isLeader) {
     this.context = context;
-    this.replicatedState = replicatedState;
-    this.logEntryAppender = logEntryAppender;
+    this.stored = stored;
     this.isLeader = isLeader;
   }
 
@@ -46,15 +38,13 @@ final class EndedOverrideRemover {
       return;
     }
     List<ConfigurationOverride> removals =
-        replicatedState.current().snapshot().overrides().stream()
+        stored.snapshot().overrides().stream()
             .map(override -> override.removalIfEnded(context.clock().instant()))
             .flatMap(Optional::stream)
             .toList();
     if (!removals.isEmpty()) {
       isRemoving = true;
-      logEntryAppender.append(
-          new LogEntry.OverrideChange(removals, AUTHOR, context.currentTimeMillis()),
-          response -> isRemoving = false);
+      stored.changeOverrides(removals, AUTHOR, response -> isRemoving = false);
     }
   }
 }

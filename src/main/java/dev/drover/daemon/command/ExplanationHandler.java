@@ -16,23 +16,11 @@ import dev.drover.model.status.ClusterState;
 import java.time.Instant;
 
 /** Explains to operators why a resource or node is as it is. */
-final class ExplanationHandler {
-
-  private final NodeContext context;
-  private final ReplicatedState replicatedState;
-  private final ClusterRules rules;
-  private final QueryThread queryThread;
-
-  ExplanationHandler(
-      NodeContext context,
-      ReplicatedState replicatedState,
-      ClusterRules rules,
-      QueryThread queryThread) {
-    this.context = context;
-    this.queryThread = queryThread;
-    this.replicatedState = replicatedState;
-    this.rules = rules;
-  }
+record ExplanationHandler(
+    NodeContext context,
+    ReplicatedState replicatedState,
+    ClusterRules rules,
+    QueryThread queryThread) {
 
   void explain(ExplainSubject command, LeaderCommandContext request) {
     ClusterState state = request.state();

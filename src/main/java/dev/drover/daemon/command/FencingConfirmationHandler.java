@@ -20,26 +20,12 @@ import org.jspecify.annotations.Nullable;
  * Handles an operator's confirmation that a node is off while this member leads. On the event loop
  * only.
  */
-final class FencingConfirmationHandler {
-
-  private final NodeContext context;
-  private final OpenLog log;
-  private final VoterReachability voters;
-  private final ReachableNodes reachableNodes;
-  private final FencingService fencingService;
-
-  FencingConfirmationHandler(
-      NodeContext context,
-      OpenLog log,
-      VoterReachability voters,
-      ReachableNodes reachableNodes,
-      FencingService fencingService) {
-    this.context = context;
-    this.log = log;
-    this.voters = voters;
-    this.reachableNodes = reachableNodes;
-    this.fencingService = fencingService;
-  }
+record FencingConfirmationHandler(
+    NodeContext context,
+    OpenLog log,
+    VoterReachability voters,
+    ReachableNodes reachableNodes,
+    FencingService fencingService) {
 
   /** Marks the node as down. A member that no site file names any more also loses its vote. */
   void confirm(ConfirmPoweredOff command, LeaderCommandContext request) {
@@ -83,9 +69,7 @@ final class FencingConfirmationHandler {
             .remove(node)
             .whenComplete(
                 (done, problem) ->
-                    context
-                        .loop()
-                        .execute(() -> request.respond().accept(response(node, problem))));
+                    context.loop().execute(() -> request.respond(response(node, problem))));
   }
 
   private static CommandResponse response(String node, @Nullable Throwable problem) {

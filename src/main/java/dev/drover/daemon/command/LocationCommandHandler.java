@@ -6,15 +6,11 @@ import dev.drover.controller.protocol.NameCheck;
 import dev.drover.controller.protocol.OperatorRequest.ChangeLocation;
 import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.controller.protocol.ResponseData.CommittedChange;
-import dev.drover.controller.state.ClusterStateMachine.ConfigurationReader;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.ConfigurationOverride;
-import dev.drover.controller.state.ConfigurationOverride.Overrides;
-import dev.drover.controller.state.ListedNodes;
 import dev.drover.controller.state.LogEntry;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
-import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.daemon.rules.ClusterRules;
 import dev.drover.format.ShellCommand;
@@ -35,32 +31,14 @@ import java.util.Optional;
  * the configuration. If the command does not have the effect that its name promises, the reason
  * follows on the next lines. On the event loop only.
  */
-final class LocationCommandHandler {
+record LocationCommandHandler(
+    NodeContext context,
+    StoredConfiguration stored,
+    ClusterRules rules,
+    NodeProtocolVersions protocolVersions) {
 
   /** Members keep the role of an override since this version of the protocol. */
   private static final int VERSION_WITH_ROLE = 2;
-
-  private final NodeContext context;
-  private final ReplicatedState replicatedState;
-  private final ClusterRules rules;
-  private final ConfigurationReader configurationReader;
-  private final NodeProtocolVersions protocolVersions;
-  private final LogEntryAppender logEntryAppender;
-
-  LocationCommandHandler(
-      NodeContext context,
-      ReplicatedState replicatedState,
-      ClusterRules rules,
-      ConfigurationReader configurationReader,
-      NodeProtocolVersions protocolVersions,
-      LogEntryAppender logEntryAppender) {
-    this.context = context;
-    this.replicatedState = replicatedState;
-    this.rules = rules;
-    this.configurationReader = configurationReader;
-    this.protocolVersions = protocolVersions;
-    this.logEntryAppender = logEntryAppender;
-  }
 
   /** Carries out or simulates an operator's request. */
   void change(ChangeLocation command, LeaderCommandContext request) {
@@ -70,8 +48,7 @@ final class LocationCommandHandler {
       return;
     }
     if (location.duration() != null) {
-      protocolVersions.requireSupported(
-          context.site().members().stream().map(SiteConfiguration.Member::name).toList());
+      protocolVersions.requireSupported(context.site().memberNames());
     }
     if (location.role() != null) {
       requireVersion(VERSION_WITH_ROLE, "--promoted");
@@ -83,7 +60,7 @@ final class LocationCommandHandler {
       Decision decision = decide(withChanges(List.of(override)), request);
       List<String> warnings =
           explain(override, decision).map(text -> "warning: " + text).stream().toList();
-      request.respond().accept(ChangePreview.responseFor(decision, warnings));
+      request.respond(ChangePreview.responseFor(decision, warnings));
     } else {
       set(override, request);
     }
@@ -122,14 +99,7 @@ final class LocationCommandHandler {
 
   /** Returns the effective configuration after changes of its overrides. */
   private Configuration withChanges(List<ConfigurationOverride> changes) {
-    ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
-    return new Overrides(
-            Overrides.change(snapshot.overrides(), changes, context.currentTimeMillis()))
-        .apply(
-            ListedNodes.applyTo(
-                configurationReader.read(
-                    snapshot.configurationName(), snapshot.configurationText()),
-                snapshot.nodes()));
+    return stored.effective(stored.file(), changes);
   }
 
   private Decision decide(Configuration configuration, LeaderCommandContext request) {
@@ -144,14 +114,14 @@ final class LocationCommandHandler {
   }
 
   private void simulate(Configuration configuration, LeaderCommandContext request) {
-    request.respond().accept(ChangePreview.responseFor(decide(configuration, request), List.of()));
+    request.respond(ChangePreview.responseFor(decide(configuration, request), List.of()));
   }
 
   /** Ends moves and bans of a resource, also those that Pacemaker's tools left in a CIB. */
   private void clear(LocationRequest location, boolean isSimulation, LeaderCommandContext request) {
     String resource = location.resource();
-    Configuration configuration = replicatedState.current().state().configuration();
-    ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
+    Configuration configuration = stored.replicatedState().current().state().configuration();
+    ClusterStateSnapshot snapshot = stored.snapshot();
     List<ConfigurationOverride> removals =
         snapshot.overrides().stream()
             .filter(override -> override.kind() == ConfigurationOverride.Kind.LOCATION)
@@ -178,7 +148,7 @@ final class LocationCommandHandler {
     }
     String file = snapshot.configurationName();
     PacemakerMoves.remove(
-            constraints, snapshot.configurationText(), text -> configurationReader.read(file, text))
+            constraints, snapshot.configurationText(), text -> stored.read(file, text))
         .ifPresentOrElse(
             text -> replaceFile(snapshot, text, removals, request),
             () ->
@@ -201,15 +171,17 @@ final class LocationCommandHandler {
             text,
             request.requestedBy(),
             context.currentTimeMillis());
-    logEntryAppender.append(
-        change,
-        response -> {
-          if (response.exitCode() == CommandResponse.OK && !removals.isEmpty()) {
-            append(removals, request, "");
-          } else {
-            request.respond().accept(response);
-          }
-        });
+    stored
+        .appender()
+        .append(
+            change,
+            response -> {
+              if (response.exitCode() == CommandResponse.OK && !removals.isEmpty()) {
+                append(removals, request, "");
+              } else {
+                request.respond(response);
+              }
+            });
   }
 
   /**
@@ -219,16 +191,15 @@ final class LocationCommandHandler {
    */
   private void append(
       List<ConfigurationOverride> overrides, LeaderCommandContext request, String explanation) {
-    logEntryAppender.append(
-        new LogEntry.OverrideChange(overrides, request.requestedBy(), context.currentTimeMillis()),
+    stored.changeOverrides(
+        overrides,
+        request.requestedBy(),
         response -> {
           CommittedChange change = response.result().change();
-          request
-              .respond()
-              .accept(
-                  change == null
-                      ? response
-                      : new CommittedChange(change.index(), explanation).toResponse());
+          request.respond(
+              change == null
+                  ? response
+                  : new CommittedChange(change.index(), explanation).toResponse());
         });
   }
 }

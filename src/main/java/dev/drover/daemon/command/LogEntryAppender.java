@@ -15,14 +15,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Appends the changes of commands to the replicated log. On the event loop only. */
-final class LogEntryAppender {
-  private final NodeEventLoop loop;
-  private final OpenLog log;
-
-  LogEntryAppender(NodeEventLoop loop, OpenLog log) {
-    this.loop = loop;
-    this.log = log;
-  }
+record LogEntryAppender(NodeEventLoop loop, OpenLog log) {
 
   /** Appends an entry, and responds once it is applied. The response contains its log index. */
   void append(LogEntry entry, Consumer<CommandResponse> respond) {

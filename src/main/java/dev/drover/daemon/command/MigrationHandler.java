@@ -10,8 +10,6 @@ import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.controller.state.ConfigurationOverride.Overrides;
-import dev.drover.controller.state.ListedNodes;
-import dev.drover.controller.state.LogEntry;
 import dev.drover.controller.state.StatusDraft;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.SnapshotCopies;
@@ -45,7 +43,8 @@ import java.util.stream.Stream;
  * Ends a migration from Pacemaker only if the rules find no conflict with it, and if that changes
  * no service. On the event loop only.
  */
-final class MigrationHandler {
+record MigrationHandler(
+    CommandDependencies dependencies, NodeSurvey survey, StoredConfiguration stored) {
   /** Members know the option since this version of the protocol. */
   private static final int REQUIRED_PROTOCOL_VERSION = 2;
 
@@ -63,17 +62,6 @@ final class MigrationHandler {
   private static final Overrides WITHOUT_MAINTENANCE =
       new Overrides(
           List.of(new ConfigurationOverride(Kind.CLUSTER_OPTION, "", "maintenance-mode", "false")));
-
-  private final CommandDependencies dependencies;
-  private final NodeSurvey survey;
-  private final LogEntryAppender logEntryAppender;
-
-  MigrationHandler(
-      CommandDependencies dependencies, NodeSurvey survey, LogEntryAppender logEntryAppender) {
-    this.survey = survey;
-    this.dependencies = dependencies;
-    this.logEntryAppender = logEntryAppender;
-  }
 
   /**
    * Responds with the configuration and the leader's latest status, unmasked, and with the uptimes
@@ -109,44 +97,42 @@ final class MigrationHandler {
     uptimes.forEach(
         (question, uptime) ->
             status.node(question.node()).flags().put(ExportMigrationState.UPTIME, uptime.text()));
-    ClusterStateSnapshot stored = snapshot();
+    ClusterStateSnapshot snapshot = stored.snapshot();
     ClusterStateSnapshot exported =
-        SnapshotCopies.withoutHistory(stored, stored.rules(), status.toState().status());
+        SnapshotCopies.withoutHistory(snapshot, snapshot.rules(), status.toState().status());
     request.respondOk(new String(MessageCodec.encode(exported), StandardCharsets.UTF_8));
   }
 
   /** Ends the migration, and responds with what the cluster does next. */
   void finish(FinishMigration command, LeaderCommandContext request) {
     if (MigrationPhase.of(request.state().configuration()) != MigrationPhase.STARTED) {
-      logEntryAppender.appendBarrier(
-          () ->
-              request
-                  .respond()
-                  .accept(
+      stored
+          .appender()
+          .appendBarrier(
+              () ->
+                  request.respond(
                       MigrationPhase.of(request.state().configuration()) == MigrationPhase.FINISHED
                           ? CommandResponse.ok("nothing to change: the migration is finished")
                           : CommandResponse.rejected(
                               "no migration was started\nhint: run `drover migrate import` first")),
-          request.respond());
+              request.respond());
       return;
     }
     CommandResponse preview =
-        check(withOverrides(storedFile(), FINISHED), command.isForced(), request);
+        check(stored.effective(stored.file(), FINISHED), command.isForced(), request);
     if (!preview.succeeded() || command.isSimulation()) {
-      request.respond().accept(preview);
+      request.respond(preview);
       return;
     }
-    logEntryAppender.append(
-        new LogEntry.OverrideChange(
-            FINISHED, request.requestedBy(), dependencies.context().currentTimeMillis()),
+    stored.changeOverrides(
+        FINISHED,
+        request.requestedBy(),
         response ->
-            request
-                .respond()
-                .accept(
-                    response.succeeded()
-                        ? response.withText(
-                            preview.text().stripTrailing() + "\nThe migration is finished.")
-                        : response));
+            request.respond(
+                response.succeeded()
+                    ? response.withText(
+                        preview.text().stripTrailing() + "\nThe migration is finished.")
+                    : response));
   }
 
   /**
@@ -165,7 +151,7 @@ final class MigrationHandler {
       change.run();
       return;
     }
-    Configuration after = withOverrides(file.get(), overrideChanges);
+    Configuration after = stored.effective(file.get(), overrideChanges);
     CommandResponse verdict = CommandResponse.ok("");
     if (isDisregarded(
         dependencies.rules().plannerForReports(),
@@ -179,7 +165,7 @@ final class MigrationHandler {
     if (verdict.succeeded()) {
       change.run();
     } else {
-      request.respond().accept(verdict);
+      request.respond(verdict);
     }
   }
 
@@ -197,27 +183,6 @@ final class MigrationHandler {
             .assessment();
     return assessment.management() != ManagementMode.MAINTENANCE
         || assessment.primitives().anyMatch(ResourceAssessment::managed);
-  }
-
-  /** Returns the present configuration file, without overrides. */
-  Configuration storedFile() {
-    return snapshot().configurationText().isBlank()
-        ? Configuration.EMPTY
-        : dependencies
-            .replicatedState()
-            .configurationReader()
-            .read(snapshot().configurationName(), snapshot().configurationText());
-  }
-
-  private ClusterStateSnapshot snapshot() {
-    return dependencies.replicatedState().current().snapshot();
-  }
-
-  private Configuration withOverrides(Configuration file, List<ConfigurationOverride> changes) {
-    return new Overrides(
-            Overrides.change(
-                snapshot().overrides(), changes, dependencies.context().currentTimeMillis()))
-        .apply(ListedNodes.applyTo(file, snapshot().nodes()));
   }
 
   /** Returns the preview of a configuration that ends the migration, or the rejection. */

@@ -37,11 +37,9 @@ final class NodeChangeHandler {
 
   void show(ShowNodes command, LeaderCommandContext request) {
     String progress = updater.describeChange().map(NodeChangeHandler::describe).orElse("");
-    request
-        .respond()
-        .accept(
-            CommandResponse.ok(progress)
-                .withData(ResponseData.EMPTY.withNodes(context.site().nodeList())));
+    request.respond(
+        CommandResponse.ok(progress)
+            .withData(ResponseData.EMPTY.withNodes(context.site().nodeList())));
   }
 
   private static String describe(ClusterProblem progress) {
@@ -56,12 +54,9 @@ final class NodeChangeHandler {
     } else if (running != null
         && !(running.node().equals(command.leaving())
             && (running.phase() != Phase.LEAVING || running.abortsArrival()))) {
-      request
-          .respond()
-          .accept(
-              CommandResponse.rejected(
-                  running.describe()
-                      + ", and only one change runs at a time\nhint: see `drover status` for what it waits for, or run `drover cluster node cancel`"));
+      request.reject(
+          running.describe()
+              + ", and only one change runs at a time\nhint: see `drover status` for what it waits for, or run `drover cluster node cancel`");
     } else {
       begin(command, list, request);
     }
@@ -108,7 +103,7 @@ final class NodeChangeHandler {
               response -> {
                 // Its reports were ignored if it had been stopped.
                 request.leader().announceLeadership(running.node());
-                request.respond().accept(response);
+                request.respond(response);
               }));
     }
   }
@@ -124,7 +119,7 @@ final class NodeChangeHandler {
     Optional<String> problem =
         check.findProblem(command, list, remaining, result, request.leader());
     if (problem.isPresent()) {
-      request.respond().accept(CommandResponse.rejected(problem.get()));
+      request.reject(problem.get());
       return;
     }
     Change running = list.change();
@@ -163,9 +158,7 @@ final class NodeChangeHandler {
           list,
           result,
           request.leader(),
-          unfenceable ->
-              unfenceable.ifPresentOrElse(
-                  reason -> request.respond().accept(CommandResponse.rejected(reason)), start));
+          unfenceable -> unfenceable.ifPresentOrElse(reason -> request.reject(reason), start));
     }
   }
 
@@ -179,7 +172,7 @@ final class NodeChangeHandler {
           if (response.succeeded()) {
             show(new ShowNodes(), request);
           } else {
-            request.respond().accept(response);
+            request.respond(response);
           }
         });
   }

@@ -44,14 +44,11 @@ final class NodeStopHandler {
     Set<String> remaining = new HashSet<>(reachable);
     nodes.forEach(remaining::remove);
     if (!command.isForced() && !remaining.isEmpty() && !hasQuorumWithout(nodes, leaving)) {
-      request
-          .respond()
-          .accept(
-              CommandResponse.rejected(
-                  "%s would have no quorum without %s, and might stop all resources%nhint: use `--all` to stop the whole cluster, or `--force` to proceed anyway"
-                      .formatted(
-                          remaining.stream().sorted().collect(Collectors.joining(", ")),
-                          String.join(", ", nodes))));
+      request.reject(
+          "%s would have no quorum without %s, and might stop all resources%nhint: use `--all` to stop the whole cluster, or `--force` to proceed anyway"
+              .formatted(
+                  remaining.stream().sorted().collect(Collectors.joining(", ")),
+                  String.join(", ", nodes)));
       return;
     }
     // The leader comes last, because it sends the requests to the others.
@@ -98,16 +95,13 @@ final class NodeStopHandler {
   private void stopNext(
       List<String> nodes, Map<String, String> problems, LeaderCommandContext request) {
     if (nodes.isEmpty()) {
-      request
-          .respond()
-          .accept(
-              problems.isEmpty()
-                  ? CommandResponse.ok("")
-                  : CommandResponse.rejected(
-                      problems.entrySet().stream()
-                          .map(
-                              problem -> problem.getKey() + " does not stop: " + problem.getValue())
-                          .collect(Collectors.joining("\n"))));
+      request.respond(
+          problems.isEmpty()
+              ? CommandResponse.ok("")
+              : CommandResponse.rejected(
+                  problems.entrySet().stream()
+                      .map(problem -> problem.getKey() + " does not stop: " + problem.getValue())
+                      .collect(Collectors.joining("\n"))));
       return;
     }
     String node = nodes.get(0);

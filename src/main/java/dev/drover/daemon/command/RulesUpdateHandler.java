@@ -35,39 +35,19 @@ import org.jspecify.annotations.Nullable;
  * Has every member compile new rules, then switches the cluster to them at one log index. On the
  * event loop only.
  */
-final class RulesUpdateHandler {
+record RulesUpdateHandler(
+    NodeContext context,
+    ReplicatedState replicatedState,
+    ClusterRules rules,
+    PlannerLoader plannerLoader,
+    NodeProtocolVersions protocolVersions,
+    ReachableNodes reachableNodes,
+    PendingRequests pendingRequests,
+    LogEntryAppender logEntryAppender) {
   /** The verb by which the leader has a member compile rules; its arguments are the files. */
   static final String CHECK_VERB = "member-check-policy";
 
   private static final int POLICY_PROTOCOL_VERSION = 2;
-
-  private final NodeContext context;
-  private final ReplicatedState replicatedState;
-  private final ClusterRules rules;
-  private final PlannerLoader plannerLoader;
-  private final NodeProtocolVersions protocolVersions;
-  private final ReachableNodes reachableNodes;
-  private final PendingRequests pendingRequests;
-  private final LogEntryAppender logEntryAppender;
-
-  RulesUpdateHandler(
-      NodeContext context,
-      ReplicatedState replicatedState,
-      ClusterRules rules,
-      PlannerLoader plannerLoader,
-      NodeProtocolVersions protocolVersions,
-      ReachableNodes reachableNodes,
-      PendingRequests pendingRequests,
-      LogEntryAppender logEntryAppender) {
-    this.context = context;
-    this.replicatedState = replicatedState;
-    this.rules = rules;
-    this.plannerLoader = plannerLoader;
-    this.protocolVersions = protocolVersions;
-    this.reachableNodes = reachableNodes;
-    this.pendingRequests = pendingRequests;
-    this.logEntryAppender = logEntryAppender;
-  }
 
   /**
    * Responds with the decisions that new rules would change. If that harms a service, the response
@@ -86,21 +66,19 @@ final class RulesUpdateHandler {
                   ? CommandResponse.rejected(
                       changes.text() + "\nhint: use `--force` to apply them anyway")
                   : CommandResponse.ok(changes.text());
-          return () -> request.respond().accept(response);
+          return () -> request.respond(response);
         },
-        problem -> request.respond().accept(CommandResponse.invalid(problem)));
+        problem -> request.respond(CommandResponse.invalid(problem)));
   }
 
   /** Responds with a rejection if a member does not understand policies. */
   void checkPolicySupport(CheckPolicySupport command, LeaderCommandContext request) {
-    request.respond().accept(rejectIfMemberIsOlder().orElse(CommandResponse.ok("")));
+    request.respond(rejectIfMemberIsOlder().orElse(CommandResponse.ok("")));
   }
 
   private Optional<CommandResponse> rejectIfMemberIsOlder() {
     List<String> older =
-        context.site().members().stream()
-            .map(SiteConfiguration.Member::name)
-            .filter(member -> !protocolVersions.isUnderstoodBy(member, POLICY_PROTOCOL_VERSION))
+        protocolVersions.nodesBefore(POLICY_PROTOCOL_VERSION, context.site().memberNames()).stream()
             .sorted()
             .toList();
     return older.isEmpty()
@@ -115,7 +93,7 @@ final class RulesUpdateHandler {
   void apply(ApplyRules command, LeaderCommandContext request) {
     Optional<CommandResponse> rejection = rejectIfMemberIsOlder();
     if (new StoredRules(command.files()).isPolicy() && rejection.isPresent()) {
-      request.respond().accept(rejection.get());
+      request.respond(rejection.get());
       return;
     }
     Set<String> reachable = reachableNodes.names();
@@ -124,12 +102,10 @@ final class RulesUpdateHandler {
     List<String> reachableMembers = members.getOrDefault(true, List.of());
     List<String> missingMembers = members.getOrDefault(false, List.of());
     if (!command.skipsMissingMembers() && !missingMembers.isEmpty()) {
-      request
-          .respond()
-          .accept(
-              CommandResponse.unavailable(
-                  "`%s` is unreachable, but every member must compile the rules first%nhint: use `--skip-missing` to apply them anyway; a member that cannot compile them later keeps its current rules"
-                      .formatted(String.join("`, `", missingMembers))));
+      request.respond(
+          CommandResponse.unavailable(
+              "`%s` is unreachable, but every member must compile the rules first%nhint: use `--skip-missing` to apply them anyway; a member that cannot compile them later keeps its current rules"
+                  .formatted(String.join("`, `", missingMembers))));
       return;
     }
     List<String> problems = new ArrayList<>();
@@ -160,7 +136,7 @@ final class RulesUpdateHandler {
               context.currentTimeMillis()),
           request.respond());
     } else {
-      request.respond().accept(CommandResponse.invalid(String.join("\n", problems)));
+      request.respond(CommandResponse.invalid(String.join("\n", problems)));
     }
   }
 

@@ -16,17 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Returns what the cluster knows, for a backup or a simulation. */
-final class StateExporter {
-
-  private final ReplicatedState replicatedState;
-  private final ClusterRules rules;
-  private final QueryThread queryThread;
-
-  StateExporter(ReplicatedState replicatedState, ClusterRules rules, QueryThread queryThread) {
-    this.rules = rules;
-    this.queryThread = queryThread;
-    this.replicatedState = replicatedState;
-  }
+record StateExporter(ReplicatedState replicatedState, ClusterRules rules, QueryThread queryThread) {
 
   /** Responds with a snapshot without events, nodes and what runs there. */
   void export(ExportState command, LeaderCommandContext request) {

@@ -215,6 +215,11 @@ public record SiteConfiguration(
     return withNodes(List.of(member), workerNodes, replicatedNodes);
   }
 
+  /** Returns the names of all members, including witnesses. */
+  public List<String> memberNames() {
+    return members().stream().map(Member::name).toList();
+  }
+
   /** Finds a member by its name. */
   public Optional<Member> member(String name) {
     return members.stream().filter(member -> member.name().equals(name)).findFirst();

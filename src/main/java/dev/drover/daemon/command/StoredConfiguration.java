@@ -1,0 +1,53 @@
+package dev.drover.daemon.command;
+
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.state.ClusterStateSnapshot;
+import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.controller.state.ConfigurationOverride.Overrides;
+import dev.drover.controller.state.ListedNodes;
+import dev.drover.controller.state.LogEntry;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.ReplicatedState;
+import dev.drover.model.config.Configuration;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Reads the replicated configuration, tells what a change would make of it, and appends that
+ * change. On the event loop only.
+ */
+record StoredConfiguration(
+    NodeContext context, ReplicatedState replicatedState, LogEntryAppender appender) {
+  ClusterStateSnapshot snapshot() {
+    return replicatedState.current().snapshot();
+  }
+
+  /** Reads a text as the state machine would. */
+  Configuration read(String name, String text) {
+    return replicatedState.configurationReader().read(name, text);
+  }
+
+  /** Returns the file that was applied last, without overrides. */
+  Configuration file() {
+    ClusterStateSnapshot snapshot = snapshot();
+    return snapshot.configurationText().isBlank()
+        ? Configuration.EMPTY
+        : read(snapshot.configurationName(), snapshot.configurationText());
+  }
+
+  List<ConfigurationOverride> overridesWith(List<ConfigurationOverride> changes) {
+    return Overrides.change(snapshot().overrides(), changes, context.currentTimeMillis());
+  }
+
+  /** Returns the configuration that would be in effect with a file and changes of overrides. */
+  Configuration effective(Configuration file, List<ConfigurationOverride> changes) {
+    Configuration withNodes = ListedNodes.applyTo(file, snapshot().nodes());
+    return new Overrides(overridesWith(changes)).apply(withNodes);
+  }
+
+  void changeOverrides(
+      List<ConfigurationOverride> changes, String author, Consumer<CommandResponse> respond) {
+    appender.append(
+        new LogEntry.OverrideChange(changes, author, context.currentTimeMillis()), respond);
+  }
+}
