@@ -1,7 +1,7 @@
 package dev.drover.cli;
 
+import dev.drover.change.ShownConfiguration;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.ShownConfiguration;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.simulation.WhyCommand;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;

@@ -1,8 +1,8 @@
 package dev.drover.cli;
 
+import dev.drover.change.FailedCommandException;
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.FailedCommandException;
 import dev.drover.cli.common.JavaProgram;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.console.Console;

@@ -1,12 +1,12 @@
 package dev.drover.daemon;
 
+import dev.drover.change.ConfigurationTextReader;
+import dev.drover.change.ConfigurationTextReader.CachedConfigurationReader;
 import dev.drover.controller.state.ClusterStateMachine;
 import dev.drover.daemon.alerts.AlertSender;
 import dev.drover.daemon.command.ClusterObserver;
 import dev.drover.daemon.command.CommandDependencies;
 import dev.drover.daemon.command.CommandRouter;
-import dev.drover.daemon.core.ConfigurationTextReader;
-import dev.drover.daemon.core.ConfigurationTextReader.CachedConfigurationReader;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;

@@ -46,6 +46,7 @@ class ArchitectureTest {
           "verification",
           "controller",
           "simulator",
+          "change",
           "daemon",
           "cli");
 

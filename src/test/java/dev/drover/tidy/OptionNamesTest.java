@@ -43,7 +43,7 @@ class OptionNamesTest {
           // settings that the first release cannot read from a cluster file
           "daemon/command/check/ClusterFileCompatibilityCheck.java",
           // which settings operators with fewer rights may change
-          "daemon/command/check/OperatingSettings.java",
+          "change/OperatingSettings.java",
           "daemon/command/CommandPermissions.java",
           // a clone with one instance runs on one node, whatever the rules decide
           "daemon/diagnosis/SingleNodeServices.java",

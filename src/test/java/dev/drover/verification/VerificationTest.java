@@ -3,8 +3,8 @@ package dev.drover.verification;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.drover.change.ConfigurationTextReader;
 import dev.drover.cli.Drover;
-import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.executor.systemd.UnitDefinitions;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.fact.Finding;

@@ -1,7 +1,7 @@
 package dev.drover.cli.archive;
 
+import dev.drover.change.FailedCommandException;
 import dev.drover.cli.common.CommandSender;
-import dev.drover.cli.common.FailedCommandException;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.MessageCodec;

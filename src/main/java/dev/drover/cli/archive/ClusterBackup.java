@@ -1,6 +1,6 @@
 package dev.drover.cli.archive;
 
-import dev.drover.cli.common.ShownConfiguration;
+import dev.drover.change.ShownConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.ConfigurationOverride;

@@ -1,10 +1,9 @@
 package dev.drover.cli.archive;
 
-import dev.drover.cli.common.CommandSender;
-import dev.drover.cli.common.ConfigurationClient;
+import dev.drover.change.ConfigurationClient;
+import dev.drover.change.FailedCommandException;
+import dev.drover.change.ShownConfiguration;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.FailedCommandException;
-import dev.drover.cli.common.ShownConfiguration;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.LocationRequest;
 import dev.drover.controller.protocol.OperatorRequest;
@@ -106,7 +105,7 @@ final class ClusterRestoration {
     } catch (IOException | InputException failure) {
       int exitCode =
           failure instanceof FailedCommandException rejected
-              ? rejected.exitCode().number()
+              ? rejected.exitCode()
               : ExitCode.MISSING_SOFTWARE.number();
       return CommandResponse.of(
           exitCode,
@@ -159,6 +158,6 @@ final class ClusterRestoration {
 
   /** Makes a change, and returns its log index. */
   private long commit(OperatorRequest request) throws IOException {
-    return CommandSender.requireCommitted(client.session().send(request)).index();
+    return ConfigurationClient.requireCommitted(client.session().send(request)).index();
   }
 }

@@ -1,7 +1,7 @@
 package dev.drover.cli.archive;
 
-import dev.drover.cli.common.FailedCommandException;
-import dev.drover.cli.common.ShownConfiguration;
+import dev.drover.change.FailedCommandException;
+import dev.drover.change.ShownConfiguration;
 import dev.drover.controller.protocol.OperatorRequest;
 import dev.drover.controller.protocol.OperatorRequest.ShowEvents;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;

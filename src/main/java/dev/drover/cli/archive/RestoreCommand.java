@@ -1,12 +1,12 @@
 package dev.drover.cli.archive;
 
+import dev.drover.change.ConfigurationCheckpoints;
+import dev.drover.change.ConfigurationClient;
+import dev.drover.change.FailedCommandException;
+import dev.drover.change.ShownConfiguration;
 import dev.drover.cli.common.CommandSender;
-import dev.drover.cli.common.ConfigurationCheckpoints;
-import dev.drover.cli.common.ConfigurationClient;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.FailedCommandException;
 import dev.drover.cli.common.PolicySupport;
-import dev.drover.cli.common.ShownConfiguration;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ExportState;

@@ -1,9 +1,9 @@
 package dev.drover.cli.common;
 
+import dev.drover.change.ConfigurationClient;
+import dev.drover.change.FailedCommandException;
 import dev.drover.controller.protocol.ClusterMessage;
-import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest;
-import dev.drover.controller.protocol.ResponseData.CommittedChange;
 import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import java.io.IOException;
@@ -59,30 +59,7 @@ public final class CommandSender {
    * @return the exit code of the response
    */
   public int sendChange(OperatorRequest request) throws IOException {
-    return print(describeChange(send(request)));
-  }
-
-  /** Describes the response to a change: an index, and possibly why the change has no effect. */
-  public static String describeChange(CommandResponse response) throws IOException {
-    CommittedChange change = requireCommitted(response);
-    return change.explanation().isEmpty()
-        ? "done, the configuration's index is " + change.index()
-        : "%s%nThe command is stored, the configuration's index is %d"
-            .formatted(change.explanation(), change.index());
-  }
-
-  /**
-   * Returns the change that a response confirms.
-   *
-   * @throws IOException if it confirms none
-   */
-  public static CommittedChange requireCommitted(CommandResponse response) throws IOException {
-    CommittedChange change = FailedCommandException.requireSuccess(response).result().change();
-    if (change == null) {
-      throw new IOException(
-          "the leader did not confirm the change\nhint: check the result with `drover status`");
-    }
-    return change;
+    return print(ConfigurationClient.describeChange(send(request)));
   }
 
   /**

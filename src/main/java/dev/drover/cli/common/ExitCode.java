@@ -1,11 +1,13 @@
 package dev.drover.cli.common;
 
+import dev.drover.change.FailedCommandException;
 import dev.drover.format.InputException;
 import dev.drover.rules.source.InvalidRulesException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
+import java.util.stream.Stream;
 
 /** The exit codes of {@code drover}. All but 0 and 1 are those of {@code sysexits.h}. */
 public enum ExitCode {
@@ -48,7 +50,10 @@ public enum ExitCode {
    */
   public static ExitCode forFailure(Throwable failure) {
     if (failure instanceof FailedCommandException failed) {
-      return failed.exitCode();
+      return Stream.of(values())
+          .filter(code -> code.number == failed.exitCode())
+          .findFirst()
+          .orElse(EXPECTATION_FAILED);
     }
     if (failure instanceof InputException || failure instanceof InvalidRulesException) {
       return BAD_DATA;

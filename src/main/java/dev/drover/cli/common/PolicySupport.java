@@ -1,5 +1,6 @@
 package dev.drover.cli.common;
 
+import dev.drover.change.FailedCommandException;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.CheckPolicySupport;
 import dev.drover.rules.source.StoredRules;

@@ -1,10 +1,10 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.edit.AlertChanges;
+import dev.drover.change.edit.ClusterDocument;
+import dev.drover.change.edit.InvalidWordsException;
+import dev.drover.change.edit.WordSections;
 import dev.drover.cli.common.CommandWithSubcommands;
-import dev.drover.cli.configuration.edit.AlertChanges;
-import dev.drover.cli.configuration.edit.ClusterDocument;
-import dev.drover.cli.configuration.edit.InvalidWordsException;
-import dev.drover.cli.configuration.edit.WordSections;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;

@@ -1,12 +1,18 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.ClusterStore;
+import dev.drover.change.ConfigurationChange;
+import dev.drover.change.ConfigurationChange.Mode;
+import dev.drover.change.ConfigurationChange.Result;
+import dev.drover.change.LocationChange;
+import dev.drover.change.NodeMode;
+import dev.drover.change.NodeModeChange;
+import dev.drover.change.edit.ConfigurationEdit;
+import dev.drover.change.edit.InvalidWordsException;
 import dev.drover.cli.common.AgentCatalogue;
+import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.LocalAgents;
-import dev.drover.cli.configuration.ConfigurationChange.Mode;
-import dev.drover.cli.configuration.ConfigurationChange.Result;
-import dev.drover.cli.configuration.edit.ConfigurationEdit;
-import dev.drover.cli.configuration.edit.InvalidWordsException;
 import dev.drover.controller.protocol.LocationRequest;
 import dev.drover.controller.protocol.OperatorRequest.SetTicket;
 import dev.drover.format.InputException;
@@ -17,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -95,10 +102,7 @@ public final class ChangeOptions {
         return printer().print(action.run(new ConfigurationChange(store, mode(false))));
       }
       try (ClusterStore store = source.openCluster(isForced)) {
-        Result result = action.run(new ConfigurationChange(store, mode(true)));
-        return result.exitCode() != 0 || isSimulation || timeout == null
-            ? printer().print(result)
-            : printer().waitAndPrint(new ClusterWait(store), result, timeout);
+        return report(store, action.run(new ConfigurationChange(store, mode(true))), timeout);
       }
     } catch (InvalidWordsException invalid) {
       throw usageError(String.valueOf(invalid.getMessage()));
@@ -133,10 +137,7 @@ public final class ChangeOptions {
     }
     Duration timeout = wait.timeout(spec);
     try (ClusterStore store = source.openCluster(true)) {
-      Result result = change.send(store, mode(false));
-      return result.exitCode() != 0 || isSimulation || timeout == null
-          ? printer().print(result)
-          : printer().waitAndPrint(new ClusterWait(store), result, timeout);
+      return report(store, change.send(store, mode(false)), timeout);
     }
   }
 
@@ -148,7 +149,7 @@ public final class ChangeOptions {
   int relocate(LocationRequest request) throws IOException, InputException {
     LocationChange change = new LocationChange(request);
     if (!isForCluster()) {
-      return apply(change.toEdit(source.read().readState()));
+      return apply(change.toEdit(source.read().readState(), DefaultScheduler::create));
     }
     Duration timeout = wait.timeout(spec);
     try (ClusterStore store = source.openCluster(true)) {
@@ -170,6 +171,13 @@ public final class ChangeOptions {
   /** Returns the agents of the selected cluster, or for a file those of this machine. */
   AgentAdviceReader agents() {
     return new AgentAdviceReader(source, agents);
+  }
+
+  private int report(ClusterStore store, Result result, @Nullable Duration timeout)
+      throws IOException, InputException {
+    return isSimulation || timeout == null
+        ? printer().print(result)
+        : printer().waitAndPrint(new ClusterWait(store), result, timeout);
   }
 
   private Mode mode(boolean showsEffect) {

@@ -1,12 +1,10 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.CibPush;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.configuration.ConfigurationStore.ConfigurationText;
 import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
-import dev.drover.format.cib.CibWriter;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,16 +21,6 @@ import picocli.CommandLine.Spec;
 /** The commands that let scripts for {@code pcs} read and replace the configuration as a CIB. */
 public final class CibCommands {
   private CibCommands() {}
-
-  /** Returns a configuration as a CIB. */
-  static String toCib(ConfigurationText configuration) throws IOException, InputException {
-    if (configuration.isCib()) {
-      return configuration.text();
-    }
-    StringWriter text = new StringWriter();
-    CibWriter.write(configuration.readState(), text);
-    return text.toString();
-  }
 
   /** Implements {@code drover cluster cib}. */
   @Command(
@@ -69,7 +57,7 @@ public final class CibCommands {
                 + target
                 + "`, expected a file\nhint: omit `scope`, because Drover prints only the whole CIB");
       }
-      String cib = toCib(source.read());
+      String cib = source.read().toCib();
       if (target == null) {
         spec.commandLine().getOut().print(cib);
       } else if (Files.isRegularFile(target)) {

@@ -1,11 +1,12 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.ClusterStore;
+import dev.drover.change.ConfigurationChange.Result;
+import dev.drover.change.ConfigurationStore.ConfigurationText;
+import dev.drover.change.edit.ClusterDocument;
+import dev.drover.change.edit.ResourceTree;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SiteOption;
-import dev.drover.cli.configuration.ConfigurationChange.Result;
-import dev.drover.cli.configuration.ConfigurationStore.ConfigurationText;
-import dev.drover.cli.configuration.edit.ClusterDocument;
-import dev.drover.cli.configuration.edit.ResourceTree;
 import dev.drover.controller.protocol.OperatorRequest.CleanUpResource;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
@@ -146,7 +147,7 @@ public final class CleanupCommands {
     int cleanUp(ResourceFinder finder) throws IOException, InputException {
       Duration timeout = wait.timeout(spec);
       HistorySelection selection = HistorySelection.read(spec.commandLine(), resource, words, node);
-      try (ClusterStore store = new ClusterStore(site.createClient(), false)) {
+      try (ClusterStore store = site.createClient().openStore(false)) {
         selection.checkNode(store.read().toDocument());
         String selected = selection.resource();
         Collection<String> names =

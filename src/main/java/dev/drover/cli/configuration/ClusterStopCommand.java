@@ -1,8 +1,9 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.ClusterStore;
+import dev.drover.change.FailedCommandException;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.FailedCommandException;
 import dev.drover.cli.common.Polling;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.protocol.OperatorRequest.StopNodes;
@@ -122,7 +123,7 @@ public final class ClusterStopCommand implements Callable<Integer> {
   private static boolean haveStopped(
       Set<String> stopping, SiteConfiguration operatorSite, boolean stopsAllMembers)
       throws InputException {
-    try (ClusterStore store = new ClusterStore(new CommandClient(operatorSite), false)) {
+    try (ClusterStore store = new CommandClient(operatorSite).openStore(false)) {
       for (YamlNode.Mapping daemon :
           YamlNodes.mapItems(YamlNodes.get(store.readStatus(), "daemons"))) {
         if (stopping.contains(YamlNodes.getText(daemon, "node"))

@@ -1,13 +1,15 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.ClusterStore;
+import dev.drover.change.ConfigurationStore.ConfigurationText;
+import dev.drover.change.ConfigurationTextReader;
+import dev.drover.change.FailedCommandException;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.FailedCommandException;
 import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.LocalAgents;
 import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.SiteOption;
-import dev.drover.cli.configuration.ConfigurationStore.ConfigurationText;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.protocol.OperatorRequest.ExportState;
@@ -17,7 +19,6 @@ import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.controller.state.ClusterStateMachine;
 import dev.drover.daemon.command.check.ObservationCollector;
 import dev.drover.daemon.command.client.CommandClient;
-import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.daemon.rules.DecisionTimeLimit;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileReader;
@@ -118,7 +119,7 @@ public final class ClusterVerifyCommand implements Callable<Integer> {
 
   private int verifyCluster(List<Suppression> suppressions) throws IOException, InputException {
     CommandClient client = site.createClient();
-    try (ClusterStore store = new ClusterStore(client, false)) {
+    try (ClusterStore store = client.openStore(false)) {
       if (rulesFolder == null) {
         CommandResponse response =
             store.request(new VerifyConfiguration(output.isJson(), suppressionTexts));

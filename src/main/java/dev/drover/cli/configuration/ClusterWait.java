@@ -1,7 +1,8 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.ClusterStore;
+import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.cli.common.Polling;
-import dev.drover.cli.configuration.ConfigurationStore.ConfigurationText;
 import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;

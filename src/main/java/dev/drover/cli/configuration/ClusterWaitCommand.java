@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.ClusterStore;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SiteOption;
@@ -34,7 +35,7 @@ public final class ClusterWaitCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InputException {
     Duration timeout = WaitOption.parse(spec, time);
-    try (ClusterStore store = new ClusterStore(site.createClient(), false)) {
+    try (ClusterStore store = site.createClient().openStore(false)) {
       if (new ClusterWait(store).awaitCompletion(store.read(), timeout)) {
         return ExitCode.OK.number();
       }

@@ -1,13 +1,13 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.ConfigurationCheckpoints;
+import dev.drover.change.ConfigurationCheckpoints.Checkpoint;
+import dev.drover.change.ShownConfiguration;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.CommandWithSubcommands;
-import dev.drover.cli.common.ConfigurationCheckpoints;
-import dev.drover.cli.common.ConfigurationCheckpoints.Checkpoint;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.OutputOption;
-import dev.drover.cli.common.ShownConfiguration;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UnknownWordErrors;

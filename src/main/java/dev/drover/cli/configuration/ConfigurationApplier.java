@@ -1,11 +1,12 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.ConfigurationChange;
+import dev.drover.change.ConfigurationCheckpoints;
+import dev.drover.change.ConfigurationCheckpoints.Checkpoint;
+import dev.drover.change.ConfigurationClient;
+import dev.drover.change.ShownConfiguration;
 import dev.drover.cli.common.CommandSender;
-import dev.drover.cli.common.ConfigurationCheckpoints;
-import dev.drover.cli.common.ConfigurationCheckpoints.Checkpoint;
-import dev.drover.cli.common.ConfigurationClient;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.ShownConfiguration;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.format.DurableFiles;
@@ -153,7 +154,8 @@ final class ConfigurationApplier {
     CommandResponse response = client.apply(present, file.name(), file.text(), expected);
     if (response.succeeded()) {
       appliedConfiguration =
-          new ShownConfiguration(CommandSender.requireCommitted(response).index(), file.text());
+          new ShownConfiguration(
+              ConfigurationClient.requireCommitted(response).index(), file.text());
       client.keep(appliedConfiguration);
     }
     return sender.print(response);

@@ -1,10 +1,10 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.edit.ClusterDocument;
+import dev.drover.change.edit.ConstraintKind;
+import dev.drover.change.edit.FencingLevelChanges;
+import dev.drover.change.edit.ResourceTree;
 import dev.drover.cli.common.DefaultScheduler;
-import dev.drover.cli.configuration.edit.ClusterDocument;
-import dev.drover.cli.configuration.edit.ConstraintKind;
-import dev.drover.cli.configuration.edit.FencingLevelChanges;
-import dev.drover.cli.configuration.edit.ResourceTree;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.model.config.SettingSet;

@@ -1,7 +1,9 @@
 package dev.drover.cli.configuration;
 
-import dev.drover.cli.configuration.edit.ConfigurationEdit;
-import dev.drover.cli.configuration.edit.NodeChanges;
+import dev.drover.change.ClusterStore;
+import dev.drover.change.ConfigurationChange;
+import dev.drover.change.edit.ConfigurationEdit;
+import dev.drover.change.edit.NodeChanges;
 import dev.drover.controller.state.ListedNodes;
 import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.format.InputException;
@@ -30,7 +32,7 @@ public record ConfiguredNodes(CommandClient client) {
   }
 
   private Optional<String> edit(String node, ConfigurationEdit edit) throws IOException {
-    try (ClusterStore store = new ClusterStore(client, true)) {
+    try (ClusterStore store = client.openStore(true)) {
       if (store.isEmpty()) {
         return Optional.empty();
       }

@@ -1,14 +1,14 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.edit.ConstraintChanges;
+import dev.drover.change.edit.ConstraintKind;
+import dev.drover.change.edit.InvalidWordsException;
+import dev.drover.change.edit.LocationChanges;
+import dev.drover.change.edit.LocationRuleChanges;
+import dev.drover.change.edit.WordSections;
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.ResourceNames;
 import dev.drover.cli.common.UnknownWordErrors;
-import dev.drover.cli.configuration.edit.ConstraintChanges;
-import dev.drover.cli.configuration.edit.ConstraintKind;
-import dev.drover.cli.configuration.edit.InvalidWordsException;
-import dev.drover.cli.configuration.edit.LocationChanges;
-import dev.drover.cli.configuration.edit.LocationRuleChanges;
-import dev.drover.cli.configuration.edit.WordSections;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNodes;
 import java.io.IOException;

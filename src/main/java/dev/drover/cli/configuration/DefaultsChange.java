@@ -1,8 +1,8 @@
 package dev.drover.cli.configuration;
 
-import dev.drover.cli.configuration.edit.ClusterDocument;
-import dev.drover.cli.configuration.edit.SettingChanges;
-import dev.drover.cli.configuration.edit.SettingSetChanges;
+import dev.drover.change.edit.ClusterDocument;
+import dev.drover.change.edit.SettingChanges;
+import dev.drover.change.edit.SettingSetChanges;
 import dev.drover.format.InputException;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.yaml.YamlNode;

@@ -1,7 +1,7 @@
 package dev.drover.cli.configuration;
 
-import dev.drover.cli.configuration.edit.ClusterDocument;
-import dev.drover.cli.configuration.edit.ResourceTree;
+import dev.drover.change.edit.ClusterDocument;
+import dev.drover.change.edit.ResourceTree;
 import dev.drover.format.InputException;
 import dev.drover.format.report.ClusterStatusData.FailCountEntry;
 import dev.drover.format.report.ClusterStatusJson;

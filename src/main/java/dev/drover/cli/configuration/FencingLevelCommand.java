@@ -1,11 +1,11 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.ConfigurationStore.ConfigurationText;
+import dev.drover.change.edit.FencingLevelChanges;
+import dev.drover.change.edit.InvalidWordsException;
+import dev.drover.change.edit.WordSections;
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.configuration.ConfigurationStore.ConfigurationText;
-import dev.drover.cli.configuration.edit.FencingLevelChanges;
-import dev.drover.cli.configuration.edit.InvalidWordsException;
-import dev.drover.cli.configuration.edit.WordSections;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.KnownNames;
 import dev.drover.format.yaml.ProblemCollector;

@@ -1,5 +1,7 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.ConfigurationStore;
+import dev.drover.change.DisturbanceCheck;
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.ResponseData.ChangePreview;

@@ -1,8 +1,8 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.edit.ResourceChanges;
+import dev.drover.change.edit.ResourceTree;
 import dev.drover.cli.common.CommandWithSubcommands;
-import dev.drover.cli.configuration.edit.ResourceChanges;
-import dev.drover.cli.configuration.edit.ResourceTree;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;

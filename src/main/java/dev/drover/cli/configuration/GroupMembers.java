@@ -1,6 +1,6 @@
 package dev.drover.cli.configuration;
 
-import dev.drover.cli.configuration.edit.ResourceChanges;
+import dev.drover.change.edit.ResourceChanges;
 import dev.drover.format.InputException;
 import java.io.IOException;
 import java.util.List;

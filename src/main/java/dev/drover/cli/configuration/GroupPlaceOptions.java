@@ -1,7 +1,7 @@
 package dev.drover.cli.configuration;
 
-import dev.drover.cli.configuration.edit.InvalidWordsException;
-import dev.drover.cli.configuration.edit.NewResource;
+import dev.drover.change.edit.InvalidWordsException;
+import dev.drover.change.edit.NewResource;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -1,6 +1,6 @@
 package dev.drover.cli.configuration;
 
-import dev.drover.cli.configuration.edit.ClusterDocument;
+import dev.drover.change.edit.ClusterDocument;
 import dev.drover.format.InputException;
 import dev.drover.model.config.NodeConfig;
 import java.util.List;

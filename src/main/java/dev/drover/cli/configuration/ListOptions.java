@@ -1,10 +1,11 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.ClusterStore;
+import dev.drover.change.ConfigurationStore.ConfigurationText;
+import dev.drover.change.edit.ClusterDocument;
+import dev.drover.change.edit.InvalidWordsException;
+import dev.drover.change.edit.ResourceTree;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.configuration.ConfigurationStore.ConfigurationText;
-import dev.drover.cli.configuration.edit.ClusterDocument;
-import dev.drover.cli.configuration.edit.InvalidWordsException;
-import dev.drover.cli.configuration.edit.ResourceTree;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.format.InputException;
 import dev.drover.format.report.ClusterStatusData.FailCountEntry;

@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.NodeMode;
 import dev.drover.format.InputException;
 import java.io.IOException;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.edit.InvalidWordsException;
+import dev.drover.change.edit.NodeChanges;
+import dev.drover.change.edit.SettingWords;
 import dev.drover.cli.common.CommandWithSubcommands;
-import dev.drover.cli.configuration.edit.InvalidWordsException;
-import dev.drover.cli.configuration.edit.NodeChanges;
-import dev.drover.cli.configuration.edit.SettingWords;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;

@@ -1,8 +1,8 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.edit.ResourceChanges;
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.ResourceName;
-import dev.drover.cli.configuration.edit.ResourceChanges;
 import dev.drover.format.InputException;
 import java.io.IOException;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.edit.ClusterDocument;
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.DefaultScheduler;
-import dev.drover.cli.configuration.edit.ClusterDocument;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.InputException;
 import dev.drover.format.OptionCatalogue;

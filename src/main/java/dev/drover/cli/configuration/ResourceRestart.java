@@ -1,9 +1,12 @@
 package dev.drover.cli.configuration;
 
-import dev.drover.cli.configuration.ConfigurationChange.Mode;
-import dev.drover.cli.configuration.ConfigurationChange.Result;
-import dev.drover.cli.configuration.edit.ClusterDocument;
-import dev.drover.cli.configuration.edit.ResourceChanges;
+import dev.drover.change.ClusterStore;
+import dev.drover.change.ConfigurationChange;
+import dev.drover.change.ConfigurationChange.Mode;
+import dev.drover.change.ConfigurationChange.Result;
+import dev.drover.change.ConfigurationStore;
+import dev.drover.change.edit.ClusterDocument;
+import dev.drover.change.edit.ResourceChanges;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;

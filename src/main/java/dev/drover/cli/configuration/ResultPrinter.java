@@ -1,9 +1,9 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.ConfigurationChange.Result;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.Highlighter;
-import dev.drover.cli.configuration.ConfigurationChange.Result;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.format.DurationFormat;
 import dev.drover.format.InputException;
@@ -61,6 +61,9 @@ final class ResultPrinter {
       Duration timeout,
       Predicate<ClusterWait.Outcome> isExpected)
       throws IOException, InputException {
+    if (result.exitCode() != ExitCode.OK.number()) {
+      return print(result);
+    }
     boolean isCompleted = clusterWait.awaitCompletion(result.configuration(), timeout);
     ClusterWait.Outcome outcome = clusterWait.outcome(result.subjects());
     print(result, outcome.lines());

@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.ClusterStore;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.protocol.OperatorRequest.SkipWaits;
@@ -28,7 +29,7 @@ public final class SkipWaitCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InputException {
-    try (ClusterStore store = new ClusterStore(site.createClient(), false)) {
+    try (ClusterStore store = site.createClient().openStore(false)) {
       spec.commandLine().getOut().println(store.send(new SkipWaits(resource)));
     }
     return ExitCode.OK.number();

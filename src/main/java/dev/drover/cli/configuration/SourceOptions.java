@@ -1,8 +1,10 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.ClusterStore;
+import dev.drover.change.ConfigurationStore;
+import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SiteOption;
-import dev.drover.cli.configuration.ConfigurationStore.ConfigurationText;
 import dev.drover.format.InputException;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.io.IOException;
@@ -57,6 +59,6 @@ final class SourceOptions {
    * @param acceptsMissingAgents whether to accept resource agents that no node has installed
    */
   ClusterStore openCluster(boolean acceptsMissingAgents) throws IOException, InputException {
-    return new ClusterStore(site.createClient(), acceptsMissingAgents);
+    return site.createClient().openStore(acceptsMissingAgents);
   }
 }

@@ -1,13 +1,13 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.edit.AgentAdvice;
+import dev.drover.change.edit.ClusterDocument;
+import dev.drover.change.edit.NewResource;
+import dev.drover.change.edit.ResourceChanges;
+import dev.drover.change.edit.ResourceModeChanges;
+import dev.drover.change.edit.ResourceTree;
+import dev.drover.change.edit.WordSections;
 import dev.drover.cli.common.CommandWithSubcommands;
-import dev.drover.cli.configuration.edit.AgentAdvice;
-import dev.drover.cli.configuration.edit.ClusterDocument;
-import dev.drover.cli.configuration.edit.NewResource;
-import dev.drover.cli.configuration.edit.ResourceChanges;
-import dev.drover.cli.configuration.edit.ResourceModeChanges;
-import dev.drover.cli.configuration.edit.ResourceTree;
-import dev.drover.cli.configuration.edit.WordSections;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;

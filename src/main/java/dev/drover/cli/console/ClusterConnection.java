@@ -1,6 +1,6 @@
 package dev.drover.cli.console;
 
-import dev.drover.cli.common.FailedCommandException;
+import dev.drover.change.FailedCommandException;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest;
 import dev.drover.daemon.command.client.CommandClient;

@@ -1,11 +1,11 @@
 package dev.drover.cli.migration;
 
+import dev.drover.change.ConfigurationTextReader;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.state.ClusterStateMachine;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.controller.state.ConfigurationOverride;
-import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;

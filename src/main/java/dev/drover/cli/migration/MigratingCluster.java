@@ -1,6 +1,7 @@
 package dev.drover.cli.migration;
 
-import dev.drover.cli.common.FailedCommandException;
+import dev.drover.change.ConfigurationTextReader;
+import dev.drover.change.FailedCommandException;
 import dev.drover.cli.common.Polling;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.MessageCodec;
@@ -10,7 +11,6 @@ import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.state.ClusterStateMachine;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
-import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;

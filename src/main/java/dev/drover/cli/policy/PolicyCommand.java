@@ -1,8 +1,8 @@
 package dev.drover.cli.policy;
 
+import dev.drover.change.FailedCommandException;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.CommandWithSubcommands;
-import dev.drover.cli.common.FailedCommandException;
 import dev.drover.cli.common.RuleWarnings;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.simulation.PolicyDiffCommand;

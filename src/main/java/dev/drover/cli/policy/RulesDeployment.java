@@ -1,5 +1,6 @@
 package dev.drover.cli.policy;
 
+import dev.drover.change.ConfigurationClient;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.PolicySupport;
@@ -52,7 +53,7 @@ final class RulesDeployment {
       return ExitCode.OK.number();
     }
     ApplyRules request = new ApplyRules(rules.entries(), expectedIndex, skipsMissing);
-    long index = CommandSender.requireCommitted(sender.send(request)).index();
+    long index = ConfigurationClient.requireCommitted(sender.send(request)).index();
     String members = skipsMissing ? "all reachable members" : "all members";
     return sender.print(members + " use these rules as of index " + index);
   }

@@ -1,8 +1,8 @@
 package dev.drover.cli.setup;
 
+import dev.drover.change.FailedCommandException;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.FailedCommandException;
 import dev.drover.cli.configuration.ConfiguredNodes;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest;

@@ -1,10 +1,11 @@
 package dev.drover.cli.simulation;
 
+import dev.drover.change.ConfigurationTextReader;
+import dev.drover.change.FailedCommandException;
+import dev.drover.change.ShownConfiguration;
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.Diagnostics;
-import dev.drover.cli.common.FailedCommandException;
 import dev.drover.cli.common.SchedulerLoader;
-import dev.drover.cli.common.ShownConfiguration;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.controller.TransitionPlanner;
@@ -16,7 +17,6 @@ import dev.drover.controller.state.ClusterStateMachine;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.command.check.ObservationCollector;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
-import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.daemon.core.DaemonLogger;
 import dev.drover.daemon.recording.RecordingFormat;
 import dev.drover.daemon.recording.RecordingMask;

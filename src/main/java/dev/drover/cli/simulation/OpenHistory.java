@@ -1,7 +1,7 @@
 package dev.drover.cli.simulation;
 
+import dev.drover.change.FailedCommandException;
 import dev.drover.cli.common.Diagnostics;
-import dev.drover.cli.common.FailedCommandException;
 import dev.drover.cli.common.RecordingReplay;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.TypedTime;

@@ -1,5 +1,6 @@
 package dev.drover.daemon.command;
 
+import dev.drover.change.OperatingSettings;
 import dev.drover.controller.protocol.ClusterMessage.CommandRequest;
 import dev.drover.controller.protocol.CommandArguments;
 import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
@@ -8,7 +9,6 @@ import dev.drover.controller.protocol.OperatorRequest.PreviewConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ShowRecording;
 import dev.drover.controller.state.ConfigurationOverride.Kind;
-import dev.drover.daemon.command.check.OperatingSettings;
 import dev.drover.transport.peer.OperatorRole;
 import dev.drover.transport.peer.PeerIdentity;
 import java.util.Map;

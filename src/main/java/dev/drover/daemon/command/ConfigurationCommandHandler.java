@@ -1,5 +1,7 @@
 package dev.drover.daemon.command;
 
+import dev.drover.change.ConfigurationTextReader;
+import dev.drover.change.OperatingSettings;
 import dev.drover.controller.protocol.NameCheck;
 import dev.drover.controller.protocol.OperatorRequest.ApplyConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.ConfigurationFile;
@@ -17,9 +19,7 @@ import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.command.check.ClusterFileCompatibilityCheck;
 import dev.drover.daemon.command.check.DroppedNodeCheck;
 import dev.drover.daemon.command.check.NewSettingsCheck;
-import dev.drover.daemon.command.check.OperatingSettings;
 import dev.drover.daemon.command.check.RemoteNodeCheck;
-import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.messaging.NodeProtocolVersions;

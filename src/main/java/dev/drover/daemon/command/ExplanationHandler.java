@@ -1,11 +1,11 @@
 package dev.drover.daemon.command;
 
+import dev.drover.change.ConfigurationTextReader;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ExplainSubject;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
-import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.rules.ClusterRules;

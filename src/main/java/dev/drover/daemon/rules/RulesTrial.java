@@ -1,10 +1,10 @@
 package dev.drover.daemon.rules;
 
+import dev.drover.change.ConfigurationTextReader;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.state.ClusterStateMachine;
 import dev.drover.controller.state.ClusterStateSnapshot;
-import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.daemon.core.SnapshotCopies;
 import dev.drover.daemon.rules.RulesComparison.RulesChanges;
 import dev.drover.executor.process.TimeLimitedProgram;

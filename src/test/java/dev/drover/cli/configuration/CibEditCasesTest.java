@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.drover.cli.configuration.ConfigurationChange.Mode;
+import dev.drover.change.ConfigurationChange;
+import dev.drover.change.ConfigurationChange.Mode;
 import dev.drover.format.InputException;
 import dev.drover.format.cib.CibReader;
 import dev.drover.format.configuration.ConfigurationWithTemplates;

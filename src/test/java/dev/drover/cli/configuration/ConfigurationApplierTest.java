@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.change.ConfigurationCheckpoints;
+import dev.drover.change.ShownConfiguration;
 import dev.drover.cli.Drover;
 import dev.drover.cli.common.CommandSender;
-import dev.drover.cli.common.ConfigurationCheckpoints;
-import dev.drover.cli.common.ShownConfiguration;
 import dev.drover.cli.configuration.ConfigurationApplier.Mode;
 import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.TestScripts;

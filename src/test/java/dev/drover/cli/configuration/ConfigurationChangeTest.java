@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.cli.configuration.ConfigurationChange.Mode;
-import dev.drover.cli.configuration.ConfigurationChange.Result;
-import dev.drover.cli.configuration.edit.ConfigurationEdit;
+import dev.drover.change.ConfigurationChange;
+import dev.drover.change.ConfigurationChange.Mode;
+import dev.drover.change.ConfigurationChange.Result;
+import dev.drover.change.ConfigurationStore;
+import dev.drover.change.edit.ConfigurationEdit;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.ResponseData;
 import dev.drover.controller.protocol.ResponseData.ChangePreview;

@@ -3,7 +3,7 @@ package dev.drover.cli.configuration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.drover.cli.configuration.ConfigurationStore.ConfigurationText;
+import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.format.cib.CibWriter;
 import dev.drover.model.status.ClusterState;
 import java.io.StringWriter;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.drover.cli.configuration.ConfigurationStore.ConfigurationText;
+import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.format.yaml.OperationReader;
 import dev.drover.model.DurationParser;
 import dev.drover.model.config.ResourceConfig;

@@ -3,8 +3,8 @@ package dev.drover.cli.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.drover.change.ConfigurationTextReader;
 import dev.drover.cli.Drover;
-import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.format.xml.XmlReader.XmlLimits;
 import java.io.IOException;
 import java.io.PrintWriter;

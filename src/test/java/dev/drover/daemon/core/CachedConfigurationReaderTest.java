@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.drover.change.ConfigurationTextReader.CachedConfigurationReader;
 import dev.drover.controller.state.ClusterStateMachine;
-import dev.drover.daemon.core.ConfigurationTextReader.CachedConfigurationReader;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.config.Configuration;

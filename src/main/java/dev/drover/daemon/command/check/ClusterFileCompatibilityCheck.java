@@ -1,7 +1,7 @@
 package dev.drover.daemon.command.check;
 
+import dev.drover.change.ConfigurationTextReader;
 import dev.drover.controller.state.ClusterStateSnapshot;
-import dev.drover.daemon.core.ConfigurationTextReader;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.format.InputException;
 import dev.drover.format.configuration.CheckMistake;

@@ -1,5 +1,7 @@
 package dev.drover.daemon.command.client;
 
+import dev.drover.change.ClusterSession;
+import dev.drover.change.ClusterStore;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.OperatorRequest;
 import dev.drover.daemon.command.socket.CommandSocket;
@@ -61,6 +63,15 @@ public final class CommandClient {
   }
 
   /**
+   * Opens a session for changes of the configuration.
+   *
+   * @param acceptsMissingAgents whether to accept resource agents that no node has installed
+   */
+  public ClusterStore openStore(boolean acceptsMissingAgents) throws IOException {
+    return new ClusterStore(site, open(), acceptsMissingAgents);
+  }
+
+  /**
    * Sends one command, and waits for the response.
    *
    * @throws IOException if no member answers; the message contains the problem of each member
@@ -75,7 +86,7 @@ public final class CommandClient {
    * Sends several commands of one operator. Each goes to the daemon of this machine if that admits
    * the operator, and otherwise over the network. Thread-safe.
    */
-  public static final class CommandSession implements AutoCloseable {
+  public static final class CommandSession implements ClusterSession {
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(70);
 
     private final SiteConfiguration site;
@@ -101,6 +112,7 @@ public final class CommandClient {
      * @throws IOException if no member answers, or if the connection ends before the response. In
      *     the latter case the command may have been carried out.
      */
+    @Override
     public ClusterMessage.CommandResponse send(OperatorRequest request) throws IOException {
       return LegacyResponseAdapter.exchange(
           request,

@@ -1,0 +1,14 @@
+package dev.drover.change;
+
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.OperatorRequest;
+import java.io.IOException;
+
+/** Port: sends an operator's commands to a running cluster. */
+public interface ClusterSession extends AutoCloseable {
+  /** Returns the response even if it is a rejection. */
+  CommandResponse send(OperatorRequest request) throws IOException;
+
+  @Override
+  void close();
+}

@@ -1,0 +1,217 @@
+package dev.drover.change;
+
+import dev.drover.change.ConfigurationStore.ConfigurationText;
+import dev.drover.change.edit.ClusterDocument;
+import dev.drover.change.edit.ConfigurationEdit;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.format.InputException;
+import dev.drover.format.yaml.ClusterFileReader;
+import dev.drover.format.yaml.YamlEditor;
+import dev.drover.model.config.Configuration;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Applies an edit to the configuration of a file or cluster. */
+public record ConfigurationChange(ConfigurationStore store, Mode mode) {
+  /**
+   * How to apply an edit.
+   *
+   * @param isSimulation whether to change nothing
+   * @param isSafe whether to reject a change that stops or moves other resources
+   * @param showsEffect whether to find out what the cluster would do
+   */
+  public record Mode(boolean isSimulation, boolean isSafe, boolean showsEffect) {
+    public static final Mode PLAIN = new Mode(false, false, false);
+  }
+
+  /**
+   * The outcome of a change.
+   *
+   * @param exitCode 0 if the change succeeded, or is possible
+   * @param isApplied whether the configuration was replaced
+   * @param message the result in one line, or why the change was rejected
+   * @param effect what the cluster does because of the change; empty if unknown
+   * @param notes what the user should know in addition
+   * @param subjects the resources that the command names, with their members
+   * @param configuration the configuration after the change
+   */
+  public record Result(
+      int exitCode,
+      boolean isApplied,
+      String message,
+      String effect,
+      List<String> notes,
+      Set<String> subjects,
+      ConfigurationText configuration) {
+    Result withConfiguration(ConfigurationText after) {
+      return new Result(exitCode, isApplied, message, effect, notes, subjects, after);
+    }
+  }
+
+  /** The parts of a {@link Result} that are known before the change is tried. */
+  record Target(ConfigurationText configuration, Set<String> subjects, List<String> notes) {
+    private Result toResult(CommandResponse response, boolean isApplied, String effect) {
+      return new Result(
+          response.exitCode(), isApplied, response.text(), effect, notes, subjects, configuration);
+    }
+  }
+
+  /** Previews or commits a change. */
+  interface Step {
+    CommandResponse run() throws IOException, InputException;
+  }
+
+  private record EditedText(
+      ConfigurationText configuration, ClusterDocument document, boolean isForAdministrators) {}
+
+  static final String SIMULATED = "nothing was changed: this is a simulation";
+
+  public static final String UNCHANGED = "nothing to change";
+
+  private static final int MAX_ATTEMPTS = 5;
+
+  /** Applies an edit. Starts again if the configuration changes concurrently. */
+  public Result run(ConfigurationEdit edit) throws IOException, InputException {
+    return repeat(before -> edit(before, edit));
+  }
+
+  /** Computes a whole text from the present one. */
+  @FunctionalInterface
+  public interface Replacement {
+    ConfigurationText of(ConfigurationText present, List<String> notes)
+        throws IOException, InputException;
+  }
+
+  /** Replaces the whole text. Starts again if the configuration changes concurrently. */
+  public Result replace(Replacement replacement) throws IOException, InputException {
+    return repeat(
+        before -> {
+          List<String> notes = new ArrayList<>();
+          ConfigurationText after = replacement.of(before, notes);
+          ClusterDocument document = after.toDocument();
+          notes.forEach(document::addNote);
+          return new EditedText(after, document, true);
+        });
+  }
+
+  private interface Attempt {
+    EditedText edit(ConfigurationText before) throws IOException, InputException;
+  }
+
+  private Result repeat(Attempt change) throws IOException, InputException {
+    for (int attempt = 1; ; attempt++) {
+      ConfigurationText before = store.read();
+      EditedText edited = change.edit(before);
+      Result result = apply(before, edited);
+      boolean mayBeApplied =
+          result.exitCode() == 0 || result.exitCode() == CommandResponse.UNAVAILABLE;
+      if (mayBeApplied || attempt == MAX_ATTEMPTS || !store.isOutdated()) {
+        return result;
+      }
+    }
+  }
+
+  private Result apply(ConfigurationText before, EditedText edited)
+      throws IOException, InputException {
+    ConfigurationText after = edited.configuration;
+    Target target = new Target(after, edited.document.subjects(), edited.document.notes());
+    List<ConfigurationOverride> overrides =
+        store.findOverrides(edited.document.replacedOverrides());
+    boolean isTextChanged = !after.text().equals(before.text());
+    if (!isTextChanged && overrides.isEmpty()) {
+      return unchanged(target);
+    }
+    Step preview =
+        () -> {
+          CommandResponse response =
+              store.preview(after, overrides, edited.isForAdministrators && !mode.isSimulation);
+          return response.result().isUnknownCommand() && !mode.isSafe
+              ? store.preview(after)
+              : response;
+        };
+    Step commit =
+        () -> {
+          CommandResponse response =
+              isTextChanged
+                  ? store.replace(after)
+                  : CommandResponse.ok("removed the override of this value");
+          if (response.succeeded()) {
+            store.removeOverrides(overrides);
+          }
+          return response;
+        };
+    return carryOut(target, preview, commit);
+  }
+
+  /** Reports that nothing changes, once the store has confirmed that what was read is current. */
+  Result unchanged(Target target) throws IOException {
+    if (!mode.isSimulation) {
+      store.requireCurrent();
+    }
+    return target.toResult(CommandResponse.ok(UNCHANGED), false, "");
+  }
+
+  /** Previews a change of the text or of overrides, judges it, and commits it, as the mode says. */
+  Result carryOut(Target target, Step preview, Step commit) throws IOException, InputException {
+    String effect = "";
+    if (mode.showsEffect || mode.isSimulation || mode.isSafe) {
+      CommandResponse verdict = preview.run();
+      if (mode.isSafe && (verdict.succeeded() || verdict.result().isUnknownCommand())) {
+        verdict = store.checkSafety(target.configuration, verdict, target.subjects).orElse(verdict);
+      }
+      if (!verdict.succeeded()) {
+        return target.toResult(verdict, false, "");
+      }
+      effect = verdict.text().stripTrailing();
+    }
+    if (mode.isSimulation) {
+      return target.toResult(CommandResponse.ok(SIMULATED), false, effect);
+    }
+    CommandResponse response = commit.run();
+    return target.toResult(response, response.succeeded(), effect);
+  }
+
+  private static EditedText edit(ConfigurationText before, ConfigurationEdit edit)
+      throws IOException, InputException {
+    // Problems of the old text are reported with their positions in it.
+    Configuration former = before.readState().configuration();
+    ClusterDocument[] document = new ClusterDocument[1];
+    YamlEditor.Change change =
+        root -> {
+          document[0] = new ClusterDocument(before.name(), root);
+          document[0].setStored(former, before.isCib());
+          edit.apply(document[0]);
+          return document[0].root();
+        };
+    String text =
+        before.isCib()
+            ? CibConversion.edit(
+                before,
+                change,
+                note -> document[0].addNote(note),
+                () -> document[0].unknownOptions())
+            : YamlEditor.edit(before.text(), before.name(), change);
+    ConfigurationText after = new ConfigurationText(before.name(), text);
+    return new EditedText(
+        after,
+        document[0],
+        !OperatingSettings.isOnlyDifference(former, checkEdited(before, after)));
+  }
+
+  /** Reads an edited text. Its problems have no positions, because nobody sees that text. */
+  private static Configuration checkEdited(ConfigurationText before, ConfigurationText edited)
+      throws IOException, InputException {
+    try {
+      Configuration configuration = edited.readState().configuration();
+      if (!edited.isCib()) {
+        ClusterFileReader.rejectNewMistakes(before.text(), edited.text(), edited.name());
+      }
+      return configuration;
+    } catch (InputException invalid) {
+      throw invalid.withoutPositions();
+    }
+  }
+}

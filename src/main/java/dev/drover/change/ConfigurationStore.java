@@ -1,0 +1,115 @@
+package dev.drover.change;
+
+import dev.drover.change.edit.ClusterDocument;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.format.InputException;
+import dev.drover.format.InputException.InputProblem;
+import dev.drover.format.InputFile;
+import dev.drover.format.cib.CibWriter;
+import dev.drover.format.yaml.ProblemCollector;
+import dev.drover.format.yaml.YamlNode;
+import dev.drover.format.yaml.YamlTreeReader;
+import dev.drover.model.status.ClusterState;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Port: reads, tries and replaces a configuration. */
+public interface ConfigurationStore extends AutoCloseable {
+  /**
+   * The text of a configuration.
+   *
+   * @param name the name of the file
+   */
+  record ConfigurationText(String name, String text) {
+    public boolean isCib() {
+      return InputFile.isXml(text);
+    }
+
+    public ClusterState readState() throws IOException, InputException {
+      return readState(mistake -> {});
+    }
+
+    /** Reads the configuration and the state of the nodes, and reports parts without effect. */
+    public ClusterState readState(Consumer<InputProblem> onWarning)
+        throws IOException, InputException {
+      return ConfigurationTextReader.readState(name, text, isCib(), onWarning);
+    }
+
+    /** Returns the content as a CIB, also that of a cluster file. */
+    public String toCib() throws IOException, InputException {
+      if (isCib()) {
+        return text;
+      }
+      StringWriter cib = new StringWriter();
+      CibWriter.write(readState(), cib);
+      return cib.toString();
+    }
+
+    /** Returns the content as a cluster file, also that of a CIB. */
+    public ClusterDocument toDocument() throws IOException, InputException {
+      if (isCib()) {
+        return new ClusterDocument(name, CibConversion.toView(this).root());
+      }
+      ProblemCollector problems = ProblemCollector.forStoredText(name);
+      YamlNode root = YamlTreeReader.parse(text, problems);
+      problems.throwIfAny();
+      return new ClusterDocument(name, root);
+    }
+  }
+
+  /** Reads the current configuration. The next replacement must be based on it. */
+  ConfigurationText read() throws IOException, InputException;
+
+  /**
+   * Returns what a configuration would change, as {@code config apply --dry-run} prints it.
+   *
+   * @param removedOverrides the overrides that would be removed
+   * @param isForAdministrators whether a change follows that needs the role {@code administer}
+   */
+  CommandResponse preview(
+      ConfigurationText configuration,
+      List<ConfigurationOverride> removedOverrides,
+      boolean isForAdministrators)
+      throws IOException, InputException;
+
+  /** Returns what a configuration would change by itself. */
+  default CommandResponse preview(ConfigurationText configuration)
+      throws IOException, InputException {
+    return preview(configuration, List.of(), false);
+  }
+
+  /**
+   * Checks that a configuration would stop or move nothing but the subjects of the command.
+   *
+   * @param preview the preview of this configuration
+   * @return the rejection; empty if the change is safe
+   */
+  default Optional<CommandResponse> checkSafety(
+      ConfigurationText configuration, CommandResponse preview, Set<String> subjects)
+      throws IOException, InputException {
+    return new DisturbanceCheck(subjects).check(preview);
+  }
+
+  /** Replaces the configuration, unless it has changed since it was read. */
+  CommandResponse replace(ConfigurationText configuration) throws IOException, InputException;
+
+  /** Returns those of the given overrides that are in effect. */
+  List<ConfigurationOverride> findOverrides(List<ConfigurationOverride> overrides);
+
+  /** Removes overrides of the configuration. */
+  void removeOverrides(List<ConfigurationOverride> overrides) throws IOException;
+
+  /** Fails unless the configuration that was read is certain to be the current one. */
+  default void requireCurrent() throws IOException {}
+
+  /** Returns whether the configuration has changed since it was read. */
+  boolean isOutdated() throws IOException;
+
+  @Override
+  void close();
+}

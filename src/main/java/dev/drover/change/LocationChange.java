@@ -1,0 +1,144 @@
+package dev.drover.change;
+
+import static dev.drover.change.FailedCommandException.requireSuccess;
+
+import dev.drover.change.ConfigurationChange.Mode;
+import dev.drover.change.ConfigurationChange.Result;
+import dev.drover.change.ConfigurationChange.Target;
+import dev.drover.change.ConfigurationStore.ConfigurationText;
+import dev.drover.change.edit.ConfigurationEdit;
+import dev.drover.change.edit.LocationChanges;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.LocationRequest;
+import dev.drover.controller.protocol.NameCheck;
+import dev.drover.controller.protocol.OperatorRequest.ChangeLocation;
+import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.format.InputException;
+import dev.drover.format.cib.PacemakerMoves;
+import dev.drover.model.Role;
+import dev.drover.model.Score;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.status.ClusterState;
+import dev.drover.scheduler.Scheduler;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Moves or bans a resource, or clears that: by constraints in a file, by overrides in a running
+ * cluster.
+ */
+public record LocationChange(LocationRequest request) {
+  /** Returns the change of a file. The state in the file says where the resource runs. */
+  public ConfigurationEdit toEdit(ClusterState state, Supplier<Scheduler> scheduler)
+      throws FailedCommandException {
+    Instant now = Instant.now();
+    Supplier<ClusterAssessment> assessment = () -> scheduler.get().decide(state, now).assessment();
+    try {
+      if (request.score() == null) {
+        request.checkNames(state.configuration(), assessment);
+        return document -> {
+          new LocationChanges(document)
+              .removeConstraints(
+                  PacemakerMoves.findIds(
+                      document.configuration(), request.resource(), request::clears));
+          document.addSubject(request.resource());
+        };
+      }
+      ConfigurationOverride location = request.toOverride(state.configuration(), assessment, now);
+      return document -> new LocationChanges(document).moveOrBan(location);
+    } catch (IllegalArgumentException invalid) {
+      throw new FailedCommandException(
+          CommandResponse.invalid(String.valueOf(invalid.getMessage())));
+    }
+  }
+
+  /** Sends the request to a running cluster. */
+  public Result send(ClusterStore store, Mode mode) throws IOException, InputException {
+    ConfigurationText present = store.read();
+    Set<String> subjects = subjects(present);
+    ConfigurationChange change = new ConfigurationChange(store, mode);
+    Target target = new Target(present, subjects, List.of());
+    if (!subjects.isEmpty() && isInEffect(store.overrides(), present.readState().configuration())) {
+      return change.unchanged(target);
+    }
+    Result result =
+        change.carryOut(
+            target,
+            () -> requireSuccess(store.request(new ChangeLocation(request, true))),
+            () -> CommandResponse.ok(store.commit(new ChangeLocation(request, false))));
+    // The leader also clears constraints of the file.
+    return result.isApplied() ? result.withConfiguration(store.read()) : result;
+  }
+
+  /** Returns whether the same request was carried out already. If in doubt, the leader decides. */
+  private boolean isInEffect(List<ConfigurationOverride> overrides, Configuration configuration) {
+    List<ConfigurationOverride> locations =
+        overrides.stream()
+            .filter(
+                each ->
+                    each.kind() == ConfigurationOverride.Kind.LOCATION
+                        && each.target().equals(request.resource()))
+            .toList();
+    String node = request.node();
+    if (request.score() != null) {
+      return node != null
+          && request.duration() == null
+          && locations.contains(
+              new ConfigurationOverride(
+                      ConfigurationOverride.Kind.LOCATION,
+                      request.resource(),
+                      node,
+                      String.valueOf(request.score()))
+                  .withRole(request.role()));
+    }
+    return request.role() == null
+        && (node == null || configuration.findNode(node).isPresent())
+        && // A leader of an older release does not name the nodes.
+        locations.stream()
+            .noneMatch(each -> each.name().isEmpty() || request.clears(each.name(), each.role()))
+        && PacemakerMoves.findIds(configuration, request.resource(), request::clears).isEmpty();
+  }
+
+  /** Returns the resource with its members. */
+  public Set<String> subjects(ConfigurationText configuration) throws IOException, InputException {
+    return configuration
+        .readState()
+        .configuration()
+        .findResource(request.resource())
+        .map(NameCheck::namesWithin)
+        .orElse(Set.of());
+  }
+
+  /**
+   * Returns whether the resource is where the request wants it.
+   *
+   * @param before the highest role of the resource on each node before the request
+   * @param after the same after the cluster has finished
+   */
+  public boolean isAchieved(Map<String, Role> before, Map<String, Role> after) {
+    Score score = request.score();
+    if (score == null) {
+      return true;
+    }
+    Set<String> nodes = nodesWithRole(after);
+    String node = request.node();
+    if (node != null) {
+      return nodes.contains(node) == score.isPositive();
+    }
+    boolean hasLeft = nodesWithRole(before).stream().noneMatch(nodes::contains);
+    return hasLeft && (score.isNegative() || !nodes.isEmpty());
+  }
+
+  private Set<String> nodesWithRole(Map<String, Role> roles) {
+    return roles.entrySet().stream()
+        .filter(entry -> request.role() == null || entry.getValue() == request.role())
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
+  }
+}

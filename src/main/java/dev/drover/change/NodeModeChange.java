@@ -1,0 +1,94 @@
+package dev.drover.change;
+
+import static dev.drover.change.FailedCommandException.requireSuccess;
+
+import dev.drover.change.ConfigurationChange.Mode;
+import dev.drover.change.ConfigurationChange.Result;
+import dev.drover.change.ConfigurationChange.Target;
+import dev.drover.change.ConfigurationStore.ConfigurationText;
+import dev.drover.change.edit.ClusterDocument;
+import dev.drover.change.edit.ConfigurationEdit;
+import dev.drover.change.edit.NodeChanges;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.NameCheck;
+import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
+import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.format.InputException;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.NodeConfig;
+import dev.drover.model.config.SettingSet;
+import dev.drover.model.fact.ValueParser;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Turns a mode of nodes on or off: by attributes in a file, by overrides in a running cluster.
+ *
+ * @param nodes empty for all nodes
+ */
+public record NodeModeChange(NodeMode nodeMode, boolean isOn, List<String> nodes)
+    implements ConfigurationEdit {
+  @Override
+  public void apply(ClusterDocument document) throws InputException {
+    NodeChanges changes = new NodeChanges(document);
+    for (String node : nodes.isEmpty() ? changes.names() : nodes) {
+      changes.changeAttributes(node, Map.of(nodeMode.attribute(), isOn ? "on" : ""));
+    }
+  }
+
+  /** Changes a running cluster. A mode that the configuration itself turns on is removed there. */
+  public Result send(ClusterStore store, Mode mode) throws IOException, InputException {
+    ConfigurationText present = store.read();
+    Configuration configuration = present.readState().configuration();
+    List<String> selected =
+        nodes.isEmpty() ? configuration.nodes().stream().map(NodeConfig::name).toList() : nodes;
+    for (String node : selected) {
+      try {
+        NameCheck.checkNode(configuration, node);
+      } catch (IllegalArgumentException unknown) {
+        throw new FailedCommandException(
+            CommandResponse.invalid(String.valueOf(unknown.getMessage())));
+      }
+    }
+    if (!isOn
+        && configuration.nodes().stream()
+            .anyMatch(
+                node ->
+                    selected.contains(node.name())
+                        && ValueParser.isTrue(
+                            SettingSet.combine(node.attributes())
+                                .getOrDefault(nodeMode.attribute(), "false")))) {
+      return new ConfigurationChange(store, mode).run(this);
+    }
+    List<ConfigurationOverride> changes =
+        selected.stream()
+            .distinct()
+            .map(node -> nodeMode.toOverride(node, isOn))
+            .filter(
+                change ->
+                    isOn
+                        ? !store.overrides().contains(change)
+                        : store.overrides().stream().anyMatch(change::hasSameSubject))
+            .toList();
+    ConfigurationChange change = new ConfigurationChange(store, mode);
+    Target target = new Target(present, Set.of(), List.of());
+    return changes.isEmpty()
+        ? change.unchanged(target)
+        : change.carryOut(
+            target,
+            () -> requireSuccess(store.previewOverrides(present, changes)),
+            () -> commit(store, changes));
+  }
+
+  private static CommandResponse commit(ClusterStore store, List<ConfigurationOverride> changes)
+      throws IOException {
+    List<String> messages = new ArrayList<>();
+    for (ConfigurationOverride change : changes) {
+      messages.add(store.commit(new OverrideConfiguration(change)));
+    }
+    return CommandResponse.ok(String.join("\n", messages));
+  }
+}

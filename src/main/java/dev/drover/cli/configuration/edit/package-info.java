@@ -1,5 +1,0 @@
-/** Changes the text of a cluster file by the words of {@code pcs}, and keeps its comments. */
-@NullMarked
-package dev.drover.cli.configuration.edit;
-
-import org.jspecify.annotations.NullMarked;
