@@ -2,6 +2,7 @@ package dev.drover.cli;
 
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SiteOption;
+import dev.drover.cli.common.UsageException;
 import dev.drover.cli.console.Console;
 import dev.drover.format.InputException;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Implements {@code drover console}, which serves a web page about a running cluster. */
@@ -41,8 +41,7 @@ final class ConsoleCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InputException, InterruptedException {
     if (port < 0 || port > MAX_PORT) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw new UsageException(
           "found `%d` after `--port`, expected 1 to %d".formatted(port, MAX_PORT));
     }
     PrintWriter out = spec.commandLine().getOut();

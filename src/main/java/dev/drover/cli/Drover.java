@@ -2,6 +2,7 @@ package dev.drover.cli;
 
 import dev.drover.cli.common.ColorWriter;
 import dev.drover.cli.common.SchedulerLoader;
+import dev.drover.cli.common.UsageException;
 import dev.drover.cli.configuration.AlertCommand;
 import dev.drover.cli.configuration.AttributeCommand;
 import dev.drover.cli.configuration.ConfigCommand;
@@ -44,7 +45,6 @@ import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Starts the {@code drover} command line. */
@@ -160,7 +160,7 @@ public final class Drover implements Runnable {
         .setErr(err)
         .setColorScheme(
             Help.defaultColorScheme(out instanceof ColorWriter ? Help.Ansi.ON : Help.Ansi.OFF))
-        .setExecutionExceptionHandler(new ErrorReporter())
+        .setExecutionExceptionHandler(new ErrorReporter(args))
         .setParameterExceptionHandler(
             (error, parsedArgs) -> ErrorReporter.reportUsageError(error, args))
         .setCaseInsensitiveEnumValuesAllowed(true)
@@ -227,7 +227,7 @@ public final class Drover implements Runnable {
 
   @Override
   public void run() {
-    throw new ParameterException(spec.commandLine(), "expected a command such as `drover status`");
+    throw new UsageException("expected a command such as `drover status`");
   }
 
   /** Provides the version of the jar. */

@@ -2,8 +2,10 @@ package dev.drover.cli;
 
 import static dev.drover.format.SpellingSuggestion.hintLine;
 
+import dev.drover.change.edit.InvalidWordsException;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.UsageException;
 import dev.drover.cli.configuration.PcsAlternatives;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -23,9 +25,17 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Prints errors for users, and writes a crash file for internal errors. */
 final class ErrorReporter implements IExecutionExceptionHandler {
+  private final String[] arguments;
+
+  ErrorReporter(String[] arguments) {
+    this.arguments = arguments;
+  }
 
   @Override
   public int handleExecutionException(Exception failure, CommandLine command, ParseResult parsed) {
+    if (failure instanceof UsageException || failure instanceof InvalidWordsException) {
+      return reportUsageError(new ParameterException(command, failure.getMessage()), arguments);
+    }
     return report(failure, command.getErr());
   }
 

@@ -39,8 +39,9 @@ class OptionNamesTest {
           // nothing is decided about alert agents, so only their caller reads their options
           "daemon/alerts/AlertSender.java",
           // commands that change them in a configuration
+          "change/edit/",
           "cli/configuration/",
-          // settings that the first release cannot read from a cluster file
+          // options that older members cannot read from a cluster file
           "daemon/command/check/ClusterFileCompatibilityCheck.java",
           // which settings operators with fewer rights may change
           "change/OperatingSettings.java",

@@ -3,7 +3,7 @@ package dev.drover.cli.agents;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.LocalAgents;
 import dev.drover.cli.common.SiteOption;
-import dev.drover.cli.common.UnknownWordErrors;
+import dev.drover.cli.common.UsageException;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest;
 import dev.drover.controller.protocol.OperatorRequest.ListAgents;
@@ -21,7 +21,6 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
@@ -63,7 +62,7 @@ final class AgentSource {
    * Returns the metadata of an agent.
    *
    * @param name the name as it is configured, or only the type, such as {@code IPaddr2}
-   * @throws ParameterException if there is no such agent, or if the type is ambiguous
+   * @throws UsageException if there is no such agent, or if the type is ambiguous
    */
   NamedMetadata findMetadata(String name) throws IOException, InputException {
     AgentId agent = AgentId.parse(findName(name));
@@ -71,8 +70,7 @@ final class AgentSource {
       return new NamedMetadata(
           agent, AgentMetadataReader.read(agent.toString(), printMetadata(agent)));
     } catch (InvalidMetadataException invalid) {
-      throw new ParameterException(
-          spec.commandLine(), "`%s` has no metadata: %s".formatted(agent, invalid.getMessage()));
+      throw new UsageException("`%s` has no metadata: %s".formatted(agent, invalid.getMessage()));
     }
   }
 
@@ -87,8 +85,7 @@ final class AgentSource {
             .filter(agent -> !agent.startsWith("systemd:") || agent.equals(name))
             .toList();
     if (matches.isEmpty()) {
-      throw UnknownWordErrors.create(
-          spec,
+      throw UsageException.unknownWord(
           name,
           "an installed agent",
           name.contains(":")
@@ -96,8 +93,7 @@ final class AgentSource {
               : agents.stream().map(agent -> AgentId.parse(agent).type()).toList());
     }
     if (matches.size() > 1) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw new UsageException(
           "found `%s`, expected one of %s".formatted(name, String.join(", ", matches)));
     }
     return matches.get(0);
@@ -115,12 +111,12 @@ final class AgentSource {
   /**
    * Sends a command to the cluster.
    *
-   * @throws ParameterException if the cluster rejects it
+   * @throws UsageException if the cluster rejects it
    */
   private String send(Path siteFile, OperatorRequest request) throws IOException, InputException {
     CommandResponse response = SiteOption.of(siteFile, spec).createSender().send(request);
     if (response.exitCode() != ExitCode.OK.number()) {
-      throw new ParameterException(spec.commandLine(), response.text());
+      throw new UsageException(response.text());
     }
     return response.text();
   }

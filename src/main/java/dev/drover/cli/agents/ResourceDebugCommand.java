@@ -3,7 +3,7 @@ package dev.drover.cli.agents;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.LocalAgents;
 import dev.drover.cli.common.SimulationInput;
-import dev.drover.cli.common.UnknownWordErrors;
+import dev.drover.cli.common.UsageException;
 import dev.drover.executor.AgentCall;
 import dev.drover.executor.AgentResult;
 import dev.drover.format.InputException;
@@ -31,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -92,17 +91,15 @@ public final class ResourceDebugCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InputException {
     if (!force && !READ_ONLY_TASKS.contains(task)) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw new UsageException(
           "found `%s`, expected one of %s: other actions change the service without the cluster's knowledge%nhint: use `--force` to run it anyway"
               .formatted(task, String.join(", ", READ_ONLY_TASKS)));
     }
     long limit =
         DurationParser.parseMillis(timeout)
-            .orElseThrow(
-                () -> UnknownWordErrors.create(spec, timeout, "a duration", List.of("20s")));
+            .orElseThrow(() -> UsageException.unknownWord(timeout, "a duration", List.of("20s")));
     if (limit == 0) {
-      throw UnknownWordErrors.create(spec, timeout, "a duration above 0", List.of("20s"));
+      throw UsageException.unknownWord(timeout, "a duration above 0", List.of("20s"));
     }
     AgentResult result =
         LocalAgents.inUsualFolders()
@@ -125,8 +122,7 @@ public final class ResourceDebugCommand implements Callable<Integer> {
             .findFirst()
             .orElseThrow(
                 () ->
-                    UnknownWordErrors.create(
-                        spec,
+                    UsageException.unknownWord(
                         resource,
                         "a primitive of " + file,
                         primitives.stream().map(ResourceConfig::id).toList()));
@@ -156,11 +152,8 @@ public final class ResourceDebugCommand implements Callable<Integer> {
             .findFirst()
             .orElseThrow(
                 () ->
-                    UnknownWordErrors.create(
-                        spec,
-                        name,
-                        "a node of " + file,
-                        nodes.stream().map(NodeConfig::name).toList()));
+                    UsageException.unknownWord(
+                        name, "a node of " + file, nodes.stream().map(NodeConfig::name).toList()));
     return SettingResolver.resolve(selected.attributes(), ConditionContext.atTime(Instant.now()));
   }
 

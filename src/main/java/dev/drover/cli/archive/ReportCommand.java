@@ -59,7 +59,7 @@ public final class ReportCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InputException {
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-    Instant start = StartTime.parse(since, now, spec);
+    Instant start = StartTime.parse(since, now);
     SiteConfiguration ownSite = site.readSite();
     String name = "drover-report-%s-%s".formatted(ownSite.node(), FILE_TIME.format(now));
     Path chosen = file;

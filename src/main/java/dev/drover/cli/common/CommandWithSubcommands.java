@@ -2,7 +2,6 @@ package dev.drover.cli.common;
 
 import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** A command that needs one of its subcommands. */
@@ -17,6 +16,6 @@ public abstract class CommandWithSubcommands implements Runnable {
             .distinct()
             .sorted()
             .collect(Collectors.joining(", "));
-    throw new ParameterException(spec.commandLine(), "expected a command: " + names);
+    throw new UsageException("expected a command: " + names);
   }
 }

@@ -1,8 +1,6 @@
 package dev.drover.cli.common;
 
 import java.time.Instant;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 
 /** Reads the time after {@code --since}. */
 public final class StartTime {
@@ -11,15 +9,14 @@ public final class StartTime {
   /**
    * Returns the time that a text means.
    *
-   * @throws ParameterException if it means none
+   * @throws UsageException if it means none
    */
-  public static Instant parse(String text, Instant now, CommandSpec spec) {
+  public static Instant parse(String text, Instant now) {
     return TypedTime.parse(text, now)
         .map(TypedTime::start)
         .orElseThrow(
             () ->
-                new ParameterException(
-                    spec.commandLine(),
+                new UsageException(
                     "found `%s` after `--since`, expected a time such as `2h` or `2026-01-31T03:00`"
                         .formatted(text)));
   }

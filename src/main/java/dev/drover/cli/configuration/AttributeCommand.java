@@ -3,6 +3,7 @@ package dev.drover.cli.configuration;
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.NodeName;
 import dev.drover.cli.common.SiteOption;
+import dev.drover.cli.common.UsageException;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.protocol.OperatorRequest.SetAttribute;
 import dev.drover.controller.protocol.OperatorRequest.ShowAttributes;
@@ -16,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Implements {@code drover attribute}, which shows and changes node attributes. */
@@ -93,11 +93,9 @@ public final class AttributeCommand extends CommandWithSubcommands {
         DurationParser.parseMillis(dampening)
             .orElseThrow(
                 () ->
-                    new ParameterException(
-                        spec.commandLine(),
-                        "found `" + dampening + "`, expected a time such as `5s`"));
+                    new UsageException("found `" + dampening + "`, expected a time such as `5s`"));
     if (!isTransient && dampeningMs > 0) {
-      throw new ParameterException(spec.commandLine(), "`--dampening` requires `--transient`");
+      throw new UsageException("`--dampening` requires `--transient`");
     }
     if (isTransient) {
       return site.createSender()

@@ -8,11 +8,11 @@ import dev.drover.change.LocationChange;
 import dev.drover.change.NodeMode;
 import dev.drover.change.NodeModeChange;
 import dev.drover.change.edit.ConfigurationEdit;
-import dev.drover.change.edit.InvalidWordsException;
 import dev.drover.cli.common.AgentCatalogue;
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.LocalAgents;
+import dev.drover.cli.common.UsageException;
 import dev.drover.controller.protocol.LocationRequest;
 import dev.drover.controller.protocol.OperatorRequest.SetTicket;
 import dev.drover.format.InputException;
@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The options of every command that changes the configuration of a cluster or file. */
@@ -91,12 +90,13 @@ public final class ChangeOptions {
    * @return the exit code
    */
   int run(Action action) throws IOException, InputException {
-    Duration timeout = wait.timeout(spec);
+    Duration timeout = wait.timeout();
     Path file = source.file();
     try {
       if (file != null) {
         if (timeout != null) {
-          throw usageError("`--wait` needs a running cluster, and cannot be used with `--file`");
+          throw new UsageException(
+              "`--wait` needs a running cluster, and cannot be used with `--file`");
         }
         FileStore store = new FileStore(file, isForced ? null : new LocalParameterCheck(agents));
         return printer().print(action.run(new ConfigurationChange(store, mode(false))));
@@ -104,8 +104,6 @@ public final class ChangeOptions {
       try (ClusterStore store = source.openCluster(isForced)) {
         return report(store, action.run(new ConfigurationChange(store, mode(true))), timeout);
       }
-    } catch (InvalidWordsException invalid) {
-      throw usageError(String.valueOf(invalid.getMessage()));
     } catch (InputException invalid) {
       printer().printRejection(String.valueOf(invalid.getMessage()));
       throw invalid;
@@ -121,13 +119,13 @@ public final class ChangeOptions {
   int setMode(NodeMode nodeMode, boolean isOn, List<String> nodes, boolean isForAll)
       throws IOException, InputException {
     if (isForAll && !nodes.isEmpty()) {
-      throw usageError("`--all` cannot be used with node names");
+      throw new UsageException("`--all` cannot be used with node names");
     }
     List<String> selected = nodes;
     if (nodes.isEmpty() && !isForAll) {
       String own = source.ownNode();
       if (own == null) {
-        throw usageError("expected the names of nodes, or `--all`");
+        throw new UsageException("expected the names of nodes, or `--all`");
       }
       selected = List.of(own);
     }
@@ -135,7 +133,7 @@ public final class ChangeOptions {
     if (!isForCluster()) {
       return apply(change);
     }
-    Duration timeout = wait.timeout(spec);
+    Duration timeout = wait.timeout();
     try (ClusterStore store = source.openCluster(true)) {
       return report(store, change.send(store, mode(false)), timeout);
     }
@@ -151,7 +149,7 @@ public final class ChangeOptions {
     if (!isForCluster()) {
       return apply(change.toEdit(source.read().readState(), DefaultScheduler::create));
     }
-    Duration timeout = wait.timeout(spec);
+    Duration timeout = wait.timeout();
     try (ClusterStore store = source.openCluster(true)) {
       if (isSimulation || timeout == null) {
         return printer().print(change.send(store, mode(false)));
@@ -201,7 +199,8 @@ public final class ChangeOptions {
    */
   int setTicket(String ticket, String state) throws IOException, InputException {
     if (isSimulation || isSafe) {
-      throw usageError("this command supports `--simulate` and `--safe` only with `--file`");
+      throw new UsageException(
+          "this command supports `--simulate` and `--safe` only with `--file`");
     }
     try (ClusterStore store = source.openCluster(false)) {
       String response = store.send(new SetTicket(ticket, state));
@@ -227,16 +226,13 @@ public final class ChangeOptions {
    */
   int restart(String resource) throws IOException, InputException {
     if (source.file() != null) {
-      throw usageError("`restart` needs a running cluster, and cannot be used with `--file`");
+      throw new UsageException(
+          "`restart` needs a running cluster, and cannot be used with `--file`");
     }
-    Duration timeout = wait.timeout(spec);
+    Duration timeout = wait.timeout();
     try (ClusterStore store = source.openCluster(isForced)) {
       return new ResourceRestart(resource)
           .run(store, mode(true), timeout == null ? WaitOption.DEFAULT : timeout, printer());
     }
-  }
-
-  private ParameterException usageError(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 }

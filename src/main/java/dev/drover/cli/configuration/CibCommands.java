@@ -2,6 +2,7 @@ package dev.drover.cli.configuration;
 
 import dev.drover.change.CibPush;
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.UsageException;
 import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
 import java.io.IOException;
@@ -14,7 +15,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -47,12 +47,10 @@ public final class CibCommands {
     public Integer call() throws IOException, InputException {
       Path target = file;
       if (source.isJson()) {
-        throw new ParameterException(
-            spec.commandLine(), "a CIB is always XML\nhint: omit `--output-as`");
+        throw new UsageException("a CIB is always XML\nhint: omit `--output-as`");
       }
       if (target != null && target.toString().startsWith("scope=")) {
-        throw new ParameterException(
-            spec.commandLine(),
+        throw new UsageException(
             "found `"
                 + target
                 + "`, expected a file\nhint: omit `scope`, because Drover prints only the whole CIB");
@@ -100,8 +98,7 @@ public final class CibCommands {
     public Integer call() throws IOException, InputException {
       String given = "scope=configuration".equals(word) ? null : word;
       if (given != null && !given.startsWith(ORIGINAL)) {
-        throw new ParameterException(
-            spec.commandLine(),
+        throw new UsageException(
             "found `"
                 + given
                 + "`, expected `diff-against=FILE`, which applies only what you have changed");

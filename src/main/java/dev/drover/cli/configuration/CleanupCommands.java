@@ -145,8 +145,8 @@ public final class CleanupCommands {
      * @return the exit code
      */
     int cleanUp(ResourceFinder finder) throws IOException, InputException {
-      Duration timeout = wait.timeout(spec);
-      HistorySelection selection = HistorySelection.read(spec.commandLine(), resource, words, node);
+      Duration timeout = wait.timeout();
+      HistorySelection selection = HistorySelection.read(resource, words, node);
       try (ClusterStore store = site.createClient().openStore(false)) {
         selection.checkNode(store.read().toDocument());
         String selected = selection.resource();

@@ -3,6 +3,7 @@ package dev.drover.cli.configuration;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SiteOption;
+import dev.drover.cli.common.UsageException;
 import dev.drover.executor.process.LocalProgramRunner;
 import dev.drover.executor.process.LocalProgramRunner.ProcessLimits;
 import dev.drover.executor.process.ProgramRunner;
@@ -24,7 +25,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -85,8 +85,7 @@ public final class ClusterStartCommand implements Callable<Integer> {
             .toList();
     List<String> selected = isAll ? known : nodes.isEmpty() && isNode ? List.of(own.node()) : nodes;
     if (selected.isEmpty() || (isAll && !nodes.isEmpty())) {
-      throw new ParameterException(
-          spec.commandLine(), "expected either the names of nodes or `--all`");
+      throw new UsageException("expected either the names of nodes or `--all`");
     }
     List<String> others = new ArrayList<>(selected);
     boolean isSelf = isNode && others.remove(own.node());

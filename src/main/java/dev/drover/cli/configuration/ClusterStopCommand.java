@@ -6,6 +6,7 @@ import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.Polling;
 import dev.drover.cli.common.SiteOption;
+import dev.drover.cli.common.UsageException;
 import dev.drover.controller.protocol.OperatorRequest.StopNodes;
 import dev.drover.daemon.command.client.CommandClient;
 import dev.drover.format.InputException;
@@ -23,7 +24,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -60,9 +60,9 @@ public final class ClusterStopCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InputException {
     if (isAll && !nodes.isEmpty()) {
-      throw new ParameterException(spec.commandLine(), "`--all` cannot be used with node names");
+      throw new UsageException("`--all` cannot be used with node names");
     }
-    Duration timeout = wait.timeout(spec);
+    Duration timeout = wait.timeout();
     SiteConfiguration operatorSite = site.readOperatorSite();
     Set<String> stopping = new HashSet<>(isAll || !nodes.isEmpty() ? nodes : List.of(ownNode()));
     if (isAll) {
@@ -93,8 +93,7 @@ public final class ClusterStopCommand implements Callable<Integer> {
   private String ownNode() throws InputException {
     SiteConfiguration own = site.readSite();
     if (own.role().isOperator()) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw new UsageException(
           "expected the names of nodes, or `--all`: %s does not belong to a node"
               .formatted(site.file()));
     }

@@ -10,6 +10,7 @@ import dev.drover.cli.common.LocalAgents;
 import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.SiteOption;
+import dev.drover.cli.common.UsageException;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.protocol.OperatorRequest.ExportState;
@@ -43,7 +44,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -56,7 +56,6 @@ import picocli.CommandLine.Spec;
       "Check the configuration of a running cluster, or a file, for errors and dangers.",
       "The exit code is 65 if there is an error, and 0 if there are only warnings."
     },
-    footerHeading = "%nExamples:%n",
     footer = {
       "  drover cluster verify cluster.yaml",
       "  drover cluster verify --suppress maintenance-on:node2=upgrade"
@@ -97,7 +96,7 @@ public final class ClusterVerifyCommand implements Callable<Integer> {
     try {
       suppressions = suppressionTexts.stream().map(Suppression::parse).toList();
     } catch (IllegalArgumentException invalid) {
-      throw new ParameterException(spec.commandLine(), "`--suppress`: " + invalid.getMessage());
+      throw new UsageException("`--suppress`: " + invalid.getMessage());
     }
     Path selected = file;
     return selected == null ? verifyCluster(suppressions) : verifyFile(selected, suppressions);

@@ -34,7 +34,7 @@ public final class ClusterWaitCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InputException {
-    Duration timeout = WaitOption.parse(spec, time);
+    Duration timeout = WaitOption.parse(time);
     try (ClusterStore store = site.createClient().openStore(false)) {
       if (new ClusterWait(store).awaitCompletion(store.read(), timeout)) {
         return ExitCode.OK.number();

@@ -10,7 +10,7 @@ import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.SiteOption;
-import dev.drover.cli.common.UnknownWordErrors;
+import dev.drover.cli.common.UsageException;
 import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.format.InputException;
@@ -24,14 +24,12 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Implements {@code drover config}, which shows and applies the cluster configuration. */
@@ -103,7 +101,7 @@ public final class ConfigCommand extends CommandWithSubcommands {
       @Mixin OutputOption output,
       @Parameters(paramLabel = "FILE", description = "A cluster file or a CIB.") Path file)
       throws IOException, InputException {
-    checkFile("apply", file);
+    checkFile(file);
     return apply(
         site,
         output.isJson(),
@@ -132,24 +130,21 @@ public final class ConfigCommand extends CommandWithSubcommands {
   }
 
   /** Checks that a file contains a valid configuration. */
-  private void checkFile(String command, Path file) throws IOException, InputException {
+  private void checkFile(Path file) throws IOException, InputException {
     boolean isPipe = !Files.isRegularFile(file) && !Files.isDirectory(file) && Files.exists(file);
     if (isPipe || file.toString().equals(InputFile.STANDARD_INPUT)) {
-      throw new ParameterException(
-          spec.subcommands().get(command),
+      throw new UsageException(
           "found `" + file + "`, expected a regular file, because it is read more than once");
     }
     SimulationInput input = SimulationInput.read(file);
     if (!(input instanceof SimulationInput.ClusterInput)) {
-      throw new ParameterException(
-          spec.subcommands().get(command),
+      throw new UsageException(
           "found a scenario in `" + file + "`, expected a cluster file or a CIB");
     }
     PrintWriter err = spec.commandLine().getErr();
     input.warnings().forEach(warning -> Diagnostics.warning(err, warning.toString()));
     if (file.toString().matches(".*\\.(bz2|gz)")) {
-      throw new ParameterException(
-          spec.subcommands().get(command),
+      throw new UsageException(
           "found a compressed file `"
               + file
               + "`, expected an uncompressed one\nhint: decompress it with `bunzip2` or `gunzip` first");
@@ -176,7 +171,7 @@ public final class ConfigCommand extends CommandWithSubcommands {
       present = ShownConfiguration.read(session);
     }
     if (file != null) {
-      checkFile("diff", file);
+      checkFile(file);
       String text = Files.readString(file, StandardCharsets.UTF_8);
       return printDifferences(
           sender, present, new ShownConfiguration(0, ShownConfiguration.withoutMark(text)));
@@ -210,7 +205,7 @@ public final class ConfigCommand extends CommandWithSubcommands {
       throws IOException, InputException {
     CommandSender sender = site.createSender();
     if (!name.equals("list")) {
-      return sender.print(findCheckpoint("checkpoint", site, name).read().text());
+      return sender.print(findCheckpoint(site, name).read().text());
     }
     return sender.print(
         checkpoints(site).list().stream()
@@ -218,13 +213,12 @@ public final class ConfigCommand extends CommandWithSubcommands {
             .collect(Collectors.joining("\n")));
   }
 
-  private Checkpoint findCheckpoint(String command, SiteOption site, String name)
+  private Checkpoint findCheckpoint(SiteOption site, String name)
       throws IOException, InputException {
     ConfigurationCheckpoints checkpoints = checkpoints(site);
     Optional<Checkpoint> found = checkpoints.find(name);
     if (found.isEmpty()) {
-      throw UnknownWordErrors.create(
-          Objects.requireNonNull(spec.subcommands().get(command)).getCommandSpec(),
+      throw UsageException.unknownWord(
           name,
           "the name of a checkpoint",
           checkpoints.list().stream().map(Checkpoint::name).toList());
@@ -248,7 +242,7 @@ public final class ConfigCommand extends CommandWithSubcommands {
               description = "The name that `config checkpoint` shows, or only its index.")
           String name)
       throws IOException, InputException {
-    ShownConfiguration checkpoint = findCheckpoint("restore", site, name).read();
+    ShownConfiguration checkpoint = findCheckpoint(site, name).read();
     return apply(
         site,
         false,

@@ -3,6 +3,7 @@ package dev.drover.cli.configuration;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.ForeignFormat;
+import dev.drover.cli.common.UsageException;
 import dev.drover.format.InputException;
 import dev.drover.format.InputFile;
 import dev.drover.format.cib.CibReader;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -71,8 +71,7 @@ final class ConfigConvertCommand implements Callable<Integer> {
     String text = YamlTreeReader.load(clusterFile.content(), problems);
     ForeignFormat.reject(text, name);
     if (ScenarioReader.isScenario(text, name)) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw new UsageException(
           "found a scenario in `" + file + "`, expected a cluster file or a CIB");
     }
     ClusterState state = ClusterFileReader.read(text, name);

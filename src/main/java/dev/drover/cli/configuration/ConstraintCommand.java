@@ -8,7 +8,7 @@ import dev.drover.change.edit.LocationRuleChanges;
 import dev.drover.change.edit.WordSections;
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.ResourceNames;
-import dev.drover.cli.common.UnknownWordErrors;
+import dev.drover.cli.common.UsageException;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNodes;
 import java.io.IOException;
@@ -48,8 +48,7 @@ public final class ConstraintCommand extends CommandWithSubcommands {
             .filter(each -> kind == null || each.name().equalsIgnoreCase(kind))
             .toList();
     if (kinds.isEmpty()) {
-      throw UnknownWordErrors.create(
-          spec,
+      throw UsageException.unknownWord(
           kind == null ? "" : kind,
           "a kind of constraint",
           List.of("location", "order", "colocation", "ticket"));

@@ -1,13 +1,12 @@
 package dev.drover.cli.configuration;
 
 import dev.drover.change.edit.ClusterDocument;
+import dev.drover.cli.common.UsageException;
 import dev.drover.format.InputException;
 import dev.drover.model.config.NodeConfig;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
-import picocli.CommandLine.ParameterException;
 
 /**
  * What a command about failures and operations is about.
@@ -22,13 +21,10 @@ record HistorySelection(@Nullable String resource, @Nullable String node) {
    * Reads the words {@code [RESOURCE] [node=NODE]}.
    *
    * @param nodeOption the node of an option; null if it is not given
-   * @throws ParameterException if there are other words
+   * @throws UsageException if there are other words
    */
   static HistorySelection read(
-      CommandLine command,
-      @Nullable String first,
-      @Nullable List<String> others,
-      @Nullable String nodeOption) {
+      @Nullable String first, @Nullable List<String> others, @Nullable String nodeOption) {
     String resource = null;
     String node = nodeOption;
     for (String word :
@@ -39,8 +35,7 @@ record HistorySelection(@Nullable String resource, @Nullable String node) {
       } else if (!word.contains("=") && resource == null) {
         resource = word;
       } else {
-        throw new ParameterException(
-            command,
+        throw new UsageException(
             "found `"
                 + word
                 + "`, expected one resource and `node=NODE`"

@@ -3,7 +3,6 @@ package dev.drover.cli.configuration;
 import dev.drover.change.ClusterStore;
 import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.change.edit.ClusterDocument;
-import dev.drover.change.edit.InvalidWordsException;
 import dev.drover.change.edit.ResourceTree;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The options of every command that only shows a part of a configuration. */
@@ -57,13 +55,9 @@ public final class ListOptions {
       SourceOptions source, CommandLine command, List<String> sections, Listing listing)
       throws IOException, InputException {
     PrintWriter out = command.getOut();
-    try {
-      ClusterDocument document = source.read().toDocument();
-      out.print(source.isJson() ? json(document, sections) : listing.write(document));
-      return ExitCode.OK.number();
-    } catch (InvalidWordsException invalid) {
-      throw new ParameterException(command, String.valueOf(invalid.getMessage()));
-    }
+    ClusterDocument document = source.read().toDocument();
+    out.print(source.isJson() ? json(document, sections) : listing.write(document));
+    return ExitCode.OK.number();
   }
 
   /**
@@ -135,7 +129,7 @@ public final class ListOptions {
   /** Prints how often resources have failed. A CIB contains that, too. */
   int printFailCounts(@Nullable String resource, @Nullable List<String> words)
       throws IOException, InputException {
-    HistorySelection selection = HistorySelection.read(spec.commandLine(), resource, words, null);
+    HistorySelection selection = HistorySelection.read(resource, words, null);
     FailCountListing listing;
     Path file = source.file();
     if (file == null) {

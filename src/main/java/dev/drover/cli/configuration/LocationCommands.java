@@ -1,6 +1,7 @@
 package dev.drover.cli.configuration;
 
 import dev.drover.cli.common.ResourceName;
+import dev.drover.cli.common.UsageException;
 import dev.drover.controller.protocol.LocationRequest;
 import dev.drover.format.InputException;
 import dev.drover.model.DurationParser;
@@ -12,11 +13,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** The commands that move or ban a resource, and that clear moves and bans. */
 public final class LocationCommands {
@@ -59,9 +57,6 @@ public final class LocationCommands {
             "Expire after a time such as `30m`, `2h` or `PT2H`. `lifetime=TIME` does the same.")
     private @Nullable String time;
 
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec spec;
-
     @Nullable Duration get() {
       String text = time;
       return text == null
@@ -70,8 +65,7 @@ public final class LocationCommands {
               .filter(duration -> duration.compareTo(MIN) >= 0 && duration.compareTo(MAX) <= 0)
               .orElseThrow(
                   () ->
-                      new ParameterException(
-                          spec.commandLine(),
+                      new UsageException(
                           "found `%s`, expected a duration from one second to one year, such as `2h` or `PT2H`"
                               .formatted(text)));
     }

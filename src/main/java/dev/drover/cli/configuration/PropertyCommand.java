@@ -3,6 +3,7 @@ package dev.drover.cli.configuration;
 import dev.drover.change.edit.ClusterDocument;
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.DefaultScheduler;
+import dev.drover.cli.common.UsageException;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.InputException;
 import dev.drover.format.OptionCatalogue;
@@ -20,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Implements {@code drover property}, which changes and lists cluster options. */
@@ -117,8 +117,7 @@ public final class PropertyCommand extends CommandWithSubcommands {
       throws IOException, InputException {
     for (String name : names) {
       if (name.contains("=")) {
-        throw new ParameterException(
-            spec.commandLine(), "found `" + name + "`, expected only the name of an option");
+        throw new UsageException("found `" + name + "`, expected only the name of an option");
       }
     }
     return change.apply(

@@ -9,6 +9,7 @@ import dev.drover.change.edit.WordSections;
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.ResourceName;
 import dev.drover.cli.common.ResourceNames;
+import dev.drover.cli.common.UsageException;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
@@ -21,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** The commands below {@code drover resource} that change or list configured resources. */
@@ -249,8 +249,7 @@ public abstract class ResourceConfigurationCommands extends CommandWithSubcomman
       @Parameters(index = "1", arity = "0..1", hidden = true) @Nullable String node)
       throws IOException, InputException {
     if (node != null) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw new UsageException(
           "a resource restarts on all its nodes%nhint: use `drover resource ban %1$s %2$s --wait`, and then `drover resource clear %1$s %2$s`"
               .formatted(name.get(), node));
     }

@@ -1,5 +1,6 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.cli.common.UsageException;
 import dev.drover.model.DurationParser;
 import java.time.Duration;
 import java.util.Map;
@@ -9,7 +10,6 @@ import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** The {@code --wait} option, which lets a command wait until the cluster has carried it out. */
 final class WaitOption {
@@ -41,18 +41,15 @@ final class WaitOption {
    *
    * @param command the command that has the option, for a usage error
    */
-  @Nullable Duration timeout(CommandSpec command) {
+  @Nullable Duration timeout() {
     String text = time;
-    return text == null ? null : parse(command, text);
+    return text == null ? null : parse(text);
   }
 
   /** Parses a time to wait, and reports an invalid one as a usage error. */
-  static Duration parse(CommandSpec command, String text) {
+  static Duration parse(String text) {
     return DurationParser.parse(text)
         .orElseThrow(
-            () ->
-                new ParameterException(
-                    command.commandLine(),
-                    "found `" + text + "`, expected a duration such as `30s`"));
+            () -> new UsageException("found `" + text + "`, expected a duration such as `30s`"));
   }
 }

@@ -5,6 +5,7 @@ import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SchedulerLoader.TransitionPlannerLoader;
 import dev.drover.cli.common.ShutdownTimeoutOption;
 import dev.drover.cli.common.SiteOption;
+import dev.drover.cli.common.UsageException;
 import dev.drover.daemon.DaemonEnvironment;
 import dev.drover.daemon.MemberDaemon;
 import dev.drover.daemon.SystemEnvironment;
@@ -18,9 +19,6 @@ import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Implements {@code drover daemon}, which runs a member or a witness. */
 @Command(
@@ -36,15 +34,12 @@ public final class DaemonCommand implements Callable<Integer> {
 
   @Mixin private ShutdownTimeoutOption shutdown = new ShutdownTimeoutOption();
 
-  @Spec private CommandSpec spec;
-
   @Override
   public Integer call() throws IOException, InputException, InterruptedException {
     LogOutput.enable();
     SiteConfiguration configuration = site.readSite();
     if (configuration.role() != PeerRole.MEMBER && configuration.role() != PeerRole.WITNESS) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw new UsageException(
           "found the role `%s` in the site file, expected `member` or `witness`"
               .formatted(configuration.role().text()));
     }

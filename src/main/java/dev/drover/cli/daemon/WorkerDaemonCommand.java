@@ -3,6 +3,7 @@ package dev.drover.cli.daemon;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.ShutdownTimeoutOption;
 import dev.drover.cli.common.SiteOption;
+import dev.drover.cli.common.UsageException;
 import dev.drover.daemon.SystemEnvironment;
 import dev.drover.daemon.WorkerDaemon;
 import dev.drover.daemon.core.DaemonLogger;
@@ -15,10 +16,7 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Implements {@code drover agent}, which runs a worker node. */
 @Command(
@@ -40,21 +38,17 @@ public final class WorkerDaemonCommand implements Callable<Integer> {
           "Reboot this machine if no member is reachable for this many seconds (default: 0, never). Intended for nodes that have no fencing device.")
   private int rebootAfterSeconds;
 
-  @Spec private CommandSpec spec;
-
   @Override
   public Integer call() throws IOException, InputException, InterruptedException {
     LogOutput.enable();
     SiteConfiguration configuration = site.readSite();
     if (configuration.role() != PeerRole.WORKER) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw new UsageException(
           "found the role `%s` in the site file, expected `agent`"
               .formatted(configuration.role().text()));
     }
     if (rebootAfterSeconds < 0) {
-      throw new ParameterException(
-          spec.commandLine(), "found `" + rebootAfterSeconds + "` seconds, expected 0 or more");
+      throw new UsageException("found `" + rebootAfterSeconds + "` seconds, expected 0 or more");
     }
     DaemonLogger daemonLogger = new DaemonLogger();
     if (SiteOption.reportRemoval(configuration, daemonLogger)) {

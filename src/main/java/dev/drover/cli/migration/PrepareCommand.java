@@ -2,6 +2,7 @@ package dev.drover.cli.migration;
 
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.UsageException;
 import dev.drover.cli.setup.ClusterFolder;
 import dev.drover.cli.setup.DaysOption;
 import dev.drover.cli.setup.NewClusterNodes;
@@ -35,7 +36,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -49,7 +49,6 @@ import picocli.CommandLine.Spec;
       "List what cannot be carried over from a Pacemaker cluster, and create the cluster file and a directory for each node.",
       "No machine is contacted. The exit code is 1 if a finding, such as SBD or DLM, blocks a live migration."
     },
-    footerHeading = "%nExample:%n",
     footer = "  drover migrate prepare cluster.xml corosync.conf --output migrated")
 final class PrepareCommand implements Callable<Integer> {
   /** The cluster file, which the operator may edit. */
@@ -239,7 +238,7 @@ final class PrepareCommand implements Callable<Integer> {
       networkChecks.forEach(clusterNodes::addNetworkCheck);
       return clusterNodes;
     } catch (IllegalArgumentException invalid) {
-      throw new ParameterException(spec.commandLine(), invalid.getMessage(), invalid);
+      throw new UsageException(invalid);
     }
   }
 

@@ -5,6 +5,7 @@ import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.RuleWarnings;
 import dev.drover.cli.common.SiteOption;
+import dev.drover.cli.common.UsageException;
 import dev.drover.cli.simulation.PolicyDiffCommand;
 import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.protocol.OperatorRequest.ExportState;
@@ -26,7 +27,6 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -62,8 +62,7 @@ public final class PolicyCommand extends CommandWithSubcommands {
           Path folder)
       throws IOException, InputException {
     if (shipped == (folder != null)) {
-      throw new ParameterException(
-          spec.subcommands().get("apply"), "expected either a directory of rules or `--built-in`");
+      throw new UsageException("expected either a directory of rules or `--built-in`");
     }
     if (folder == null) {
       return deployment.run(
@@ -127,8 +126,7 @@ public final class PolicyCommand extends CommandWithSubcommands {
               .limit(MAX_FILES + 1L)
               .toList();
       if (rules.size() > MAX_FILES) {
-        throw new ParameterException(
-            spec.commandLine(), "`%s` has more than %d rule files".formatted(folder, MAX_FILES));
+        throw new UsageException("`%s` has more than %d rule files".formatted(folder, MAX_FILES));
       }
       for (Path file : rules) {
         files.put(
@@ -136,8 +134,7 @@ public final class PolicyCommand extends CommandWithSubcommands {
       }
     }
     if (files.isEmpty()) {
-      throw new ParameterException(
-          spec.subcommands().get("apply"), "found no `*.drl` files in `" + folder + "`");
+      throw new UsageException("found no `*.drl` files in `" + folder + "`");
     }
     return files;
   }

@@ -1,6 +1,7 @@
 package dev.drover.cli.policy;
 
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.UsageException;
 import dev.drover.format.ShellCommand;
 import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.StageNames;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -66,7 +66,7 @@ final class PolicyInitCommand implements Callable<Integer> {
     return ExitCode.OK.number();
   }
 
-  private ParameterException rejection(String cause, String hint) {
-    return new ParameterException(spec.commandLine(), cause + "\nhint: " + hint);
+  private UsageException rejection(String cause, String hint) {
+    return new UsageException(cause + "\nhint: " + hint);
   }
 }

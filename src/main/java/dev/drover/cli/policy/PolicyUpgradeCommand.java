@@ -5,6 +5,7 @@ import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.PolicySupport;
 import dev.drover.cli.common.SiteOption;
+import dev.drover.cli.common.UsageException;
 import dev.drover.controller.state.ClusterStateSnapshot;
 import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
@@ -30,7 +31,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -101,8 +101,7 @@ final class PolicyUpgradeCommand implements Callable<Integer> {
         CopyConversion.convert(RuleFolder.readWholeCopy(source), BuiltInRules.read());
     Path folder = target != null ? target : defaultTarget(source);
     if (folder.toAbsolutePath().normalize().startsWith(source.toAbsolutePath().normalize())) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw new UsageException(
           "`%s` is inside the copy%nhint: name a directory beside it with `--to`"
               .formatted(folder));
     }
@@ -131,8 +130,7 @@ final class PolicyUpgradeCommand implements Callable<Integer> {
     // An earlier run may have saved the policy, and then needed `--force`.
     boolean isToBeSaved = !deployment.isDryRun() && !NewDirectory.contains(folder, result.files());
     if (isToBeSaved && !NewDirectory.isUnused(folder)) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw new UsageException(
           "`%s` already exists%nhint: name a new directory with `--to`".formatted(folder));
     }
     PrintWriter out = spec.commandLine().getOut();

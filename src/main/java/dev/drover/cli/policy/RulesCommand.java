@@ -4,7 +4,7 @@ import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.RuleWarnings;
-import dev.drover.cli.common.UnknownWordErrors;
+import dev.drover.cli.common.UsageException;
 import dev.drover.rules.RuleEngine;
 import dev.drover.rules.source.FormerRuleNames;
 import dev.drover.rules.source.Policy;
@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.ScopeType;
@@ -61,7 +60,7 @@ public final class RulesCommand implements Callable<Integer> {
   public Integer call() {
     RuleCatalogue catalogue = RuleCatalogue.read(folder());
     if (stage != null && !catalogue.stages().contains(stage)) {
-      throw UnknownWordErrors.create(spec, stage, "a stage", catalogue.stages());
+      throw UsageException.unknownWord(stage, "a stage", catalogue.stages());
     }
     printRules(
         catalogue.rules().stream()
@@ -141,7 +140,7 @@ public final class RulesCommand implements Callable<Integer> {
       if (found.isEmpty()) {
         rejectIfDisabled();
         List<String> names = catalogue.rules().stream().map(RuleDescription::name).toList();
-        throw UnknownWordErrors.create(spec, name, "the name of a rule, or a part of it", names);
+        throw UsageException.unknownWord(name, "the name of a rule, or a part of it", names);
       }
       PrintWriter out = spec.commandLine().getOut();
       boolean isPolicy = Policy.isAt(parent.folder());
@@ -170,8 +169,7 @@ public final class RulesCommand implements Callable<Integer> {
         for (PolicyManifest.Entry entry : manifest.entries()) {
           if (entry.change() == PolicyManifest.Change.DISABLE
               && entry.currentName().toLowerCase(Locale.ROOT).contains(part)) {
-            throw new ParameterException(
-                spec.commandLine(),
+            throw new UsageException(
                 "%s:%d disables the rule `%s`%nhint: omit `--rules` to print the built-in rule"
                     .formatted(manifest.displayPath(), entry.position().line(), entry.rule()));
           }

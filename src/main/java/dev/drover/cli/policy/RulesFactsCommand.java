@@ -1,7 +1,7 @@
 package dev.drover.cli.policy;
 
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.UnknownWordErrors;
+import dev.drover.cli.common.UsageException;
 import dev.drover.rules.source.FactCatalogue;
 import dev.drover.rules.source.FactCatalogue.FactDescription;
 import dev.drover.rules.source.FactCatalogue.ValueList;
@@ -73,7 +73,7 @@ public final class RulesFactsCommand implements Callable<Integer> {
             .toList();
     return facts
         .find(wanted)
-        .orElseThrow(() -> UnknownWordErrors.create(spec, wanted, "the name of a fact", names));
+        .orElseThrow(() -> UsageException.unknownWord(wanted, "the name of a fact", names));
   }
 
   private static void list(FactCatalogue facts, PrintWriter out) {

@@ -2,7 +2,7 @@ package dev.drover.cli.policy;
 
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.UnknownWordErrors;
+import dev.drover.cli.common.UsageException;
 import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
 import dev.drover.rules.source.BuiltInRules;
@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
@@ -47,22 +46,21 @@ final class RulesNewCommand implements Callable<Integer> {
   public Integer call() throws IOException, InputException {
     String[] parts = target.split("/", -1);
     if (parts.length != 2 || !parts[1].matches(NAME)) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw new UsageException(
           "found `"
               + target
               + "`, expected a stage and a lowercase name, such as `3-score/fast-disk`");
     }
     String stage = parts[0];
     if (!StageNames.ALL.contains(stage)) {
-      throw UnknownWordErrors.create(spec, stage, "a stage", StageNames.ALL);
+      throw UsageException.unknownWord(stage, "a stage", StageNames.ALL);
     }
     Path folder = Objects.requireNonNullElse(rules.selectedFolder(), DEFAULT_FOLDER);
     RuleTemplate template = new RuleTemplate(folder, stage, parts[1], List.of(".drl", ".yaml"));
     Optional<Path> existing = template.findExistingFile();
     if (existing.isPresent()) {
-      throw new ParameterException(
-          spec.commandLine(), "`" + existing.get() + "` already exists\nhint: choose another name");
+      throw new UsageException(
+          "`" + existing.get() + "` already exists\nhint: choose another name");
     }
     PrintWriter out = spec.commandLine().getOut();
     if (NewDirectory.isUnused(folder)) {

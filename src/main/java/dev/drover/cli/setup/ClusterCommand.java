@@ -5,6 +5,7 @@ import dev.drover.cli.archive.ReportCommand;
 import dev.drover.cli.archive.RestoreCommand;
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.UsageException;
 import dev.drover.cli.configuration.CibCommands;
 import dev.drover.cli.configuration.ClusterStartCommand;
 import dev.drover.cli.configuration.ClusterStopCommand;
@@ -27,7 +28,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Implements {@code drover cluster}, the parent of commands about a cluster as a whole. */
@@ -132,8 +132,7 @@ public final class ClusterCommand extends CommandWithSubcommands {
     @Override
     public Integer call() throws IOException, GeneralSecurityException, InputException {
       if (isInstalled && !workers.isEmpty()) {
-        throw new ParameterException(
-            spec.commandLine(),
+        throw new UsageException(
             "found `--agent` with `--install`, expected only members and witnesses\nhint: install worker nodes manually, as docs/worker-nodes.md describes");
       }
       NewClusterNodes clusterNodes;
@@ -144,7 +143,7 @@ public final class ClusterCommand extends CommandWithSubcommands {
         workers.forEach(text -> clusterNodes.add(text, PeerRole.WORKER));
         networkChecks.forEach(clusterNodes::addNetworkCheck);
       } catch (IllegalArgumentException invalid) {
-        throw new ParameterException(spec.commandLine(), invalid.getMessage(), invalid);
+        throw new UsageException(invalid);
       }
       ClusterFolder folder =
           new ClusterFolder(outputFolder == null ? Path.of(cluster) : outputFolder);

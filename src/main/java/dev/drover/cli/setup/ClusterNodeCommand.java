@@ -3,6 +3,7 @@ package dev.drover.cli.setup;
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SiteOption;
+import dev.drover.cli.common.UsageException;
 import dev.drover.controller.protocol.OperatorRequest.CancelNodeChange;
 import dev.drover.controller.protocol.OperatorRequest.ChangeNodes;
 import dev.drover.daemon.command.client.CommandClient;
@@ -21,7 +22,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -65,8 +65,7 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
     NodeChangeClient open(CommandClient client, @Nullable NodeFolders folders)
         throws IOException, GeneralSecurityException {
       if (timeoutSeconds < 0) {
-        throw new ParameterException(
-            spec.commandLine(), "found `" + timeoutSeconds + "` seconds, expected 0 or more");
+        throw new UsageException("found `" + timeoutSeconds + "` seconds, expected 0 or more");
       }
       return new NodeChangeClient(
           client,
@@ -171,8 +170,7 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
     requireName(node);
     if (folder == null
         && site.readOperatorSite().node().equals(NodeList.NODE_OPERATOR_PREFIX + node)) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw new UsageException(
           "the operator of `%s` is removed together with it%nhint: run this command on another machine"
               .formatted(node));
     }
@@ -189,8 +187,7 @@ final class ClusterNodeCommand extends CommandWithSubcommands {
 
   private void requireName(String node) {
     if (!PeerIdentity.isValidName(node)) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw new UsageException(
           "found `%s`, expected the name of a node: %s".formatted(node, PeerIdentity.NAME_RULE));
     }
   }

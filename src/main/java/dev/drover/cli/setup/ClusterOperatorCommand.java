@@ -4,6 +4,7 @@ import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SiteOption;
+import dev.drover.cli.common.UsageException;
 import dev.drover.controller.protocol.OperatorRequest.OverrideConfiguration;
 import dev.drover.controller.state.OperatorRevocation;
 import dev.drover.format.InputException;
@@ -21,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Implements {@code drover cluster operator}, which creates certificates for people. */
@@ -64,7 +64,7 @@ final class ClusterOperatorCommand extends CommandWithSubcommands {
           "the certificate and key of the cluster's authority",
           null);
     } catch (IllegalArgumentException invalid) {
-      throw new ParameterException(spec.commandLine(), invalid.getMessage(), invalid);
+      throw new UsageException(invalid);
     }
     Path folder = clusterFolder.operatorFolder(name);
     PrintWriter out = spec.commandLine().getOut();
@@ -99,8 +99,7 @@ final class ClusterOperatorCommand extends CommandWithSubcommands {
           @Nullable Path folderPath)
       throws IOException, InputException {
     if (!PeerIdentity.isValidName(name) || name.equals(site.readOperatorSite().node())) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw new UsageException(
           "found `%s`, expected the name of an operator other than yourself".formatted(name));
     }
     CommandSender sender = site.createSender();
@@ -127,14 +126,12 @@ final class ClusterOperatorCommand extends CommandWithSubcommands {
 
   private void checkName(ClusterFolder clusterFolder, String name) {
     if (!PeerIdentity.isValidName(name)) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw new UsageException(
           "found `%s`, expected the name of an operator: %s"
               .formatted(name, PeerIdentity.NAME_RULE));
     }
     if (name.startsWith(NewClusterNodes.OPERATOR) || Files.exists(clusterFolder.nodeFolder(name))) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw new UsageException(
           "found `%s`, expected another name: this one is reserved or belongs to a node"
               .formatted(name));
     }

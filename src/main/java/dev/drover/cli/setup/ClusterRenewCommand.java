@@ -1,7 +1,7 @@
 package dev.drover.cli.setup;
 
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.UnknownWordErrors;
+import dev.drover.cli.common.UsageException;
 import dev.drover.cli.setup.CertificateRenewal.RenewedFolder;
 import dev.drover.format.InputException;
 import dev.drover.format.ShellCommand;
@@ -21,7 +21,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -62,7 +61,7 @@ final class ClusterRenewCommand implements Callable<Integer> {
     ClusterFolder clusterFolder = new ClusterFolder(folderPath);
     String onlyNode = node;
     if (onlyNode == null && !addresses.isEmpty()) {
-      throw new ParameterException(spec.commandLine(), "`--address` requires `--node`");
+      throw new UsageException("`--address` requires `--node`");
     }
     List<RenewedFolder> renewed =
         renew(
@@ -79,8 +78,7 @@ final class ClusterRenewCommand implements Callable<Integer> {
   private List<String> findAll(ClusterFolder clusterFolder) throws IOException {
     List<String> names = CertificateRenewal.findFolders(clusterFolder);
     if (names.isEmpty()) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw new UsageException(
           "found no certificates in `%s`, expected the directory that `drover cluster init` created"
               .formatted(folderPath));
     }
@@ -89,8 +87,7 @@ final class ClusterRenewCommand implements Callable<Integer> {
 
   private String check(ClusterFolder clusterFolder, String name) throws IOException {
     if (!PeerIdentity.isValidName(name) || !Files.isDirectory(clusterFolder.nodeFolder(name))) {
-      throw UnknownWordErrors.create(
-          spec,
+      throw UsageException.unknownWord(
           name,
           "a node that has a directory in " + folderPath,
           CertificateRenewal.findFolders(clusterFolder));
@@ -111,7 +108,7 @@ final class ClusterRenewCommand implements Callable<Integer> {
               .formatted(String.join("`, `", names)),
           null);
     } catch (IllegalArgumentException invalid) {
-      throw new ParameterException(spec.commandLine(), invalid.getMessage(), invalid);
+      throw new UsageException(invalid);
     }
   }
 
@@ -175,9 +172,6 @@ final class ClusterRenewCommand implements Callable<Integer> {
     return Address.parse(text, SiteConfiguration.DEFAULT_PORT)
         .map(Address::host)
         .orElseThrow(
-            () ->
-                new ParameterException(
-                    spec.commandLine(),
-                    "found `" + text + "`, expected a DNS name or an IP address"));
+            () -> new UsageException("found `" + text + "`, expected a DNS name or an IP address"));
   }
 }

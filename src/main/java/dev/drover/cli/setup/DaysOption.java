@@ -1,9 +1,7 @@
 package dev.drover.cli.setup;
 
-import picocli.CommandLine.Model.CommandSpec;
+import dev.drover.cli.common.UsageException;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The {@code --days} option of commands that issue certificates. */
 public final class DaysOption {
@@ -17,18 +15,14 @@ public final class DaysOption {
           "How many days certificates are valid, from 1 to 3650 (default: ${DEFAULT-VALUE}).")
   private int days;
 
-  @Spec(Spec.Target.MIXEE)
-  private CommandSpec spec;
-
   /**
    * Returns the number of days.
    *
-   * @throws ParameterException if no certificate can be issued for that time
+   * @throws UsageException if no certificate can be issued for that time
    */
   public int get() {
     if (days < 1 || days > MAX_DAYS) {
-      throw new ParameterException(
-          spec.commandLine(), "found `" + days + "`, expected 1 to " + MAX_DAYS + " days");
+      throw new UsageException("found `" + days + "`, expected 1 to " + MAX_DAYS + " days");
     }
     return days;
   }

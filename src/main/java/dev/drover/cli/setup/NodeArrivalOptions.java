@@ -1,6 +1,7 @@
 package dev.drover.cli.setup;
 
 import dev.drover.change.FailedCommandException;
+import dev.drover.cli.common.UsageException;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ChangeNodes;
 import dev.drover.daemon.command.client.CommandClient;
@@ -17,10 +18,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The options and the steps of the commands that add a node, alone or in place of another one. */
 final class NodeArrivalOptions {
@@ -54,9 +52,6 @@ final class NodeArrivalOptions {
   private boolean waits;
 
   @Mixin private DaysOption days = new DaysOption();
-
-  @Spec(Spec.Target.MIXEE)
-  private CommandSpec spec;
 
   /**
    * Adds a node, or continues with that.
@@ -143,8 +138,7 @@ final class NodeArrivalOptions {
   private NewClusterNodes parse(
       String cluster, String text, @Nullable String replaced, NodeList nodes) {
     if (Stream.of(isMember, isWitness, isWorker).filter(isGiven -> isGiven).count() > 1) {
-      throw new ParameterException(
-          spec.commandLine(), "expected only one of `--member`, `--witness` and `--agent`");
+      throw new UsageException("expected only one of `--member`, `--witness` and `--agent`");
     }
     String name = text.replaceFirst("=.*", "");
     // After an interruption, the replaced node may be gone, and the new one listed.
@@ -170,7 +164,7 @@ final class NodeArrivalOptions {
       parsed.add(text.contains("=") ? text : text + "=" + text, role);
       return parsed;
     } catch (IllegalArgumentException invalid) {
-      throw new ParameterException(spec.commandLine(), invalid.getMessage(), invalid);
+      throw new UsageException(invalid);
     }
   }
 

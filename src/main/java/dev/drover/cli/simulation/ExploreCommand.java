@@ -3,6 +3,7 @@ package dev.drover.cli.simulation;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.SiteOption;
+import dev.drover.cli.common.UsageException;
 import dev.drover.format.InputException;
 import dev.drover.format.PrintableText;
 import dev.drover.model.DurationParser;
@@ -22,7 +23,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -129,8 +129,7 @@ public final class ExploreCommand implements Callable<Integer> {
             .filter(limit -> !limit.isZero())
             .orElseThrow(
                 () ->
-                    new ParameterException(
-                        spec.commandLine(),
+                    new UsageException(
                         "found `"
                             + timeLimit
                             + "`, expected --time-limit to be a duration such as `30s`"));
@@ -143,8 +142,7 @@ public final class ExploreCommand implements Callable<Integer> {
 
   private int checkRange(String option, int value, int maximum) {
     if (value < 1 || value > maximum) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw new UsageException(
           "found `%d`, expected %s to be from 1 to %d".formatted(value, option, maximum));
     }
     return value;

@@ -34,7 +34,7 @@ final class HistoryOptions {
   private CommandSpec spec;
 
   Instant since() {
-    return since == null ? Instant.MIN : StartTime.parse(since, Instant.now(), spec);
+    return since == null ? Instant.MIN : StartTime.parse(since, Instant.now());
   }
 
   OpenHistory open() throws IOException, InputException {

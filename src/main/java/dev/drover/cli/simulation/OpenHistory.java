@@ -5,6 +5,7 @@ import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.RecordingReplay;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.TypedTime;
+import dev.drover.cli.common.UsageException;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.daemon.command.client.RecordingClient;
 import dev.drover.daemon.recording.RecordingFolder;
@@ -25,7 +26,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 
 /** The recordings that a command reads: those of the running cluster, a report or a directory. */
 final class OpenHistory implements AutoCloseable {
@@ -116,8 +116,7 @@ final class OpenHistory implements AutoCloseable {
     Optional<TypedTime> time =
         at.strip().matches("[+-]?\\d+") ? Optional.empty() : TypedTime.parse(at, Instant.now());
     if (time.isEmpty() && !ID.matcher(at).matches()) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw new UsageException(
           "found `%s` after `--at`, expected a time such as `03:12`, `'2026-01-31 03:12 Europe/Berlin'` or `2h`, or an id from `drover history`"
               .formatted(at));
     }

@@ -6,6 +6,7 @@ import dev.drover.cli.common.HistoryReport;
 import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.RecordingReplay;
 import dev.drover.cli.common.RuleWarnings;
+import dev.drover.cli.common.UsageException;
 import dev.drover.daemon.recording.RecordedPlan;
 import dev.drover.daemon.recording.Recording;
 import dev.drover.daemon.recording.RecordingList;
@@ -29,7 +30,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -81,8 +81,7 @@ public final class PolicyDiffCommand implements Callable<Integer> {
             .filter(isGiven -> isGiven)
             .count()
         != 1) {
-      throw new ParameterException(
-          spec.commandLine(), "expected exactly one of DIR, `--built-in` and `--recorded`");
+      throw new UsageException("expected exactly one of DIR, `--built-in` and `--recorded`");
     }
     Instant since = history.since();
     try (OpenHistory recordings = history.open()) {

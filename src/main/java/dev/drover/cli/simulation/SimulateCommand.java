@@ -6,6 +6,7 @@ import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.SiteOption;
+import dev.drover.cli.common.UsageException;
 import dev.drover.daemon.recording.RecordingFolder;
 import dev.drover.daemon.recording.RecordingSummary;
 import dev.drover.format.InputException;
@@ -39,7 +40,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
@@ -197,13 +197,13 @@ public final class SimulateCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InputException {
     if (simulate && planOnly) {
-      throw usageError("`--simulate` cannot be used with `--run`");
+      throw new UsageException("`--simulate` cannot be used with `--run`");
     }
     if (repeat < 1) {
-      throw usageError("found `" + repeat + "`, expected --repeat to be 1 or more");
+      throw new UsageException("found `" + repeat + "`, expected --repeat to be 1 or more");
     }
     if (warmUpSeconds < 0 || warmUpSeconds > MAX_WARM_UP_SECONDS) {
-      throw usageError(
+      throw new UsageException(
           "found `"
               + warmUpSeconds
               + "`, expected --warm-up to be from 0 to "
@@ -223,10 +223,10 @@ public final class SimulateCommand implements Callable<Integer> {
       return replay();
     }
     if (paths.isEmpty()) {
-      throw usageError("expected a file or directory, or `--at` for a recorded decision");
+      throw new UsageException("expected a file or directory, or `--at` for a recorded decision");
     }
     if (scenarioFile != null) {
-      throw usageError(
+      throw new UsageException(
           "`--save-scenario` requires a recording%nhint: select one with `--at`".formatted());
     }
     Supplier<Scheduler> scheduler =
@@ -246,7 +246,7 @@ public final class SimulateCommand implements Callable<Integer> {
   /** Replays a recorded decision, or saves it as a scenario. */
   private int replay() throws IOException, InputException {
     if (paths.size() > 1) {
-      throw usageError(
+      throw new UsageException(
           "found %d inputs, expected one with a recording%nhint: `drover policy diff` replays all recordings"
               .formatted(paths.size()));
     }
@@ -318,11 +318,11 @@ public final class SimulateCommand implements Callable<Integer> {
       UnpackedArchives archives)
       throws IOException, InputException {
     if (files.size() != 1 && saveOptions.isAnySet()) {
-      throw usageError(
+      throw new UsageException(
           "found " + files.size() + " inputs, expected one input for the options that save files");
     }
     if (files.size() != 1 && outputFormat == SimulationFormat.HTML) {
-      throw usageError(
+      throw new UsageException(
           "found %d inputs, expected one with --output-as=html%nhint: use `--output-dir` to write an HTML timeline for each"
               .formatted(files.size()));
     }
@@ -397,7 +397,7 @@ public final class SimulateCommand implements Callable<Integer> {
   private void rejectOptions(String option, Set<String> others) {
     List<String> given = givenOptions(others);
     if (!given.isEmpty()) {
-      throw usageError(
+      throw new UsageException(
           "`%s` cannot be used with `%s`".formatted(option, String.join("`, `", given)));
     }
   }
@@ -408,10 +408,6 @@ public final class SimulateCommand implements Callable<Integer> {
         .map(OptionSpec::longestName)
         .filter(names::contains)
         .toList();
-  }
-
-  private ParameterException usageError(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 
   /** The options that save a plan or the resulting state to files. */

@@ -3,6 +3,7 @@ package dev.drover.cli.simulation;
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.SchedulerLoader;
+import dev.drover.cli.common.UsageException;
 import dev.drover.format.InputException;
 import dev.drover.rules.RuleCoverage;
 import dev.drover.rules.source.Policy;
@@ -22,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -104,8 +104,7 @@ public final class TestCommand implements Callable<Integer> {
             new TestSuite.Options(tests, selection, filters, explain, junitFile), out, err);
     if (watch) {
       if (showCoverage) {
-        throw new ParameterException(
-            spec.commandLine(), "`--watch` cannot be used with `--coverage`");
+        throw new UsageException("`--watch` cannot be used with `--coverage`");
       }
       TestFiles.checkExistence(tests);
       new TestWatch(suite, tests, rules, out, err).run();
@@ -140,10 +139,7 @@ public final class TestCommand implements Callable<Integer> {
     String expected = "a tag expression such as `@fencing and not (@slow or @draft)`";
     return TagFilter.parse(text)
         .orElseThrow(
-            () ->
-                new ParameterException(
-                    spec.commandLine(),
-                    "found `" + text + "` after `--tags`, expected " + expected));
+            () -> new UsageException("found `" + text + "` after `--tags`, expected " + expected));
   }
 
   private static List<Path> shippedTests() {

@@ -65,7 +65,7 @@ public final class EventsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InputException, InterruptedException {
-    Instant start = since == null ? Instant.MIN : StartTime.parse(since, Instant.now(), spec);
+    Instant start = since == null ? Instant.MIN : StartTime.parse(since, Instant.now());
     EventSelection selection = new EventSelection(start, names, onlyProblems);
     CommandSender sender = site.createSender();
     try (CommandSession session = sender.openSession()) {

@@ -3,6 +3,7 @@ package dev.drover.cli.status;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.Highlighter;
 import dev.drover.cli.common.SiteOption;
+import dev.drover.cli.common.UsageException;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
@@ -19,7 +20,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Implements {@code drover status}, which prints the state of a running cluster. */
@@ -74,8 +74,7 @@ public final class StatusCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InputException, InterruptedException {
     if (format == Format.XML && check) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw new UsageException(
           "found `--check` with XML, which has no problems in it\nhint: use `--check` with text or JSON");
     }
     ShowStatus request =
@@ -93,8 +92,7 @@ public final class StatusCommand implements Callable<Integer> {
       }
     }
     if (seconds < 1 || seconds > MAX_SECONDS) {
-      throw new ParameterException(
-          spec.commandLine(),
+      throw new UsageException(
           "found `%d` after `--watch`, expected 1 to %d seconds".formatted(seconds, MAX_SECONDS));
     }
     try (CommandSession session = sender.openSession()) {
