@@ -24,7 +24,11 @@ import org.jspecify.annotations.Nullable;
  * wherever its connection is placed, so the leader answers all operations of the connection from
  * the cluster state. Only a start may have to wait: for the node's daemon.
  */
-final class ConnectionAgent {
+record ConnectionAgent(
+    WorkingState current,
+    OperationTracker operationTracker,
+    ActionDispatcher dispatcher,
+    TimeoutListener timeoutListener) {
   /** Port: ends an operation as failed, unless it has ended already. */
   @FunctionalInterface
   interface TimeoutListener {
@@ -32,22 +36,6 @@ final class ConnectionAgent {
   }
 
   private static final OperationResult OK = OperationResult.exited(OcfExitCode.OK);
-
-  private final WorkingState current;
-  private final OperationTracker operationTracker;
-  private final ActionDispatcher dispatcher;
-  private final TimeoutListener timeoutListener;
-
-  ConnectionAgent(
-      WorkingState current,
-      OperationTracker operationTracker,
-      ActionDispatcher dispatcher,
-      TimeoutListener timeoutListener) {
-    this.current = current;
-    this.operationTracker = operationTracker;
-    this.dispatcher = dispatcher;
-    this.timeoutListener = timeoutListener;
-  }
 
   /** Takes over an operation that was just assigned. */
   void start(OperationAssignment assignment) {

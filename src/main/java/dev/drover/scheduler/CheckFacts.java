@@ -202,16 +202,7 @@ final class CheckFacts {
                         rule.role(),
                         new ConditionExpression.All(List.of())))
             .toList();
-    return new LocationConstraint(
-        constraint.id(),
-        constraint.resource(),
-        constraint.pattern(),
-        constraint.sets(),
-        constraint.role(),
-        constraint.node(),
-        constraint.score(),
-        rules,
-        constraint.discovery());
+    return constraint.withRules(rules);
   }
 
   /** Returns the built-in and configured attributes that no node reports. */

@@ -17,23 +17,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks which services run on the same node, or on nodes that have something in common. */
-final class SharedNodeChecks {
-  private final Configuration configuration;
-  private final Instant time;
-  private final List<NodeState> reportedNodes;
-
-  /**
-   * Creates the checks for a step.
-   *
-   * @param time the time for which conditional node attributes are read
-   * @param reportedNodes the nodes with the attributes that were reported for them
-   */
-  SharedNodeChecks(Configuration configuration, Instant time, List<NodeState> reportedNodes) {
-    this.configuration = configuration;
-    this.time = time;
-    this.reportedNodes = reportedNodes;
-  }
+/**
+ * Checks which services run on the same node, or on nodes that have something in common.
+ *
+ * @param time the time for which conditional node attributes are read
+ * @param reportedNodes the nodes with the attributes that were reported for them
+ */
+record SharedNodeChecks(Configuration configuration, Instant time, List<NodeState> reportedNodes) {
 
   /** Describes two parts of the resources that run together; empty if there are none. */
   Optional<String> findTogether(

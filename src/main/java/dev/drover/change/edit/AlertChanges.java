@@ -11,7 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Adds, changes and removes the alerts of a cluster file, and their recipients. */
-public final class AlertChanges {
+public record AlertChanges(ClusterDocument document) {
   /** The words that begin a part of the settings of an alert. */
   public static final List<String> KEYWORDS =
       List.of("options", "meta", "select", "attributes", "recipients");
@@ -25,12 +25,6 @@ public final class AlertChanges {
   private static final String RECIPIENT = "recipient";
   private static final List<String> KEYS =
       List.of(NAME, RECIPIENT, PATH, OPTIONS, PARAMETERS, "select", "attributes", RECIPIENTS);
-
-  private final ClusterDocument document;
-
-  public AlertChanges(ClusterDocument document) {
-    this.document = document;
-  }
 
   /**
    * Adds an alert.

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Turns resources into clones, and back. */
-public final class CloneChanges {
+public record CloneChanges(ClusterDocument document) {
   /** The words that ask for a clone. */
   public enum Style {
     CLONE("-clone"),
@@ -27,12 +27,6 @@ public final class CloneChanges {
 
   /** A clone that a command asks for. */
   record Request(String name, Map<String, String> options) {}
-
-  private final ClusterDocument document;
-
-  public CloneChanges(ClusterDocument document) {
-    this.document = document;
-  }
 
   /**
    * Turns a resource into a clone. Constraints on the resource then apply to the clone.

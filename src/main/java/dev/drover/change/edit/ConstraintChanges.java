@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  * Adds and removes the constraints of a cluster file by the words of {@code pcs constraint}. {@link
  * LocationChanges} does so for locations.
  */
-public final class ConstraintChanges {
+public record ConstraintChanges(ClusterDocument document) {
   private static final String SECTION = "constraints";
   private static final Set<String> ACTIONS = Set.copyOf(ConstraintWords.ACTIONS);
   private static final Set<String> ROLES =
@@ -52,12 +52,6 @@ public final class ConstraintChanges {
           "node-attribute",
           "influence",
           "loss-policy");
-
-  private final ClusterDocument document;
-
-  public ConstraintChanges(ClusterDocument document) {
-    this.document = document;
-  }
 
   /**
    * Adds an order.

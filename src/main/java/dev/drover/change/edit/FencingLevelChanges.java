@@ -13,15 +13,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Adds and removes the fencing levels of a cluster file by the words of {@code pcs}. */
-public final class FencingLevelChanges {
+public record FencingLevelChanges(ClusterDocument document) {
   private static final String SECTION = "fencing";
   private static final String DEVICES = "devices";
-
-  private final ClusterDocument document;
-
-  public FencingLevelChanges(ClusterDocument document) {
-    this.document = document;
-  }
 
   /**
    * What a level is for: the keys of the cluster file that say so, with their values.

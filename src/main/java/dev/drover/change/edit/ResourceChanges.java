@@ -17,7 +17,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Changes, groups and removes the resources of a cluster file. */
-public final class ResourceChanges {
+public record ResourceChanges(ClusterDocument document) {
   private static final List<String> KEYS =
       List.of(
           "primitive",
@@ -38,12 +38,6 @@ public final class ResourceChanges {
           "of");
   private static final String OPTIONS = "options";
   private static final String OPERATIONS = "operations";
-
-  private final ClusterDocument document;
-
-  public ResourceChanges(ClusterDocument document) {
-    this.document = document;
-  }
 
   /** Returns the scopes of the options that a resource may have. */
   static OptionScope[] optionScopes() {

@@ -26,7 +26,7 @@ import java.util.List;
  * Makes the changes that a restore needs. Meanwhile the cluster is in maintenance, because a part
  * of them could start a resource that the rest keeps stopped.
  */
-final class ClusterRestoration {
+record ClusterRestoration(ConfigurationClient client, ClusterBackup backup, RestorePlan plan) {
   private static final ConfigurationOverride MAINTENANCE =
       new ConfigurationOverride(Kind.CLUSTER_OPTION, "", "maintenance-mode", "true");
 
@@ -35,16 +35,6 @@ final class ClusterRestoration {
 
   /** The shortest time for which an override can be made. */
   private static final long MIN_OVERRIDE_MS = 1000;
-
-  private final ConfigurationClient client;
-  private final ClusterBackup backup;
-  private final RestorePlan plan;
-
-  ClusterRestoration(ConfigurationClient client, ClusterBackup backup, RestorePlan plan) {
-    this.client = client;
-    this.backup = backup;
-    this.plan = plan;
-  }
 
   /** Asks what the cluster would do with the configuration and the overrides of the backup. */
   CommandResponse preview() throws IOException {

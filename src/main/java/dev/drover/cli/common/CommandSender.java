@@ -10,16 +10,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 
 /** Sends an operator's commands to a running cluster, and prints the responses. */
-public final class CommandSender {
-  private final CommandClient client;
-  private final PrintWriter out;
-  private final PrintWriter err;
-
-  public CommandSender(CommandClient client, PrintWriter out, PrintWriter err) {
-    this.client = client;
-    this.out = out;
-    this.err = err;
-  }
+public record CommandSender(CommandClient client, PrintWriter out, PrintWriter err) {
 
   /** Opens a session for several commands over one connection. */
   public CommandSession openSession() throws IOException {

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 
 /** Waits until a running cluster has carried out a change, and reports where resources run. */
-final class ClusterWait {
+record ClusterWait(ClusterStore store) {
   /**
    * Where the resources of a change run.
    *
@@ -31,12 +31,6 @@ final class ClusterWait {
   record Outcome(List<String> lines, boolean isAsConfigured, Map<String, Role> roles) {}
 
   private static final String MONITORING = "Monitoring";
-
-  private final ClusterStore store;
-
-  ClusterWait(ClusterStore store) {
-    this.store = store;
-  }
 
   /**
    * Waits until nothing is left to do.

@@ -21,12 +21,7 @@ import java.util.Set;
  * Checks the parameters in a changed file with the metadata of the agents on this machine. An agent
  * that is not installed here may still be on the nodes of the cluster.
  */
-final class LocalParameterCheck {
-  private final AgentCatalogue agents;
-
-  LocalParameterCheck(AgentCatalogue agents) {
-    this.agents = agents;
-  }
+record LocalParameterCheck(AgentCatalogue agents) {
 
   /**
    * What a check has found.

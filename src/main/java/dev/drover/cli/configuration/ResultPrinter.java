@@ -16,19 +16,9 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** Prints the result of a change, and what the cluster has made of it. */
-final class ResultPrinter {
+record ResultPrinter(PrintWriter out, PrintWriter err, boolean isJson) {
   /** The version of the JSON output. */
   static final int FORMAT = 1;
-
-  private final PrintWriter out;
-  private final PrintWriter err;
-  private final boolean isJson;
-
-  ResultPrinter(PrintWriter out, PrintWriter err, boolean isJson) {
-    this.out = out;
-    this.err = err;
-    this.isJson = isJson;
-  }
 
   /**
    * Prints a result without waiting for the cluster.

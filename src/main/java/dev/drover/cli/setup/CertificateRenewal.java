@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * Renews certificates and keys in the directory of a cluster. The previous files are kept until the
  * next renewal.
  */
-final class CertificateRenewal {
+record CertificateRenewal(ClusterFolder clusterFolder, Duration validFor) {
   private static final String OLD_SUFFIX = ".old";
 
   /**
@@ -36,14 +36,6 @@ final class CertificateRenewal {
 
   /** The files of one certificate, and what will replace them. */
   private record Replacement(Path folder, String fileName, Credential credential) {}
-
-  private final ClusterFolder clusterFolder;
-  private final Duration validFor;
-
-  CertificateRenewal(ClusterFolder clusterFolder, Duration validFor) {
-    this.clusterFolder = clusterFolder;
-    this.validFor = validFor;
-  }
 
   /** Returns the directories with certificates: first those of nodes, then those of operators. */
   static List<String> findFolders(ClusterFolder clusterFolder) throws IOException {

@@ -25,7 +25,10 @@ import java.util.stream.Collectors;
  * Copies the directories of new nodes to their machines, and starts Drover there. Other machines
  * than this one are reached by SSH.
  */
-final class NodeInstaller {
+record NodeInstaller(
+    List<NewClusterNodes.NewNode> nodes,
+    Predicate<String> isThisMachine,
+    ProgramRunner programRunner) {
   /** Runs a program and waits for its result. */
   @FunctionalInterface
   interface ProgramRunner {
@@ -68,19 +71,6 @@ final class NodeInstaller {
   private static final String RUN_AS_WORKER =
       "mkdir -p %1$s && printf '[Service]\\nExecStart=\\nExecStart=/usr/bin/drover agent --site %2$s/site.yaml --stop-within 1200\\n' >%1$s/agent.conf"
           .formatted(UNIT_FOLDER, ClusterCommand.INSTALLATION_FOLDER);
-
-  private final List<NewClusterNodes.NewNode> nodes;
-  private final Predicate<String> isThisMachine;
-  private final ProgramRunner programRunner;
-
-  NodeInstaller(
-      List<NewClusterNodes.NewNode> nodes,
-      Predicate<String> isThisMachine,
-      ProgramRunner programRunner) {
-    this.nodes = nodes;
-    this.isThisMachine = isThisMachine;
-    this.programRunner = programRunner;
-  }
 
   static NodeInstaller create(List<NewClusterNodes.NewNode> nodes) {
     return new NodeInstaller(

@@ -13,14 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Writes an assessment as JSON. */
-final class AssessmentJson {
-  private final JsonObjectWriter json;
-  private final AssessmentQueries queries;
-
-  AssessmentJson(JsonObjectWriter json, AssessmentQueries queries) {
-    this.json = json;
-    this.queries = queries;
-  }
+record AssessmentJson(JsonObjectWriter json, AssessmentQueries queries) {
 
   void write() throws IOException {
     ClusterAssessment assessment = queries.assessment();

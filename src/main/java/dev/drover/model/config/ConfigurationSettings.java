@@ -228,16 +228,7 @@ public final class ConfigurationSettings {
                         rule.role(),
                         condition(old.id(), rule.condition())))
             .toList();
-    return new LocationConstraint(
-        old.id(),
-        old.resource(),
-        old.pattern(),
-        old.sets(),
-        old.role(),
-        old.node(),
-        old.score(),
-        rules,
-        old.discovery());
+    return old.withRules(rules);
   }
 
   private FencingLevel fencingLevel(FencingLevel old) {

@@ -54,4 +54,9 @@ public record LocationConstraint(
       @Nullable String scoreAttribute,
       @Nullable Role role,
       ConditionExpression condition) {}
+
+  public LocationConstraint withRules(List<LocationRule> newRules) {
+    return new LocationConstraint(
+        id, resource, pattern, sets, role, node, score, newRules, discovery);
+  }
 }

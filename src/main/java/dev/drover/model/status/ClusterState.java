@@ -1,6 +1,8 @@
 package dev.drover.model.status;
 
 import dev.drover.model.config.Configuration;
+import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Holds the configuration and the reported status that a decision depends on. */
 public record ClusterState(Configuration configuration, ReportedClusterStatus status) {
@@ -9,5 +11,11 @@ public record ClusterState(Configuration configuration, ReportedClusterStatus st
     return memory == status.memory()
         ? this
         : new ClusterState(configuration, status.withMemory(memory));
+  }
+
+  /** Returns a copy in which a function has replaced the state of each node. */
+  public ClusterState mapNodes(UnaryOperator<NodeState> change) {
+    List<NodeState> nodes = status.nodes().stream().map(change).toList();
+    return new ClusterState(configuration, status.with(status.quorate(), nodes, status.tickets()));
   }
 }

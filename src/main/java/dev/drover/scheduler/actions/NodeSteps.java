@@ -33,18 +33,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Adds what concerns a node as a whole: unfencing, freed capacity, its connection, its maintenance.
  */
-final class NodeSteps {
+record NodeSteps(PlanningInput input, Steps steps, RuleSession session) {
   private static final String UNFENCE = "on";
-
-  private final PlanningInput input;
-  private final Steps steps;
-  private final RuleSession session;
-
-  NodeSteps(PlanningInput input, Steps steps, RuleSession session) {
-    this.input = input;
-    this.steps = steps;
-    this.session = session;
-  }
 
   /** Adds the steps and edges, once those of the resources exist. */
   void add() {

@@ -16,11 +16,11 @@ import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import dev.drover.model.status.ReportedMembership;
 import dev.drover.model.status.ResourceHistory;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -47,12 +47,12 @@ final class StateReferenceRemover {
           remover.withoutSetting(
               owner.isEmpty() ? Section.RESOURCE_DEFAULTS : Section.RESOURCE_OPTIONS, owner, name);
       case NODE_ATTRIBUTE -> remover.withoutNodeAttribute(owner, name);
-      case PROMOTION_SCORE -> remover.withPromotionScore(owner, name);
+      case PROMOTION_SCORE -> remover.changeNode(owner, node -> withPromotionScore(node, name));
       case CONSTRAINT -> remover.withoutConstraint(name);
       case TICKET -> remover.withTicket(name);
-      case FAILURES -> remover.withoutFailures(owner, name);
+      case FAILURES -> remover.changeNode(name, node -> withoutFailures(node, owner));
       case QUORUM -> remover.withStatus(true, state.status().nodes(), state.status().tickets());
-      case NODE -> remover.withNode(owner);
+      case NODE -> remover.changeNode(owner, StateReferenceRemover::restarted);
     };
   }
 
@@ -74,82 +74,49 @@ final class StateReferenceRemover {
         status);
   }
 
-  private ClusterState withoutNodeAttribute(String owner, String attribute) {
-    return new StateReferenceRemover(withoutSetting(Section.NODE_ATTRIBUTES, owner, attribute))
-        .withStatus(
-            status.quorate(),
-            status.nodes().stream()
-                .map(
-                    node ->
-                        node.name().equals(owner)
-                            ? copy(
-                                node,
-                                without(node.attributes(), attribute::equals),
-                                resource -> true)
-                            : node)
-                .toList(),
-            status.tickets());
+  private ClusterState changeNode(String name, UnaryOperator<NodeState> change) {
+    return new ClusterState(configuration, status)
+        .mapNodes(node -> node.name().equals(name) ? change.apply(node) : node);
   }
 
-  private ClusterState withPromotionScore(String owner, String attribute) {
-    List<NodeState> nodes = new ArrayList<>();
-    for (NodeState node : status.nodes()) {
-      Map<String, String> attributes = new LinkedHashMap<>(node.attributes());
-      attributes.put(attribute, "1");
-      nodes.add(node.name().equals(owner) ? copy(node, attributes, resource -> true) : node);
-    }
-    return withStatus(status.quorate(), nodes, status.tickets());
+  private ClusterState withoutNodeAttribute(String owner, String attribute) {
+    return new StateReferenceRemover(withoutSetting(Section.NODE_ATTRIBUTES, owner, attribute))
+        .changeNode(
+            owner,
+            node ->
+                node.publicCopyWith(without(node.attributes(), attribute::equals), node.history()));
+  }
+
+  private static NodeState withPromotionScore(NodeState node, String attribute) {
+    Map<String, String> attributes = new LinkedHashMap<>(node.attributes());
+    attributes.put(attribute, "1");
+    return node.publicCopyWith(attributes, node.history());
   }
 
   /** Lets a node return as after a restart, when nothing runs there. */
-  private ClusterState withNode(String name) {
-    return withStatus(
-        status.quorate(),
-        status.nodes().stream()
-            .map(
-                node ->
-                    node.name().equals(name)
-                        ? new NodeState(
-                                node.id(),
-                                name,
-                                node.remote(),
-                                null,
-                                null,
-                                null,
-                                null,
-                                Map.of(),
-                                Map.of(),
-                                node.utilization(),
-                                List.of())
-                            .withMembership(ReportedMembership.ONLINE)
-                        : node)
-            .toList(),
-        status.tickets());
+  private static NodeState restarted(NodeState node) {
+    return new NodeState(
+            node.id(),
+            node.name(),
+            node.remote(),
+            null,
+            null,
+            null,
+            null,
+            Map.of(),
+            Map.of(),
+            node.utilization(),
+            List.of())
+        .withMembership(ReportedMembership.ONLINE);
   }
 
   /** Removes failures and histories, as a cleanup does. */
-  private ClusterState withoutFailures(String resource, String nodeName) {
-    return withStatus(
-        status.quorate(),
-        status.nodes().stream()
-            .map(
-                node ->
-                    node.name().equals(nodeName)
-                        ? copy(
-                            node,
-                            without(node.attributes(), name -> FailCount.contains(name, resource)),
-                            known -> !ResourceHistory.withoutInstanceNumber(known).equals(resource))
-                        : node)
-            .toList(),
-        status.tickets());
-  }
-
-  private static NodeState copy(
-      NodeState node, Map<String, String> attributes, Predicate<String> keepsHistoryOf) {
+  private static NodeState withoutFailures(NodeState node, String resource) {
     return node.publicCopyWith(
-        attributes,
+        without(node.attributes(), name -> FailCount.contains(name, resource)),
         node.history().stream()
-            .filter(history -> keepsHistoryOf.test(history.resource()))
+            .filter(
+                each -> !ResourceHistory.withoutInstanceNumber(each.resource()).equals(resource))
             .toList());
   }
 

@@ -4,7 +4,6 @@ import dev.drover.model.fact.FencingDeviceDigests;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
-import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.scheduler.digest.ParameterDigests;
 import dev.drover.scheduler.digest.UnfencingDigests;
@@ -42,13 +41,7 @@ public final class MaskedDigests {
   /** Returns the masked state with digests that match exactly where the original ones match. */
   public static ClusterState replace(ClusterState original, ClusterState masked, Instant now) {
     MaskedDigests digests = new MaskedDigests(read(original, now), read(masked, now));
-    ReportedClusterStatus status = masked.status();
-    return new ClusterState(
-        masked.configuration(),
-        status.with(
-            status.quorate(),
-            status.nodes().stream().map(digests::replace).toList(),
-            status.tickets()));
+    return masked.mapNodes(digests::replace);
   }
 
   private static DecisionInput read(ClusterState state, Instant now) {

@@ -3,7 +3,6 @@ package dev.drover.scheduler.facts;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
-import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.scheduler.digest.ParameterDigests;
 import java.time.Instant;
@@ -32,13 +31,7 @@ public final class MissingDigests {
   /** Returns a state whose recorded operations of configured resources all have a digest. */
   public static ClusterState add(ClusterState state, Instant now, OptionDefaults defaults) {
     MissingDigests missingDigests = new MissingDigests(new DecisionInput(state, now, defaults));
-    ReportedClusterStatus status = state.status();
-    return new ClusterState(
-        state.configuration(),
-        status.with(
-            status.quorate(),
-            status.nodes().stream().map(missingDigests::add).toList(),
-            status.tickets()));
+    return state.mapNodes(missingDigests::add);
   }
 
   private NodeState add(NodeState node) {
