@@ -17,9 +17,11 @@ import dev.drover.model.fact.Priority;
 import dev.drover.model.fact.RoleAfterOutcome;
 import dev.drover.model.plan.ActionOrder;
 import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.Decision.ResourcePlacement;
+import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.FencingDeviceAccess;
 import dev.drover.model.status.ClusterState;
@@ -286,7 +288,9 @@ public final class Scheduler {
           ordered.transition(),
           executionPolicy,
           placementResult.scores(),
-          List.of());
+          List.of(),
+          DecisionExplanation.NONE,
+          ConfigurationChecks.NONE);
     }
 
     /** Adds what is needed to carry out the decision that these stages have made. */

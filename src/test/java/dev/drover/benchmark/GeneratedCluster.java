@@ -76,7 +76,7 @@ final class GeneratedCluster {
   private static NodeState onlineNode(String id, String name) {
     return new NodeState(
         id, name, false, "true", "online", "member", "member", Map.of(), Map.of(), Map.of(),
-        List.of());
+        List.of(), Map.of());
   }
 
   private static ResourceConfig group(int number, int members) {

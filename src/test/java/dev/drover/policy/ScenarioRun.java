@@ -1,9 +1,11 @@
 package dev.drover.policy;
 
 import dev.drover.format.InputException;
+import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.Derivation;
 import dev.drover.model.plan.Decision.ExecutableDecision;
+import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.status.ClusterState;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
@@ -49,7 +51,9 @@ public record ScenarioRun(String name, List<RecordedDecision> decisions, List<St
           decision.transition(),
           decision.executionPolicy(),
           List.of(),
-          List.of());
+          List.of(),
+          DecisionExplanation.NONE,
+          ConfigurationChecks.NONE);
     }
   }
 

@@ -9,15 +9,20 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.ActionOrder;
 import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.plan.Decision.ResourcePlacement;
+import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.ExecutionPolicy;
+import dev.drover.model.plan.ExecutionPolicy.UnmanagedResources;
+import dev.drover.model.plan.FencingDeviceAccess;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.NodeAssessment.RecoveryWaitCondition;
 import dev.drover.model.plan.PlannedAgentCall;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.ResourceAssessmentBuilder;
+import dev.drover.model.plan.TimedWaits;
 import dev.drover.model.plan.TransitionGraph;
 import dev.drover.model.plan.TransitionGraph.ActionDependency;
 import dev.drover.model.status.ClusterState;
@@ -44,7 +49,12 @@ final class RulelessScheduler implements TransitionPlanner {
           Duration.ZERO,
           Duration.ZERO,
           Set.of(),
-          Set.of());
+          Set.of(),
+          UnmanagedResources.NONE,
+          Map.of(),
+          Map.of(),
+          FencingDeviceAccess.UNRESTRICTED,
+          TimedWaits.NONE);
 
   @Override
   public ExecutableDecision plan(ClusterState state, Instant now) {
@@ -130,7 +140,9 @@ final class RulelessScheduler implements TransitionPlanner {
         new TransitionGraph(actions, actionDependencies, List.of()),
         EXECUTION_POLICY,
         List.of(),
-        List.of());
+        List.of(),
+        DecisionExplanation.NONE,
+        ConfigurationChecks.NONE);
   }
 
   private static boolean runs(NodeState node, String resource) {

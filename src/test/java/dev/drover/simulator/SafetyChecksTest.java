@@ -9,8 +9,10 @@ import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.InputException;
 import dev.drover.model.plan.Action;
+import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
+import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.Notification;
 import dev.drover.model.plan.TransitionGraph;
 import dev.drover.model.task.Task;
@@ -53,7 +55,9 @@ class SafetyChecksTest {
               change.apply(decision.transition()),
               decision.executionPolicy(),
               List.of(),
-              List.of()));
+              List.of(),
+              DecisionExplanation.NONE,
+              ConfigurationChecks.NONE));
     };
   }
 

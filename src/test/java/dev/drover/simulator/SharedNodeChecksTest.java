@@ -92,7 +92,8 @@ class SharedNodeChecksTest {
             Map.of(),
             Map.of("rack", "R1"),
             Map.of(),
-            List.of());
+            List.of(),
+            Map.of());
     assertEquals(
         Optional.of("web runs on c and db on b, both with rack=r1"),
         new SharedNodeChecks(configuration(), Instant.EPOCH, List.of(reported))

@@ -41,7 +41,8 @@ public final class TestClusters {
               Map.of(),
               Map.of(),
               Map.of(),
-              List.of()));
+              List.of(),
+              Map.of()));
     }
     Configuration configuration =
         Configurations.of(

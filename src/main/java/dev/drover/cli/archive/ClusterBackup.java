@@ -129,11 +129,8 @@ record ClusterBackup(
       throw problem(
           archive + "/" + ABOUT,
           "the format " + format,
-          "the format "
-              + FORMAT
-              + " to "
-              + FORMAT_WITH_POLICY
-              + ": a newer Drover wrote this backup");
+          "the format %s to %s: a newer Drover wrote this backup"
+              .formatted(FORMAT, FORMAT_WITH_POLICY));
     }
     String configuration = files.getOrDefault("cluster.yaml", files.get("cluster.xml"));
     if (configuration == null) {

@@ -51,9 +51,8 @@ public final class CibCommands {
       }
       if (target != null && target.toString().startsWith("scope=")) {
         throw new UsageException(
-            "found `"
-                + target
-                + "`, expected a file\nhint: omit `scope`, because Drover prints only the whole CIB");
+            "found `%s`, expected a file\nhint: omit `scope`, because Drover prints only the whole CIB"
+                .formatted(target));
       }
       String cib = source.read().toCib();
       if (target == null) {
@@ -99,9 +98,8 @@ public final class CibCommands {
       String given = "scope=configuration".equals(word) ? null : word;
       if (given != null && !given.startsWith(ORIGINAL)) {
         throw new UsageException(
-            "found `"
-                + given
-                + "`, expected `diff-against=FILE`, which applies only what you have changed");
+            "found `%s`, expected `diff-against=FILE`, which applies only what you have changed"
+                .formatted(given));
       }
       CibPush push =
           new CibPush(

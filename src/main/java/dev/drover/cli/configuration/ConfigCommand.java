@@ -145,9 +145,8 @@ public final class ConfigCommand extends CommandWithSubcommands {
     input.warnings().forEach(warning -> Diagnostics.warning(err, warning.toString()));
     if (file.toString().matches(".*\\.(bz2|gz)")) {
       throw new UsageException(
-          "found a compressed file `"
-              + file
-              + "`, expected an uncompressed one\nhint: decompress it with `bunzip2` or `gunzip` first");
+          "found a compressed file `%s`, expected an uncompressed one\nhint: decompress it with `bunzip2` or `gunzip` first"
+              .formatted(file));
     }
   }
 

@@ -4,6 +4,7 @@ import dev.drover.change.ConfigurationChange;
 import dev.drover.change.ConfigurationCheckpoints;
 import dev.drover.change.ConfigurationCheckpoints.Checkpoint;
 import dev.drover.change.ConfigurationClient;
+import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.change.ShownConfiguration;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.ExitCode;
@@ -37,9 +38,6 @@ final class ConfigurationApplier {
    * @param expectedIndex the index that the configuration must have; null for its current one
    */
   record Mode(boolean isDryRun, boolean isForced, boolean isMerged, @Nullable Long expectedIndex) {}
-
-  /** A text with the name that determines its format. */
-  private record NamedText(String name, String text) {}
 
   private final ConfigurationClient client;
   private final CommandSender sender;
@@ -98,7 +96,8 @@ final class ConfigurationApplier {
    */
   int apply(String name, String markedText) throws IOException, InputException {
     ShownConfiguration present = ShownConfiguration.read(client.session());
-    NamedText file = new NamedText(name, ShownConfiguration.withoutMark(markedText));
+    ConfigurationText file =
+        new ConfigurationText(name, ShownConfiguration.withoutMark(markedText));
     String mark = ShownConfiguration.markIn(markedText).orElse(null);
     if (mode.isMerged() && mark == null) {
       return reject(
@@ -112,11 +111,8 @@ final class ConfigurationApplier {
       }
       if (base.isEmpty()) {
         return reject(
-            "the state "
-                + mark
-                + " is not among the checkpoints on this machine, so "
-                + name
-                + " cannot be merged");
+            "the state %s is not among the checkpoints on this machine, so %s cannot be merged"
+                .formatted(mark, name));
       }
       MergeResult merged =
           ClusterFileMerger.merge(
@@ -125,18 +121,16 @@ final class ConfigurationApplier {
               present.clusterFile());
       if (!merged.conflicts().isEmpty()) {
         return reject(
-            "both "
-                + name
-                + " and others have changed:\n  "
-                + String.join("\n  ", merged.conflicts())
-                + "\nNothing was applied");
+            "both %s and others have changed:\n  %s\nNothing was applied"
+                .formatted(name, String.join("\n  ", merged.conflicts())));
       }
-      file = new NamedText("cluster.yaml", merged.text());
+      file = new ConfigurationText("cluster.yaml", merged.text());
     }
     return apply(file, present);
   }
 
-  private int apply(NamedText file, ShownConfiguration present) throws IOException, InputException {
+  private int apply(ConfigurationText file, ShownConfiguration present)
+      throws IOException, InputException {
     isFirstConfiguration = present.text().isBlank();
     if (!isFirstConfiguration) {
       sender.print(describeDifference(present, file));
@@ -172,7 +166,7 @@ final class ConfigurationApplier {
         });
   }
 
-  private String describeDifference(ShownConfiguration present, NamedText file)
+  private String describeDifference(ShownConfiguration present, ConfigurationText file)
       throws IOException, InputException {
     differences =
         present.differences(new ShownConfiguration(0, file.text()), client.session()::send);

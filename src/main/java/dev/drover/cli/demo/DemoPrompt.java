@@ -104,10 +104,8 @@ final class DemoPrompt {
         List<String> known = new ArrayList<>(commands.keySet());
         known.addAll(FORWARDED_COMMANDS);
         throw new IOException(
-            "found `"
-                + name
-                + "`, expected a command that `help` lists"
-                + SpellingSuggestion.hintLine(name, known));
+            "found `%s`, expected a command that `help` lists%s"
+                .formatted(name, SpellingSuggestion.hintLine(name, known)));
       }
     } catch (IOException failed) {
       terminal.printError(failed);

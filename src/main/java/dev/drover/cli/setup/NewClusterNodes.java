@@ -114,23 +114,16 @@ public final class NewClusterNodes {
             .toList();
     if (addresses.size() > SiteConfiguration.MAX_LINKS) {
       throw new IllegalArgumentException(
-          "found "
-              + addresses.size()
-              + " addresses of `"
-              + name
-              + "`, expected at most "
-              + SiteConfiguration.MAX_LINKS);
+          "found %s addresses of `%s`, expected at most %s"
+              .formatted(addresses.size(), name, SiteConfiguration.MAX_LINKS));
     }
     if (role != PeerRole.WORKER) {
       addresses.forEach(address -> reserveAddress(address, name));
       if (nodes.values().stream().filter(node -> node.role() != PeerRole.WORKER).count()
           == SiteConfiguration.MAX_MEMBERS) {
         throw new IllegalArgumentException(
-            "found `"
-                + name
-                + "`, expected no more than "
-                + SiteConfiguration.MAX_MEMBERS
-                + " members and witnesses");
+            "found `%s`, expected no more than %s members and witnesses"
+                .formatted(name, SiteConfiguration.MAX_MEMBERS));
       }
     }
     if (nodes.put(name, new NewNode(name, role, addresses)) != null) {

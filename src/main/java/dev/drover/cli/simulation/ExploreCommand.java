@@ -130,9 +130,8 @@ public final class ExploreCommand implements Callable<Integer> {
             .orElseThrow(
                 () ->
                     new UsageException(
-                        "found `"
-                            + timeLimit
-                            + "`, expected --time-limit to be a duration such as `30s`"));
+                        "found `%s`, expected --time-limit to be a duration such as `30s`"
+                            .formatted(timeLimit)));
     return new Explorer.Limits(
         checkRange("--faults", faults, MAX_FAULTS),
         checkRange("--max-sequences", maxSequences, MAX_SEQUENCES),

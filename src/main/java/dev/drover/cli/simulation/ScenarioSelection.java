@@ -100,9 +100,8 @@ final class ScenarioSelection {
           file.toString(),
           scenarios.size() + " scenarios",
           "one of them" + list(scenarios),
-          "select one by its line or name, as in `--scenario "
-              + scenarios.get(0).origin().exampleLine()
-              + "`");
+          "select one by its line or name, as in `--scenario %s`"
+              .formatted(scenarios.get(0).origin().exampleLine()));
     }
     return inputs.get(0);
   }

@@ -150,7 +150,7 @@ public final class SimulateCommand implements Callable<Integer> {
       names = {"-N", "--repeat"},
       paramLabel = "COUNT",
       description =
-          "The number of runs per input for --profile, which shows the median (default:" + " 1).")
+          "The number of runs per input for --profile, which shows the median (default: 1).")
   private int repeat = 1;
 
   @Option(
@@ -204,10 +204,8 @@ public final class SimulateCommand implements Callable<Integer> {
     }
     if (warmUpSeconds < 0 || warmUpSeconds > MAX_WARM_UP_SECONDS) {
       throw new UsageException(
-          "found `"
-              + warmUpSeconds
-              + "`, expected --warm-up to be from 0 to "
-              + MAX_WARM_UP_SECONDS);
+          "found `%s`, expected --warm-up to be from 0 to %s"
+              .formatted(warmUpSeconds, MAX_WARM_UP_SECONDS));
     }
     if (profile) {
       rejectOptions("--profile", CLUSTER_OPTIONS);

@@ -181,10 +181,8 @@ final class SimulationRunner {
         && !state.configuration().nodes().isEmpty()
         && !injectionOptions.changesNodes()) {
       warnings.add(
-          file
-              + " contains no node status, so all nodes are treated as offline"
-              + System.lineSeparator()
-              + "hint: use `--all-online`, or get a CIB with its status from `cibadmin --query`");
+          "%s contains no node status, so all nodes are treated as offline%nhint: use `--all-online`, or get a CIB with its status from `cibadmin --query`"
+              .formatted(file));
     }
     PageSource page =
         writesPages()

@@ -94,7 +94,8 @@ public final class StatusDraft {
         Map.of(),
         Map.of(),
         Map.of(),
-        List.of());
+        List.of(),
+        Map.of());
   }
 
   /** Deletes the state of a node that was removed from the cluster. */

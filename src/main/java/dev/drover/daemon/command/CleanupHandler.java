@@ -27,13 +27,10 @@ record CleanupHandler(InstantSource clock, ClusterRules rules) {
     if (historyNames.isEmpty()) { // not even a removed resource has this name
       NameCheck.checkResource(configuration, resource);
     }
-    request
-        .leader()
-        .clusterController()
-        .changeStatus(
-            ResourceCleanup.of(state, historyNames, onlyNode),
-            "cleanup of " + resource + " by " + request.requestedBy(),
-            clock.instant());
+    request.changeStatus(
+        ResourceCleanup.of(state, historyNames, onlyNode),
+        "cleanup of " + resource + " by " + request.requestedBy(),
+        clock.instant());
     request.respondOnceCommitted("");
   }
 }

@@ -8,6 +8,7 @@ import dev.drover.controller.protocol.OperatorRequest.ConfirmPoweredOff;
 import dev.drover.controller.protocol.OperatorRequest.ShowStatus;
 import dev.drover.controller.protocol.ResponseData;
 import dev.drover.controller.state.OperatorRevocation;
+import dev.drover.controller.state.StatusDraft;
 import dev.drover.daemon.command.CommandRouter.LeaderCommandContext;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.ReplicatedState;
@@ -42,6 +43,10 @@ public final class CommandRouter {
       ActiveLeader leader, String requestedBy, Consumer<CommandResponse> respond) {
     void respond(CommandResponse response) {
       respond.accept(response);
+    }
+
+    void changeStatus(Consumer<StatusDraft> edit, String event, Instant now) {
+      leader.clusterController().changeStatus(edit, event, now);
     }
 
     void reject(String reason) {

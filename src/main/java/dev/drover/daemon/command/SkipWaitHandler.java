@@ -37,19 +37,15 @@ record SkipWaitHandler(InstantSource clock, ClusterRules rules) {
       request.respondOk(resource + " has no wait to skip");
       return;
     }
-    request
-        .leader()
-        .clusterController()
-        .changeStatus(
-            status ->
-                waits.forEach(
-                    wait ->
-                        status.updateMemory(
-                            memory ->
-                                memory.withSkippedWait(
-                                    wait.resource(), wait.until().toEpochMilli()))),
-            "%s: skipped the wait of %s".formatted(request.requestedBy(), resource),
-            now);
+    request.changeStatus(
+        status ->
+            waits.forEach(
+                wait ->
+                    status.updateMemory(
+                        memory ->
+                            memory.withSkippedWait(wait.resource(), wait.until().toEpochMilli()))),
+        "%s: skipped the wait of %s".formatted(request.requestedBy(), resource),
+        now);
     request.respondOnceCommitted(
         waits.stream()
             .map(

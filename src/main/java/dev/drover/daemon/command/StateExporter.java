@@ -35,19 +35,7 @@ record StateExporter(ReplicatedState replicatedState, ClusterRules rules, QueryT
   void show(ShowState command, LeaderCommandContext request) {
     ClusterStateSnapshot snapshot = replicatedState.current().snapshot();
     ClusterStateSnapshot present =
-        new ClusterStateSnapshot(
-            snapshot.index(),
-            snapshot.configurationIndex(),
-            snapshot.configurationName(),
-            snapshot.configurationText(),
-            snapshot.overrides(),
-            snapshot.rulesIndex(),
-            rules.filesForReports(),
-            request.state().status(),
-            List.of(),
-            List.of(),
-            null,
-            snapshot.nodes());
+        SnapshotCopies.withoutHistory(snapshot, rules.filesForReports(), request.state().status());
     queryThread.answer(
         () -> {
           try {

@@ -164,9 +164,8 @@ final class StatusReporter {
     return problem == null
         ? List.of()
         : List.of(
-            "The cluster's rules are not in use: "
-                + problem.replaceAll("\\s*\n\\s*", "; ")
-                + "; replace them with `drover policy apply`");
+            "The cluster's rules are not in use: %s; replace them with `drover policy apply`"
+                .formatted(problem.replaceAll("\\s*\n\\s*", "; ")));
   }
 
   /**

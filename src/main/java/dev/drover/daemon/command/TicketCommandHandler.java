@@ -28,13 +28,10 @@ record TicketCommandHandler(NodeContext context) {
               .formatted(name, known.isEmpty() ? "" : ": " + String.join(", ", known)));
     }
     Instant now = context.clock().instant();
-    request
-        .leader()
-        .clusterController()
-        .changeStatus(
-            status -> status.updateTicket(name, ticket -> changed(ticket, command, now)),
-            "%s: the ticket %s is %s".formatted(request.requestedBy(), name, command.state()),
-            now);
+    request.changeStatus(
+        status -> status.updateTicket(name, ticket -> changed(ticket, command, now)),
+        "%s: the ticket %s is %s".formatted(request.requestedBy(), name, command.state()),
+        now);
     request.respondOnceCommitted("the ticket %s is %s".formatted(name, command.state()));
   }
 

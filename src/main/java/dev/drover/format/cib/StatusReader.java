@@ -87,7 +87,8 @@ final class StatusReader {
         attributesExcept(element, NODE_ATTRIBUTES),
         FailCount.withOperations(readValues(transientAttributes, "instance_attributes")),
         readValues(transientAttributes, "utilization"),
-        List.copyOf(history.values()));
+        List.copyOf(history.values()),
+        Map.of());
   }
 
   /** Returns whether an element has an id. If not, warns that it is ignored, as in Pacemaker. */

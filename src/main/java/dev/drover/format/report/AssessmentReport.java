@@ -111,12 +111,8 @@ public final class AssessmentReport {
     if (count.disabled() == 0 && count.blocked() == 0) {
       return "";
     }
-    return count.disabled()
-        + " of "
-        + count.all()
-        + " resource instances DISABLED and "
-        + count.blocked()
-        + " BLOCKED from further action due to failure\n\n";
+    return "%s of %s resource instances DISABLED and %s BLOCKED from further action due to failure\n\n"
+        .formatted(count.disabled(), count.all(), count.blocked());
   }
 
   /**

@@ -120,7 +120,18 @@ final class NodeReader {
           default -> ReportedMembership.UNEXPECTEDLY_DOWN;
         };
     return new NodeState(
-            id, name, remote, null, null, null, null, flags, attributes, Map.of(), List.of())
+            id,
+            name,
+            remote,
+            null,
+            null,
+            null,
+            null,
+            flags,
+            attributes,
+            Map.of(),
+            List.of(),
+            Map.of())
         .withMembership(membership);
   }
 }

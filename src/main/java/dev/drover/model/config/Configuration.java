@@ -75,19 +75,7 @@ public record Configuration(
 
   /** Returns a copy with other resources. */
   public Configuration withResources(List<ResourceConfig> newResources) {
-    return new Configuration(
-        options,
-        nodes,
-        newResources,
-        locations,
-        colocations,
-        orders,
-        tickets,
-        resourceDefaults,
-        operationDefaults,
-        fencingLevels,
-        tags,
-        alerts);
+    return with(nodes, newResources);
   }
 
   /** Holds location, colocation, order and ticket constraints together. */
@@ -128,10 +116,14 @@ public record Configuration(
 
   /** Returns a copy with other nodes. */
   public Configuration withNodes(List<NodeConfig> newNodes) {
+    return with(newNodes, resources);
+  }
+
+  private Configuration with(List<NodeConfig> newNodes, List<ResourceConfig> newResources) {
     return new Configuration(
         options,
         newNodes,
-        resources,
+        newResources,
         locations,
         colocations,
         orders,

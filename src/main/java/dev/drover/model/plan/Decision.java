@@ -30,24 +30,6 @@ public record Decision(
     List<Derivation> derivations,
     DecisionExplanation explanation,
     ConfigurationChecks checks) {
-  /** Creates a decision that cannot be explained. */
-  public Decision(
-      ClusterAssessment assessment,
-      Map<String, ResourcePlacement> placements,
-      TransitionGraph transition,
-      ExecutionPolicy executionPolicy,
-      List<AllocationScore> scores,
-      List<Derivation> derivations) {
-    this(
-        assessment,
-        placements,
-        transition,
-        executionPolicy,
-        scores,
-        derivations,
-        DecisionExplanation.NONE,
-        ConfigurationChecks.NONE);
-  }
 
   /** Returns a copy with derivations. */
   public Decision withDerivations(List<Derivation> newDerivations) {

@@ -40,29 +40,17 @@ public record ExecutionPolicy(
   /** The policy without any limit or timeout. */
   public static final ExecutionPolicy UNLIMITED =
       new ExecutionPolicy(
-          Map.of(), Duration.ZERO, Duration.ZERO, Duration.ZERO, Set.of(), Set.of());
-
-  /** Creates a policy in which all resources are managed and no-quorum-policy applies at once. */
-  public ExecutionPolicy(
-      Map<ExecutionLimitKind, Integer> limits,
-      Duration fencingTimeout,
-      Duration watchdogTimeout,
-      Duration recheckInterval,
-      Set<TaskName> fatalTasks,
-      Set<TaskName> lastTasks) {
-    this(
-        limits,
-        fencingTimeout,
-        watchdogTimeout,
-        recheckInterval,
-        fatalTasks,
-        lastTasks,
-        UnmanagedResources.NONE,
-        Map.of(),
-        Map.of(),
-        FencingDeviceAccess.UNRESTRICTED,
-        TimedWaits.NONE);
-  }
+          Map.of(),
+          Duration.ZERO,
+          Duration.ZERO,
+          Duration.ZERO,
+          Set.of(),
+          Set.of(),
+          UnmanagedResources.NONE,
+          Map.of(),
+          Map.of(),
+          FencingDeviceAccess.UNRESTRICTED,
+          TimedWaits.NONE);
 
   /** Returns a copy with other waits. */
   public ExecutionPolicy withTimedWaits(TimedWaits waits) {
@@ -94,6 +82,6 @@ public record ExecutionPolicy(
    */
   public record UnmanagedResources(Set<String> nodes, Set<String> resources) {
     /** All resources are managed. */
-    static final UnmanagedResources NONE = new UnmanagedResources(Set.of(), Set.of());
+    public static final UnmanagedResources NONE = new UnmanagedResources(Set.of(), Set.of());
   }
 }

@@ -108,34 +108,6 @@ public record NodeState(
     privateAttributes = privateAttributes == null ? Map.of() : privateAttributes;
   }
 
-  /** Creates a node without private attributes. */
-  public NodeState(
-      String id,
-      String name,
-      boolean remote,
-      @Nullable String membershipStatus,
-      @Nullable String daemonStatus,
-      @Nullable String join,
-      @Nullable String expected,
-      Map<String, String> flags,
-      Map<String, String> attributes,
-      Map<String, String> utilization,
-      List<ResourceHistory> history) {
-    this(
-        id,
-        name,
-        remote,
-        membershipStatus,
-        daemonStatus,
-        join,
-        expected,
-        flags,
-        attributes,
-        utilization,
-        history,
-        Map.of());
-  }
-
   @Override
   public Map<String, String> privateAttributes() {
     return Objects.requireNonNull(privateAttributes);
@@ -294,6 +266,7 @@ public record NodeState(
         publicFlags,
         newAttributes,
         utilization,
-        newHistory);
+        newHistory,
+        Map.of());
   }
 }

@@ -106,7 +106,8 @@ final class StateReferenceRemover {
             Map.of(),
             Map.of(),
             node.utilization(),
-            List.of())
+            List.of(),
+            Map.of())
         .withMembership(ReportedMembership.ONLINE);
   }
 

@@ -106,12 +106,11 @@ public final class CertificateIssuer {
     Date notAfter = notAfter(validFor);
     if (notAfter.after(authority.certificate().getNotAfter())) {
       throw new IllegalArgumentException(
-          "`"
-              + peer.uri()
-              + "`: valid until "
-              + notAfter.toInstant()
-              + ", but the authority expires "
-              + authority.certificate().getNotAfter().toInstant());
+          "`%s`: valid until %s, but the authority expires %s"
+              .formatted(
+                  peer.uri(),
+                  notAfter.toInstant(),
+                  authority.certificate().getNotAfter().toInstant()));
     }
     List<GeneralName> names = new ArrayList<>();
     names.add(toUriName(peer.uri()));

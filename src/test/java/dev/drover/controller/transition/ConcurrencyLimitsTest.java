@@ -9,6 +9,9 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.DecisionBuilder;
 import dev.drover.model.plan.ExecutionPolicy;
+import dev.drover.model.plan.ExecutionPolicy.UnmanagedResources;
+import dev.drover.model.plan.FencingDeviceAccess;
+import dev.drover.model.plan.TimedWaits;
 import dev.drover.model.task.Task;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +27,17 @@ class ConcurrencyLimitsTest {
   private static ConcurrencyLimits limits(Map<ExecutionLimitKind, Integer> maximums) {
     return new ConcurrencyLimits(
         new ExecutionPolicy(
-            maximums, Duration.ZERO, Duration.ZERO, Duration.ZERO, Set.of(), Set.of()));
+            maximums,
+            Duration.ZERO,
+            Duration.ZERO,
+            Duration.ZERO,
+            Set.of(),
+            Set.of(),
+            UnmanagedResources.NONE,
+            Map.of(),
+            Map.of(),
+            FencingDeviceAccess.UNRESTRICTED,
+            TimedWaits.NONE));
   }
 
   private static Action action(ExecutorKind kind, String task, String node) {

@@ -23,7 +23,7 @@ class OperationHistoryWriterTest {
       new NodeDraft(
           new NodeState(
               "1", "quay", false, "true", "online", "member", "member", Map.of(), Map.of(),
-              Map.of(), List.of()));
+              Map.of(), List.of(), Map.of()));
 
   private void recordResult(String task, long intervalMs, int expectedRc, int rc) {
     HistoryEntry entry =

@@ -135,7 +135,8 @@ class StateReplicatorTest {
             node.flags(),
             node.attributes(),
             node.utilization(),
-            histories);
+            histories,
+            Map.of());
     ReportedClusterStatus empty = stateMachine.snapshot().status();
     ReportedClusterStatus after =
         new ReportedClusterStatus(true, null, null, List.of(full), List.of());

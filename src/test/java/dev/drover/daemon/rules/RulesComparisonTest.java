@@ -9,8 +9,10 @@ import dev.drover.daemon.rules.RulesComparison.RulesChanges;
 import dev.drover.format.yaml.ClusterFileReader;
 import dev.drover.model.plan.ActionOrder;
 import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
+import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.ExecutionPolicy.UnmanagedResources;
 import dev.drover.model.plan.FencingDeviceAccess;
@@ -82,7 +84,9 @@ class RulesComparisonTest {
             new TransitionGraph(List.of(), List.of(), List.of()),
             policy,
             List.of(),
-            List.of());
+            List.of(),
+            DecisionExplanation.NONE,
+            ConfigurationChecks.NONE);
     return (state, now) ->
         new ExecutableDecision(
             decision,

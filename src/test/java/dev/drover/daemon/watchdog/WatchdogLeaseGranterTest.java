@@ -127,7 +127,8 @@ class WatchdogLeaseGranterTest implements WatchdogLeaseGranter.Leader {
         flags,
         Map.of(),
         Map.of(),
-        List.of());
+        List.of(),
+        Map.of());
   }
 
   @Test

@@ -351,7 +351,8 @@ final class RandomStates {
         values(),
         values(),
         values(),
-        history);
+        history,
+        Map.of());
   }
 
   private OperationRecord operation() {

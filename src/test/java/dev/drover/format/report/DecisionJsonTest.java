@@ -17,10 +17,12 @@ import dev.drover.model.Role;
 import dev.drover.model.Score;
 import dev.drover.model.plan.Action.ExecutedAction;
 import dev.drover.model.plan.Action.ExecutorKind;
+import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.AllocationScore;
 import dev.drover.model.plan.Decision.Derivation;
 import dev.drover.model.plan.DecisionBuilder;
+import dev.drover.model.plan.DecisionExplanation;
 import dev.drover.model.plan.ResourceAssessment.BundleAssessment;
 import dev.drover.model.task.Task;
 import java.io.IOException;
@@ -109,7 +111,9 @@ class DecisionJsonTest {
             withoutScores.executionPolicy(),
             List.of(
                 new AllocationScore(AllocationScore.PROMOTION, "c:0", "", Score.MINUS_INFINITY)),
-            List.of(new Derivation("fact", "rule", List.of("cause"))));
+            List.of(new Derivation("fact", "rule", List.of("cause"))),
+            DecisionExplanation.NONE,
+            ConfigurationChecks.NONE);
     List<ExecutedAction> executed =
         decision.transition().executedActions().stream()
             .map(action -> ExecutedAction.done(action, 0))

@@ -3,6 +3,7 @@ package dev.drover.model.plan;
 import dev.drover.model.Role;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision.ResourcePlacement;
+import dev.drover.model.plan.ExecutionPolicy.UnmanagedResources;
 import dev.drover.model.plan.TransitionGraph.ActionDependency;
 import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
@@ -23,7 +24,12 @@ public final class DecisionBuilder {
           Duration.ZERO,
           Duration.ZERO,
           Set.of(Task.START, Task.STOP),
-          Set.of());
+          Set.of(),
+          UnmanagedResources.NONE,
+          Map.of(),
+          Map.of(),
+          FencingDeviceAccess.UNRESTRICTED,
+          TimedWaits.NONE);
 
   private final List<NodeAssessment> nodes = new ArrayList<>();
   private final List<ResourceAssessment> resources = new ArrayList<>();
@@ -173,6 +179,8 @@ public final class DecisionBuilder {
         new TransitionGraph(actions, dependencies, List.of()),
         EXECUTION_POLICY,
         List.of(),
-        List.of());
+        List.of(),
+        DecisionExplanation.NONE,
+        ConfigurationChecks.NONE);
   }
 }

@@ -71,7 +71,8 @@ class SettingResolverTest {
             Map.of(),
             Map.of("standby", "on"),
             Map.of(),
-            List.of());
+            List.of(),
+            Map.of());
     Map<String, String> attributes =
         new NodeAttributeResolver(Instant.EPOCH, "blue", "1")
             .resolve("1", "n1", NodeKind.MEMBER, config, state);

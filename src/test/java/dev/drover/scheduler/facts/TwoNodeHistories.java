@@ -63,6 +63,7 @@ final class TwoNodeHistories {
         Map.of(),
         Map.of(),
         Map.of(),
-        List.of(new ResourceHistory("vm", AGENT, Map.of(), records)));
+        List.of(new ResourceHistory("vm", AGENT, Map.of(), records)),
+        Map.of());
   }
 }
