@@ -54,7 +54,7 @@ class RulesCommandTest {
   void suggestsAStageForAMisspelledOne() {
     assertEquals(64, run("rules", "--rules", SMALL_RULES, "--stage", "2-fense"));
     assertEquals(
-        "error: found `2-fense`, expected a stage\nhint: did you mean `2-fence`?\nhint: see `drover rules list --help`\n",
+        "error: found `2-fense`, expected a stage\nhint: did you mean `2-fence`?\nhint: see `drover rules --help`\n",
         err.toString());
   }
 
