@@ -1,2 +1,5 @@
 # Restarts clients when their database gets a new primary.
 # This policy adds its rules to the built-in ones, and disables or replaces none of them.
+
+# While a rule fails, resources with this option are neither started nor promoted.
+fail-closed: {options: [x-restart-after-promotion]}

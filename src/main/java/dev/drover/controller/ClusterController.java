@@ -59,6 +59,9 @@ public final class ClusterController {
    */
   private static final int MAX_TRANSITIONS = 50;
 
+  /** Limits the decisions for one plan, because a tracked condition may depend on its own past. */
+  private static final int MAX_CONDITION_DEPTH = 4;
+
   private static final Duration MAX_RECHECK_INTERVAL = Duration.ofMinutes(1);
 
   private static final Duration FAILED_DECISION_DELAY = Duration.ofSeconds(2);
@@ -767,6 +770,11 @@ public final class ClusterController {
     }
     if (claims.restoreKnownClaims(decision.decision(), now)) {
       sessions.update(now);
+      decision = transitionPlanner.plan(state(), now);
+    }
+    for (int i = 0;
+        i < MAX_CONDITION_DEPTH && memoryRecorder.recordConditions(decision, now);
+        i++) {
       decision = transitionPlanner.plan(state(), now);
     }
     if (memoryRecorder.recordDecision(decision, now)

@@ -3,6 +3,7 @@ package dev.drover.controller;
 import dev.drover.controller.DepartureReasons.PostponedRestart;
 import dev.drover.controller.transition.PlannedOperation;
 import dev.drover.model.Role;
+import dev.drover.model.fact.ConditionHolds;
 import dev.drover.model.fact.MoveCause;
 import dev.drover.model.plan.ClusterAssessment;
 import dev.drover.model.plan.Decision.ExecutableDecision;
@@ -15,6 +16,7 @@ import dev.drover.model.status.FailureTimes;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationRecord;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.TrackedCondition;
 import dev.drover.model.task.Task;
 import java.time.Instant;
 import java.util.Comparator;
@@ -176,6 +178,16 @@ final class MemoryRecorder {
                 assessment.nodes().stream().map(NodeAssessment::name).collect(Collectors.toSet()),
                 resource -> assessment.resourcesNamed(resource).anyMatch(each -> !each.removed())));
     return update.hasNewLocation();
+  }
+
+  /** Records which of the rules' own conditions are true, and returns whether that has changed. */
+  boolean recordConditions(ExecutableDecision decision, Instant now) {
+    ClusterMemory before = memory();
+    Set<ConditionHolds> holding = decision.decision().executionPolicy().timedWaits().conditions();
+    set(
+        before.withConditions(
+            TrackedCondition.update(before.trackedConditions(), holding, now.toEpochMilli())));
+    return memory() != before;
   }
 
   /** Records why resources were restarted during a recovery. No action may be waiting. */

@@ -108,10 +108,11 @@ final class PlanBasis {
 
   private static ExecutionPolicy limits(Decision decision) {
     // The fallback on other rules can change whether a fencing must interrupt the transition.
-    boolean readsFencings = decision.executionPolicy().timedWaits().readsFencings();
+    TimedWaits all = decision.executionPolicy().timedWaits();
     return decision
         .executionPolicy()
-        .withTimedWaits(new TimedWaits(List.of(), null, readsFencings, false));
+        .withTimedWaits(
+            new TimedWaits(List.of(), null, all.readsFencings(), false, all.conditions()));
   }
 
   /** What an executed action does, without the reason for it. */

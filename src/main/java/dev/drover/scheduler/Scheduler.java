@@ -48,6 +48,7 @@ import dev.drover.scheduler.facts.OptionDefaults;
 import dev.drover.scheduler.placement.PlacementInputBuilder;
 import dev.drover.scheduler.placement.ResourcePlacer.PlacementResult;
 import dev.drover.scheduler.placement.ScoreHistory;
+import dev.drover.scheduler.placement.UtilizationFacts;
 import dev.drover.scheduler.resources.Placement;
 import dev.drover.scheduler.resources.PrimitiveState;
 import dev.drover.scheduler.resources.ScheduledResource;
@@ -264,6 +265,7 @@ public final class Scheduler {
           assessment.withNodeProblems(
               AssessmentBuilder.nodeProblems(session, decisionInput.nodes()),
               AssessmentBuilder.pacemakerConflicts(session, decisionInput.nodes()));
+      session.insertAll(UtilizationFacts.of(decisionInput, now, session::isReadByRules));
       session.fireStage(SCORE);
       PlacementResult placementResult = place(constraintFacts, evaluatedHistories, primitiveStates);
       act(evaluatedHistories, primitiveStates, placementResult);

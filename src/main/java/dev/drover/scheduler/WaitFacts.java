@@ -5,6 +5,8 @@ import dev.drover.model.fact.Active;
 import dev.drover.model.fact.Ban;
 import dev.drover.model.fact.BanUntil;
 import dev.drover.model.fact.Cause;
+import dev.drover.model.fact.ConditionHolds;
+import dev.drover.model.fact.ConfiguredPrimitive;
 import dev.drover.model.fact.LastFencing;
 import dev.drover.model.fact.LastLocation;
 import dev.drover.model.fact.MustStop;
@@ -18,8 +20,12 @@ import dev.drover.model.fact.StartNotBefore;
 import dev.drover.model.plan.TimedWaits;
 import dev.drover.model.plan.TimedWaits.Wait;
 import dev.drover.model.status.ClusterMemory;
+import dev.drover.model.status.GuardedResources;
+import dev.drover.model.status.TrackedCondition;
 import dev.drover.rules.Conclusion;
 import dev.drover.rules.RuleSession;
+import dev.drover.rules.source.InvalidRulesException;
+import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.scheduler.facts.NodeTable;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,6 +37,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -40,6 +48,9 @@ import java.util.stream.Stream;
 final class WaitFacts {
   /** The end of the year 9999; a later time cannot be shown as a date. */
   private static final long LATEST_TIME = 253_402_300_799L;
+
+  /** The limit for the name and subject of a condition together. */
+  private static final int MAX_TEXT = 256;
 
   private final RuleSession session;
   private final NodeTable nodes;
@@ -77,10 +88,16 @@ final class WaitFacts {
     checkResources(session.values(StartNotBefore.class, StartNotBefore::resource));
     List<StartNotBefore> pending =
         sorted(StartNotBefore.class).filter(wait -> applies(wait.resource(), wait.time())).toList();
-    if (pending.isEmpty()) {
+    GuardedResources guarded = memory.guarded();
+    if (pending.isEmpty() && guarded == null) {
       return;
     }
     Map<String, List<Starting>> starting = startingPrimitivesByName();
+    if (guarded != null) {
+      Stream<Starting> withheld =
+          select(guarded).flatMap(each -> starting.getOrDefault(each.id(), List.of()).stream());
+      insert(guarded, withheld.distinct().map(each -> each.withhold("the failed policy")));
+    }
     for (StartNotBefore wait : pending) {
       Instant until = toInstant(wait.time());
       List<Starting> withheld = starting.getOrDefault(wait.resource(), List.of());
@@ -105,6 +122,30 @@ final class WaitFacts {
       throw new IllegalArgumentException(
           "a rule refers to the unknown resource `" + Collections.min(names) + "`");
     }
+  }
+
+  /** Returns the guarded resources. A name that does not exist may mean any service. */
+  private Stream<Resource> select(GuardedResources guarded) {
+    boolean isAll =
+        guarded.equals(GuardedResources.ALL)
+            || !InvalidConclusionFinder.resourceNames(session).containsAll(guarded.resources());
+    // Fencing and stops need the devices, and the connections to nodes.
+    Map<String, Boolean> isConnection =
+        session.index(
+            ConfiguredPrimitive.class,
+            ConfiguredPrimitive::name,
+            ConfiguredPrimitive::remoteConnection);
+    Predicate<Resource> isService =
+        each ->
+            each.isPrimitive()
+                && !each.standard().equals("stonith")
+                && !isConnection.getOrDefault(each.id(), false);
+    return sorted(Resource.class)
+        .filter(
+            each ->
+                (isAll && isService.test(each))
+                    || names(each).anyMatch(guarded.resources()::contains)
+                    || guarded.options().stream().anyMatch(each::has));
   }
 
   /** A primitive that is to start, or that runs and is only to be promoted. */
@@ -195,7 +236,28 @@ final class WaitFacts {
             .min(Comparator.naturalOrder())
             .orElse(null),
         session.isReadByRules(LastFencing.class),
-        session.isReadByRules(LastLocation.class) || session.isReadByRules(PastMove.class));
+        session.isReadByRules(LastLocation.class) || session.isReadByRules(PastMove.class),
+        findConditions());
+  }
+
+  private Set<ConditionHolds> findConditions() {
+    if (memory.guarded() != null) {
+      // A policy that fails because of a condition must not get past its failure by forgetting it.
+      return memory.trackedConditions().stream()
+          .filter(TrackedCondition::isTrue)
+          .map(TrackedCondition::toFact)
+          .collect(Collectors.toSet());
+    }
+    List<ConditionHolds> all = session.facts(ConditionHolds.class);
+    if (all.size() > TrackedCondition.MAX_COUNT
+        || all.stream()
+            .anyMatch(each -> each.name().length() + each.subject().length() > MAX_TEXT)) {
+      String limit =
+          "at most %d, of up to %d characters".formatted(TrackedCondition.MAX_COUNT, MAX_TEXT);
+      throw new InvalidRulesException(
+          RuleProblem.of("rules", all.size() + " facts ConditionHolds", limit, null));
+    }
+    return Set.copyOf(all);
   }
 
   /** Adds the inserted facts to the rules' conclusions, each with the rule of its wait. */

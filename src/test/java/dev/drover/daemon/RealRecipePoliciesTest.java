@@ -92,4 +92,20 @@ class RealRecipePoliciesTest {
       cluster.waitUntil("web runs on b", () -> cluster.isRunning("web", "b"));
     }
   }
+
+  @Test
+  void misspeltPolicyFailsClosed() throws Exception {
+    try (TestCluster cluster = new TestCluster(folder, "a", "b").withoutRestarts()) {
+      start(cluster, "no-lagging-backup", "x-max-lag: 10");
+      succeed(cluster, "policy-apply", RecipePolicies.misspelt());
+      set(cluster, "a", "block-height", "5000");
+      set(cluster, "b", "block-height", "100");
+      cluster.powerOff("a");
+      cluster.waitUntil("b leads", () -> cluster.isLogged("b continues alone"));
+      awaitStatus(cluster, "The policy fails closed");
+      awaitStatus(cluster, "the failed policy");
+      assertThat(cluster.isRunning("web", "b")).isFalse();
+      assertThat(cluster.isLogged("web on b: start")).isFalse();
+    }
+  }
 }

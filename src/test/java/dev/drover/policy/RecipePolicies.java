@@ -61,4 +61,22 @@ public final class RecipePolicies {
       throw new UncheckedIOException(unreadable);
     }
   }
+
+  /** Returns no-lagging-backup with a rule that fails in the minute after a fencing. */
+  public static Map<String, String> misspelt() throws IOException {
+    Map<String, String> files = files(FOLDER.resolve("no-lagging-backup"));
+    files.put(
+        "5-act/pause.drl",
+        """
+        import dev.drover.model.fact.*;
+        rule "The service pauses after fencing"
+        when
+          CurrentTime($now : seconds)
+          LastFencing(time > $now - 60, $time : time)
+        then
+          insertLogical(new StartNotBefore("wbe", $time + 5, "a pause"));
+        end
+        """);
+    return files;
+  }
 }

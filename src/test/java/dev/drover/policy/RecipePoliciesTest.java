@@ -12,6 +12,7 @@ import dev.drover.model.plan.TimedWaits.Wait;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.RememberedAttributes.Value;
+import dev.drover.model.status.TrackedCondition;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
@@ -168,7 +169,9 @@ class RecipePoliciesTest {
                 .memory()
                 .withSkippedWait("signer", 1)
                 .withSkippedWait("signer", 2)
-                .withReboot("elm", 3));
+                .withReboot("elm", 3)
+                .withConditions(
+                    List.of(new TrackedCondition("hot", "elm", true, List.of(9L, 4L)))));
     Path cib = folder.resolve("cib.xml");
     try (Writer out = Files.newBufferedWriter(cib)) {
       CibWriter.write(state, out);

@@ -3,6 +3,7 @@ package dev.drover.cli.policy;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.UsageException;
 import dev.drover.format.ShellCommand;
+import dev.drover.model.status.GuardedResources;
 import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.StageNames;
 import java.io.IOException;
@@ -58,7 +59,10 @@ final class PolicyInitCommand implements Callable<Integer> {
       throw rejection("`" + existing + "` already exists", "choose another directory");
     }
     template.write();
-    Files.writeString(manifest, PolicyManifest.write(List.of()), StandardOpenOption.CREATE_NEW);
+    Files.writeString(
+        manifest,
+        PolicyManifest.write(List.of(), GuardedResources.ALL),
+        StandardOpenOption.CREATE_NEW);
     PrintWriter out = spec.commandLine().getOut();
     out.println("Created " + manifest);
     template.files().forEach(file -> out.println("Created " + file));

@@ -6,8 +6,10 @@ import dev.drover.model.status.ClusterMemory.Fencing;
 import dev.drover.model.status.ClusterMemory.Location;
 import dev.drover.model.status.ClusterMemory.SkippedWaits;
 import dev.drover.model.status.RememberedAttributes;
+import dev.drover.model.status.TrackedCondition;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +21,8 @@ public record MemoryPatch(
     @Nullable MapPatch<RememberedAttributes> attributes,
     @Nullable MapPatch<SkippedWaits> skippedWaits,
     @Nullable MapPatch<Long> reboots,
-    @Nullable ClockLag clockLag) {
+    @Nullable ClockLag clockLag,
+    @Nullable MapPatch<TrackedCondition> conditions) {
 
   /**
    * The changes of one map.
@@ -92,17 +95,25 @@ public record MemoryPatch(
         MapPatch.between(before == null ? null : before.attributes(), after.attributes()),
         MapPatch.between(before == null ? null : before.skippedWaits(), after.skippedWaits()),
         MapPatch.between(before == null ? null : before.reboots(), after.reboots()),
-        before != null && before.clockLag().equals(after.clockLag()) ? null : after.clockLag());
+        before != null && before.clockLag().equals(after.clockLag()) ? null : after.clockLag(),
+        MapPatch.between(before == null ? null : conditionsOf(before), conditionsOf(after)));
+  }
+
+  private static Map<String, TrackedCondition> conditionsOf(ClusterMemory memory) {
+    return Objects.requireNonNullElse(memory.conditions(), Map.of());
   }
 
   ClusterMemory applyTo(ClusterMemory before) {
+    Map<String, TrackedCondition> tracked = MapPatch.apply(conditions, conditionsOf(before));
     return new ClusterMemory(
         MapPatch.apply(fencings, before.fencings()),
         MapPatch.apply(locations, before.locations()),
         MapPatch.apply(attributes, before.attributes()),
         MapPatch.apply(skippedWaits, before.skippedWaits()),
         MapPatch.apply(reboots, before.reboots()),
-        clockLag == null ? before.clockLag() : clockLag);
+        clockLag == null ? before.clockLag() : clockLag,
+        tracked.isEmpty() ? null : tracked,
+        null);
   }
 
   boolean canSplit() {
@@ -110,7 +121,8 @@ public record MemoryPatch(
         || MapPatch.canSplit(locations)
         || MapPatch.canSplit(attributes)
         || MapPatch.canSplit(skippedWaits)
-        || MapPatch.canSplit(reboots);
+        || MapPatch.canSplit(reboots)
+        || MapPatch.canSplit(conditions);
   }
 
   MemoryPatch half(boolean isFirst) {
@@ -120,6 +132,7 @@ public record MemoryPatch(
         MapPatch.half(attributes, isFirst),
         MapPatch.half(skippedWaits, isFirst),
         MapPatch.half(reboots, isFirst),
-        clockLag);
+        clockLag,
+        MapPatch.half(conditions, isFirst));
   }
 }

@@ -48,6 +48,7 @@ record RulesUpdateHandler(
   static final String CHECK_VERB = "member-check-policy";
 
   private static final int POLICY_PROTOCOL_VERSION = 2;
+  private static final int FAIL_CLOSED_PROTOCOL_VERSION = 3;
 
   /**
    * Responds with the decisions that new rules would change. If that harms a service, the response
@@ -77,21 +78,28 @@ record RulesUpdateHandler(
   }
 
   private Optional<CommandResponse> rejectIfMemberIsOlder() {
+    return rejectIfMemberIsOlder(POLICY_PROTOCOL_VERSION, "policies");
+  }
+
+  private Optional<CommandResponse> rejectIfMemberIsOlder(int version, String feature) {
     List<String> older =
-        protocolVersions.nodesBefore(POLICY_PROTOCOL_VERSION, context.site().memberNames()).stream()
+        protocolVersions.nodesBefore(version, context.site().memberNames()).stream()
             .sorted()
             .toList();
     return older.isEmpty()
         ? Optional.empty()
         : Optional.of(
             CommandResponse.rejected(
-                "`%s` runs an older release, which does not support policies, or has not reported its release yet%nhint: start or upgrade all members first"
-                    .formatted(String.join("`, `", older))));
+                "`%s` runs an older release, which does not support %s, or has not reported its release yet%nhint: start or upgrade all members first"
+                    .formatted(String.join("`, `", older), feature)));
   }
 
   /** Changes the rules once every member has compiled them. */
   void apply(ApplyRules command, LeaderCommandContext request) {
-    Optional<CommandResponse> rejection = rejectIfMemberIsOlder();
+    Optional<CommandResponse> rejection =
+        new StoredRules(command.files()).guarded() == null
+            ? rejectIfMemberIsOlder()
+            : rejectIfMemberIsOlder(FAIL_CLOSED_PROTOCOL_VERSION, "`fail-closed`");
     if (new StoredRules(command.files()).isPolicy() && rejection.isPresent()) {
       request.respond(rejection.get());
       return;

@@ -24,6 +24,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,9 +111,13 @@ public final class DecisionRecorder implements AutoCloseable {
    * Returns a planner that records each decision that is adopted and has actions.
    *
    * @param usedRules returns the files of the rules that have made the planner's last decision
+   * @param usedState returns the state as these rules have seen it
    */
   public TransitionPlanner record(
-      Decider decider, TransitionPlanner planner, Supplier<Map<String, String>> usedRules) {
+      Decider decider,
+      TransitionPlanner planner,
+      Supplier<Map<String, String>> usedRules,
+      UnaryOperator<ClusterState> usedState) {
     return !isEnabled()
         ? planner
         : new TransitionPlanner() {
@@ -121,7 +126,9 @@ public final class DecisionRecorder implements AutoCloseable {
           @Override
           public ExecutableDecision plan(ClusterState state, Instant now) {
             ExecutableDecision decision = planner.plan(state, now);
-            last = new MadeDecision(decider, state, now, usedRules.get(), decision, null);
+            last =
+                new MadeDecision(
+                    decider, usedState.apply(state), now, usedRules.get(), decision, null);
             return decision;
           }
 
@@ -188,7 +195,7 @@ public final class DecisionRecorder implements AutoCloseable {
     Recording previous = lastSaved;
     // The survivor of a pair repeats one decision for as long as fencing fails.
     if (previous != null
-        && previous.state() == made.state
+        && isSameInput(previous.state(), made.state)
         && Objects.equals(previous.ownRules(), ownVersion)
         && plan.matches(previous.plan())) {
       return;
@@ -212,6 +219,11 @@ public final class DecisionRecorder implements AutoCloseable {
       var unused =
           thread.schedule(() -> sync(files, written), SYNC_DELAY.toMillis(), TimeUnit.MILLISECONDS);
     }
+  }
+
+  /** A failed policy's decisions each get a copy of the state. */
+  private static boolean isSameInput(ClusterState one, ClusterState other) {
+    return one == other || (one.status().memory().guarded() != null && one.equals(other));
   }
 
   private void sync(RecordingWriter files, List<Path> written) {

@@ -13,6 +13,7 @@ import dev.drover.model.status.RememberedAttributes;
 import dev.drover.model.status.ReportedClusterStatus;
 import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import dev.drover.model.status.ResourceHistory;
+import dev.drover.model.status.TrackedCondition;
 import dev.drover.scheduler.facts.MaskedDigests;
 import java.time.Instant;
 import java.util.HashMap;
@@ -200,30 +201,39 @@ public final class RecordingMask {
 
   private ClusterMemory maskMemory(ClusterMemory memory) {
     return new ClusterMemory(
-        replaceValues(
-            memory.fencings(),
-            (node, old) ->
-                new ClusterMemory.Fencing(
-                    old.time(),
-                    secrets.maskText(old.reason()),
-                    secrets.maskText(old.result()),
-                    old.returnedAt(),
-                    old.isConfirmed())),
-        replaceValues(memory.locations(), (resource, old) -> old.withReasons(secrets::maskText)),
-        replaceValues(
-            memory.attributes(),
-            (node, remembered) ->
-                new RememberedAttributes(
-                    replaceValues(
-                        remembered.values(),
-                        (name, old) ->
-                            new RememberedAttributes.Value(
-                                maskReportedValue(name, old.text()),
-                                old.changedAt(),
-                                old.erasedAt())))),
-        memory.skippedWaits(),
-        memory.reboots(),
-        memory.clockLag());
+            replaceValues(
+                memory.fencings(),
+                (node, old) ->
+                    new ClusterMemory.Fencing(
+                        old.time(),
+                        secrets.maskText(old.reason()),
+                        secrets.maskText(old.result()),
+                        old.returnedAt(),
+                        old.isConfirmed())),
+            replaceValues(
+                memory.locations(), (resource, old) -> old.withReasons(secrets::maskText)),
+            replaceValues(
+                memory.attributes(),
+                (node, remembered) ->
+                    new RememberedAttributes(
+                        replaceValues(
+                            remembered.values(),
+                            (name, old) ->
+                                new RememberedAttributes.Value(
+                                    maskReportedValue(name, old.text()),
+                                    old.changedAt(),
+                                    old.erasedAt())))),
+            memory.skippedWaits(),
+            memory.reboots(),
+            memory.clockLag(),
+            null,
+            memory.guarded())
+        .withConditions(memory.trackedConditions().stream().map(this::maskCondition).toList());
+  }
+
+  private TrackedCondition maskCondition(TrackedCondition old) {
+    return new TrackedCondition(
+        secrets.maskText(old.name()), secrets.maskText(old.subject()), old.isTrue(), old.starts());
   }
 
   private static <V> Map<String, V> replaceValues(

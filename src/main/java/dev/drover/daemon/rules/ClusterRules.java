@@ -84,7 +84,8 @@ public final class ClusterRules {
     return recorder.record(
         decider,
         reportFailures(decider == Decider.LEADER ? statistics.measure(planner()) : planner()),
-        rules::provenFiles);
+        rules::provenFiles,
+        rules::asDecided);
   }
 
   /** Returns a planner that logs its failure, and throws {@link DecisionFailedException}. */
@@ -116,7 +117,7 @@ public final class ClusterRules {
       return () -> first;
     }
     TransitionPlanner proven = rules.provenRules();
-    TransitionPlanner builtIn = reportFailures(rules.shippedRules());
+    TransitionPlanner builtIn = reportFailures(rules.guard(rules.shippedRules()));
     return () -> {
       try {
         return proven.plan(state, now);

@@ -55,7 +55,9 @@ public final class DecisionTimeLimit {
         return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
       } catch (TimeoutException e) {
         if (cpuTime(thread).compareTo(limit) >= 0 || elapsedLimits == maxElapsedLimits) {
-          throw new InvalidRulesException(describeTimeout(thread, limit));
+          InvalidRulesException timeout = new InvalidRulesException(describeTimeout(thread, limit));
+          timeout.initCause(e);
+          throw timeout;
         }
       } catch (ExecutionException e) {
         if (e.getCause() instanceof Error error) {

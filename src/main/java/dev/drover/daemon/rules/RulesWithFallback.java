@@ -4,10 +4,13 @@ import dev.drover.controller.TransitionPlanner;
 import dev.drover.daemon.rules.ClusterRules.RulesTrialMarker;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.GuardedResources;
+import dev.drover.rules.source.StoredRules;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -15,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides by the cluster's rules. If they fail, the previous rules take their place until others
- * are applied, or the built-in rules.
+ * are applied, or the built-in rules. A policy that fails closed keeps its resources from starting
+ * meanwhile, and each decision tries it again.
  */
 final class RulesWithFallback implements TransitionPlanner {
   private final TransitionPlanner shippedRules;
@@ -36,7 +40,11 @@ final class RulesWithFallback implements TransitionPlanner {
 
   private Map<String, String> fallbackFiles = Map.of();
 
+  /** Null unless the rules fail closed. */
+  private @Nullable GuardedResources guarded;
+
   private @Nullable String problem;
+  private boolean isRetried;
   private boolean needsReload;
   private boolean hasDecided;
 
@@ -76,6 +84,8 @@ final class RulesWithFallback implements TransitionPlanner {
       fallbackFiles = ruleFiles;
     }
     ruleFiles = newFiles;
+    guarded = new StoredRules(newFiles).guarded();
+    isRetried = false;
     hasDecided = newFiles.isEmpty();
     if (newFiles.isEmpty()) {
       useLoaded(shippedRules);
@@ -105,9 +115,7 @@ final class RulesWithFallback implements TransitionPlanner {
   /** Handles a failure to load the current rules. Repeated I/O errors are reported once. */
   void loadingFailed(Throwable error) {
     boolean isRetry = needsReload;
-    needsReload =
-        Stream.iterate(error, Objects::nonNull, Throwable::getCause)
-            .anyMatch(IOException.class::isInstance);
+    needsReload = hasCause(error, IOException.class);
     if (!isRetry || !needsReload) {
       stopUsingClusterRules(String.valueOf(error.getMessage()));
     }
@@ -125,7 +133,24 @@ final class RulesWithFallback implements TransitionPlanner {
 
   /** Returns the rules that have decided last. They are thread-safe, and do not fall back. */
   TransitionPlanner provenRules() {
-    return hasDecided && problem == null ? clusterRules : fallbackRules;
+    return problem != null ? guard(fallbackRules) : hasDecided ? clusterRules : fallbackRules;
+  }
+
+  /** Returns a thread-safe planner that starts nothing that the cluster's policy guards. */
+  TransitionPlanner guard(TransitionPlanner substitute) {
+    GuardedResources resources = guarded;
+    return resources == null
+        ? substitute
+        : (state, now) -> substitute.plan(guard(state, resources), now);
+  }
+
+  private static ClusterState guard(ClusterState state, GuardedResources resources) {
+    return state.withMemory(state.status().memory().withGuarded(resources));
+  }
+
+  /** Returns a state as the rules of the last decision have seen it. */
+  ClusterState asDecided(ClusterState state) {
+    return problem == null || guarded == null ? state : guard(state, guarded);
   }
 
   /** Returns whether the cluster's rules are loaded, but have not made their first decision. */
@@ -150,12 +175,21 @@ final class RulesWithFallback implements TransitionPlanner {
     if (problem == null && !hasDecided && !trialMarker.markStarted(ruleFiles, rulesIndex)) {
       stopUsingClusterRules("the daemon crashed each time that it used them");
     }
-    if (problem == null) {
+    if (problem == null || isRetried) {
       try {
-        return clusterRules.plan(state, now);
+        ExecutableDecision decision = clusterRules.plan(state, now);
+        problem = null;
+        return decision;
       } catch (RuntimeException | StackOverflowError | OutOfMemoryError error) {
-        stopUsingClusterRules(
-            error instanceof Error ? error.toString() : String.valueOf(error.getMessage()));
+        // Each further try would leave another thread running, or endanger the daemon.
+        isRetried =
+            guarded != null
+                && !hasCause(error, TimeoutException.class)
+                && !hasCause(error, OutOfMemoryError.class);
+        if (problem == null || !isRetried) {
+          stopUsingClusterRules(
+              error instanceof Error ? error.toString() : String.valueOf(error.getMessage()));
+        }
       } finally {
         if (!hasDecided) {
           hasDecided = true;
@@ -164,13 +198,13 @@ final class RulesWithFallback implements TransitionPlanner {
       }
     }
     try {
-      return fallbackRules.plan(state, now);
+      return fallbackRules.plan(asDecided(state), now);
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError fallbackError) {
       if (fallbackRules == shippedRules) {
         throw fallbackError;
       }
       fallBackOnShippedRules();
-      return shippedRules.plan(state, now);
+      return shippedRules.plan(asDecided(state), now);
     }
   }
 
@@ -180,16 +214,25 @@ final class RulesWithFallback implements TransitionPlanner {
   }
 
   private void stopUsingClusterRules(String reason) {
-    problem = reason;
+    problem =
+        guarded == null
+            ? reason
+            : reason + "\nThe policy fails closed: what it guards is not started or promoted";
     String replacement =
         fallbackRules == shippedRules ? "the built-in rules" : "the previous rules";
     onFailure.accept(
         "the cluster's rules are not in use: %s%nThe cluster uses %s until %s"
             .formatted(
-                reason,
+                problem,
                 replacement,
                 needsReload
                     ? "it can load them; it keeps trying"
-                    : "you replace them with `drover policy apply`"));
+                    : isRetried
+                        ? "they work again; each decision tries them"
+                        : "you replace them with `drover policy apply`"));
+  }
+
+  private static boolean hasCause(Throwable error, Class<?> type) {
+    return Stream.iterate(error, Objects::nonNull, Throwable::getCause).anyMatch(type::isInstance);
   }
 }

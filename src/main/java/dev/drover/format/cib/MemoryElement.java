@@ -9,6 +9,7 @@ import dev.drover.model.status.ClusterMemory.Fencing;
 import dev.drover.model.status.ClusterMemory.Location;
 import dev.drover.model.status.ClusterMemory.Move;
 import dev.drover.model.status.RememberedAttributes.Value;
+import dev.drover.model.status.TrackedCondition;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -96,6 +97,11 @@ final class MemoryElement {
                     .ends()
                     .forEach(end -> element.add("skipped", "for", resource, "until-ms", end)));
     memory.reboots().forEach((node, time) -> element.add("rebooted", "host", node, "at-ms", time));
+    for (TrackedCondition each : memory.trackedConditions()) {
+      XmlElement tracked =
+          element.add("tracked", "that", each.name(), "of", each.subject(), "holds", each.isTrue());
+      each.starts().forEach(time -> tracked.add("began", "at-ms", time));
+    }
     return element;
   }
 
@@ -118,6 +124,7 @@ final class MemoryElement {
     Map<String, Fencing> fencings = new TreeMap<>();
     Map<String, Location> locations = new TreeMap<>();
     Map<String, Map<String, Value>> attributes = new TreeMap<>();
+    List<TrackedCondition> conditions = new ArrayList<>();
     for (XmlElement child : element.children()) {
       long time = document.number(child, "at-ms", 0);
       String node = child.get("host", "");
@@ -151,6 +158,17 @@ final class MemoryElement {
                 .put(
                     child.get("attribute", ""),
                     new Value(child.get("last", ""), time, document.number(child, "erased-ms", 0)));
+        case "tracked" -> {
+          List<Long> starts = new ArrayList<>();
+          for (XmlElement start : child.children()) {
+            starts.add(document.number(start, "at-ms", 0));
+          }
+          boolean holds = document.booleanValue(child, "holds", false);
+          if (!starts.isEmpty()) {
+            conditions.add(
+                new TrackedCondition(child.get("that", ""), child.get("of", ""), holds, starts));
+          }
+        }
         default -> {}
       }
     }
@@ -164,7 +182,7 @@ final class MemoryElement {
           memory.withSkippedWait(
               skipped.get(i).get("for", ""), document.number(skipped.get(i), "until-ms", 0));
     }
-    return memory;
+    return memory.withConditions(conditions);
   }
 
   private static List<Move> moves(CibDocument document, XmlElement location, String name)

@@ -5,7 +5,8 @@ import dev.drover.model.contract.Stage;
 
 /**
  * Limits how much of something the resources on a node may use together. A node without such a fact
- * has no limit. If rules conclude several amounts, the lowest counts.
+ * has no limit. If rules conclude several amounts, the lowest counts. Configured amounts are in
+ * {@link NodeUtilization} instead.
  *
  * @param node the node's id
  * @param name what is limited, such as {@code licences}; {@code services} for the number of

@@ -5,7 +5,7 @@ import dev.drover.model.contract.Stage;
 
 /**
  * States how much a primitive uses of what a {@link NodeCapacity} limits. If rules conclude several
- * amounts, the highest counts.
+ * amounts, the highest counts. Configured amounts are in {@link ResourceUtilization} instead.
  *
  * @param resource the primitive's id
  * @param name what is used, such as {@code licences}

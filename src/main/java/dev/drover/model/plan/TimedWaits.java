@@ -1,7 +1,9 @@
 package dev.drover.model.plan;
 
+import dev.drover.model.fact.ConditionHolds;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,14 +13,16 @@ import org.jspecify.annotations.Nullable;
  * @param nextDecision when the cluster must decide again; null if no rule waits for a time
  * @param readsFencings whether a rule reads past fencings, so that fencing needs a new decision
  * @param readsLocations whether a rule reads past locations or moves
+ * @param conditions the conditions whose duration the cluster is to remember
  */
 public record TimedWaits(
     List<Wait> waits,
     @Nullable Instant nextDecision,
     boolean readsFencings,
-    boolean readsLocations) {
+    boolean readsLocations,
+    Set<ConditionHolds> conditions) {
   /** No rule waits or reads the cluster's memory. */
-  public static final TimedWaits NONE = new TimedWaits(List.of(), null, false, false);
+  public static final TimedWaits NONE = new TimedWaits(List.of(), null, false, false, Set.of());
 
   /**
    * A time before which a resource may not start.

@@ -2,6 +2,7 @@ package dev.drover.model.status;
 
 import dev.drover.model.Role;
 import dev.drover.model.fact.MoveCause;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param skippedWaits the waits that an operator has ended, by the resource that they name
  * @param reboots when each node last came back from an unexpected reboot, by node name
  * @param clockLag converts the times to the present clock
+ * @param conditions the conditions that rules have concluded; null if there are none
+ * @param guarded what may not start, in a decision in place of a failed policy; never replicated
  */
 public record ClusterMemory(
     Map<String, Fencing> fencings,
@@ -29,10 +32,13 @@ public record ClusterMemory(
     Map<String, RememberedAttributes> attributes,
     Map<String, SkippedWaits> skippedWaits,
     Map<String, Long> reboots,
-    ClockLag clockLag) {
+    ClockLag clockLag,
+    @Nullable Map<String, TrackedCondition> conditions,
+    @Nullable GuardedResources guarded) {
   /** The memory of a new cluster. */
   public static final ClusterMemory EMPTY =
-      new ClusterMemory(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), ClockLag.NONE);
+      new ClusterMemory(
+          Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), ClockLag.NONE, null, null);
 
   /** The number of moves that are kept of each primitive. */
   public static final int MAX_MOVES = 10;
@@ -180,19 +186,54 @@ public record ClusterMemory(
       Map<String, Map<String, RememberedAttributes.Value>> valuesByNode) {
     Map<String, RememberedAttributes> attributes = new TreeMap<>();
     valuesByNode.forEach((node, values) -> attributes.put(node, new RememberedAttributes(values)));
-    return new ClusterMemory(fencings, locations, attributes, Map.of(), Map.of(), ClockLag.NONE);
+    return new ClusterMemory(
+        fencings, locations, attributes, Map.of(), Map.of(), ClockLag.NONE, null, null);
+  }
+
+  public Collection<TrackedCondition> trackedConditions() {
+    return conditions == null ? List.of() : conditions.values();
+  }
+
+  /** Returns the memory with other conditions; this object if they are the same. */
+  public ClusterMemory withConditions(Collection<TrackedCondition> all) {
+    Map<String, TrackedCondition> byKey = new TreeMap<>();
+    all.forEach(condition -> byKey.put(condition.key(), condition));
+    Map<String, TrackedCondition> kept = all.isEmpty() ? null : byKey;
+    return thisIfEqual(
+        new ClusterMemory(
+            fencings, locations, attributes, skippedWaits, reboots, clockLag, kept, guarded));
+  }
+
+  /** Returns the memory for a decision in place of a policy that has failed closed. */
+  public ClusterMemory withGuarded(GuardedResources resources) {
+    return new ClusterMemory(
+        fencings, locations, attributes, skippedWaits, reboots, clockLag, conditions, resources);
   }
 
   /** Returns the memory after a node was fenced. */
   public ClusterMemory withFencing(String node, Fencing fencing) {
     return new ClusterMemory(
-        put(fencings, node, fencing), locations, attributes, skippedWaits, reboots, clockLag);
+        put(fencings, node, fencing),
+        locations,
+        attributes,
+        skippedWaits,
+        reboots,
+        clockLag,
+        conditions,
+        guarded);
   }
 
   /** Returns the memory after a node came back from an unexpected reboot. */
   public ClusterMemory withReboot(String node, long time) {
     return new ClusterMemory(
-        fencings, locations, attributes, skippedWaits, put(reboots, node, time), clockLag);
+        fencings,
+        locations,
+        attributes,
+        skippedWaits,
+        put(reboots, node, time),
+        clockLag,
+        conditions,
+        guarded);
   }
 
   /** Records that a fenced node is in the cluster again; returns this object if that is no news. */
@@ -211,7 +252,8 @@ public record ClusterMemory(
 
   /** Returns the memory with other locations of all primitives. */
   public ClusterMemory withLocations(Map<String, Location> all) {
-    return new ClusterMemory(fencings, all, attributes, skippedWaits, reboots, clockLag);
+    return new ClusterMemory(
+        fencings, all, attributes, skippedWaits, reboots, clockLag, conditions, guarded);
   }
 
   /** Returns the memory after an operator has ended a wait of a resource. */
@@ -224,7 +266,14 @@ public record ClusterMemory(
                 .limit(MAX_SKIPPED_WAITS)
                 .toList());
     return new ClusterMemory(
-        fencings, locations, attributes, put(skippedWaits, resource, skipped), reboots, clockLag);
+        fencings,
+        locations,
+        attributes,
+        put(skippedWaits, resource, skipped),
+        reboots,
+        clockLag,
+        conditions,
+        guarded);
   }
 
   /** Records the current attributes of a node; returns this object if they have not changed. */
@@ -239,7 +288,9 @@ public record ClusterMemory(
             put(attributes, node.name(), updated),
             skippedWaits,
             reboots,
-            clockLag);
+            clockLag,
+            conditions,
+            guarded);
   }
 
   /** Forgets all other nodes and resources; returns this object if there are none. */
@@ -253,7 +304,9 @@ public record ClusterMemory(
             replace(
                 skippedWaits, (resource, skipped) -> isResource.test(resource) ? skipped : null),
             replace(reboots, (node, time) -> nodes.contains(node) ? time : null),
-            clockLag));
+            clockLag,
+            conditions,
+            guarded));
   }
 
   /**
@@ -277,13 +330,16 @@ public record ClusterMemory(
                 (resource, skipped) ->
                     skipped.ends.stream().anyMatch(end -> end > now) ? skipped : null),
             reboots,
-            clockLag.update(LongStream.concat(times(), otherTimes), now)));
+            clockLag.update(LongStream.concat(times(), otherTimes), now),
+            conditions,
+            guarded));
   }
 
   private LongStream times() {
     LongStream.Builder times = LongStream.builder();
     fencings.values().forEach(fencing -> times.add(fencing.time));
     reboots.values().forEach(times::add);
+    trackedConditions().forEach(condition -> condition.starts().forEach(times::add));
     for (Location location : locations.values()) {
       times.add(location.since);
       location.moves.forEach(move -> times.add(move.time));

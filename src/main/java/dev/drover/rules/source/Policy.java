@@ -121,7 +121,8 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
                         file.text()))
             .toList();
     return new Policy(
-        PolicyManifest.parse(PolicyManifest.write(entries), manifest.displayPath()),
+        PolicyManifest.parse(
+            PolicyManifest.write(entries, manifest.guarded()), manifest.displayPath()),
         new RuleFolder(ownRules.path(), files));
   }
 

@@ -8,6 +8,7 @@ import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNode.TextPosition;
 import dev.drover.format.yaml.YamlNodes;
 import dev.drover.format.yaml.YamlTreeReader;
+import dev.drover.model.status.GuardedResources;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,17 +23,24 @@ import org.jspecify.annotations.Nullable;
  *
  * @param displayPath its path as the user wrote it, for messages
  * @param entries the entries that could be read
+ * @param guarded what may not start while the policy fails; null unless it fails closed
  * @param problems the mistakes in its text
  */
 public record PolicyManifest(
-    String displayPath, String text, List<Entry> entries, List<RuleProblem> problems) {
+    String displayPath,
+    String text,
+    List<Entry> entries,
+    @Nullable GuardedResources guarded,
+    List<RuleProblem> problems) {
   public static final String FILE_NAME = "policy.yaml";
+
+  private static final String FAIL_CLOSED = "fail-closed";
 
   /** Finds a key of scenarios or cluster files, which may have the name of a manifest. */
   private static final Pattern KEY_OF_OTHER_FILES =
       Pattern.compile("(?m)^(scenario|steps|cluster|nodes|resources) *:");
 
-  private static final Pattern OWN_KEY = Pattern.compile("(?m)^(disable|replace) *:");
+  private static final Pattern OWN_KEY = Pattern.compile("(?m)^(disable|replace|fail-closed) *:");
   private static final Pattern LINE_WITHOUT_CONTENT = Pattern.compile("\\s*(---\\s*)?(#.*)?");
 
   /** What a policy does with a built-in rule. */
@@ -101,19 +109,30 @@ public record PolicyManifest(
   public static PolicyManifest parse(String text, String displayPath) {
     ProblemCollector problems = new ProblemCollector(displayPath);
     List<Entry> entries = new ArrayList<>();
+    GuardedResources guarded = null;
     try {
       if (!text.lines().allMatch(LINE_WITHOUT_CONTENT.asMatchPredicate())) {
-        readEntries(YamlTreeReader.parse(text, problems), entries, problems);
+        List<String> keys = List.of(Change.DISABLE.key(), Change.REPLACE.key(), FAIL_CLOSED);
+        YamlNode root = YamlTreeReader.parse(text, problems);
+        MapReader manifest = MapReader.open(root, "the manifest of a policy", keys, problems);
+        readEntries(manifest, entries, problems);
+        guarded = readGuarded(manifest, problems);
       }
     } catch (InputException invalid) {
-      return new PolicyManifest(displayPath, text, List.of(), toRuleProblems(invalid.problems()));
+      return new PolicyManifest(
+          displayPath, text, List.of(), null, toRuleProblems(invalid.problems()));
     }
     return new PolicyManifest(
-        displayPath, text, List.copyOf(entries), toRuleProblems(problems.problems()));
+        displayPath, text, List.copyOf(entries), guarded, toRuleProblems(problems.problems()));
   }
 
   /** Returns the text of a manifest, with comments that explain it. */
   public static String write(List<Entry> entries) {
+    return write(entries, null);
+  }
+
+  /** Returns the text of a manifest that fails closed, unless {@code guarded} is null. */
+  public static String write(List<Entry> entries, @Nullable GuardedResources guarded) {
     StringBuilder text =
         new StringBuilder(
             "# The rules in this directory extend the built-in rules, which `drover rules` lists.\n");
@@ -129,6 +148,15 @@ public record PolicyManifest(
         }
       }
     }
+    if (guarded != null) {
+      String resources = YamlNodes.toLine(YamlNodes.texts(guarded.resources()));
+      String options = YamlNodes.toLine(YamlNodes.texts(guarded.options()));
+      String selection = "{resources: %s, options: %s}".formatted(resources, options);
+      text.append("\n# While a rule fails, services are neither started nor promoted.\n")
+          .append(FAIL_CLOSED + ": ")
+          .append(guarded.equals(GuardedResources.ALL) ? "true" : selection)
+          .append('\n');
+    }
     return text.toString();
   }
 
@@ -139,9 +167,24 @@ public record PolicyManifest(
         displayPath, position.line(), position.column(), null, entry.rule(), expected, suggestion);
   }
 
-  private static void readEntries(YamlNode root, List<Entry> entries, ProblemCollector problems) {
-    List<String> keys = List.of(Change.DISABLE.key(), Change.REPLACE.key());
-    MapReader manifest = MapReader.open(root, "the manifest of a policy", keys, problems);
+  private static @Nullable GuardedResources readGuarded(
+      MapReader manifest, ProblemCollector problems) {
+    YamlNode value = manifest.node(FAIL_CLOSED);
+    if (value == null || value instanceof YamlNode.Scalar) {
+      boolean isOpen =
+          !manifest.hasKey(FAIL_CLOSED)
+              || "false".equals(manifest.oneOf(FAIL_CLOSED, List.of("true", "false")));
+      return isOpen ? null : GuardedResources.ALL;
+    }
+    MapReader map =
+        MapReader.open(value, "`fail-closed`", List.of("resources", "options"), problems);
+    return new GuardedResources(
+        map.texts("resources").stream().map(YamlNode.Scalar::value).toList(),
+        map.texts("options").stream().map(YamlNode.Scalar::value).toList());
+  }
+
+  private static void readEntries(
+      MapReader manifest, List<Entry> entries, ProblemCollector problems) {
     for (Change change : Change.values()) {
       for (YamlNode item : YamlNodes.items(manifest.node(change.key()))) {
         readEntry(change, item, problems).ifPresent(entries::add);

@@ -1,10 +1,12 @@
 package dev.drover.rules.source;
 
+import dev.drover.model.status.GuardedResources;
 import dev.drover.rules.source.RuleFolder.RuleFile;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds rules as a cluster sends and stores them.
@@ -47,6 +49,12 @@ public record StoredRules(Map<String, String> entries) {
   public Optional<Policy> policy() {
     return Optional.ofNullable(entries.get(MANIFEST_KEY))
         .map(text -> new Policy(PolicyManifest.parse(text, PolicyManifest.FILE_NAME), ruleFiles()));
+  }
+
+  /** Returns what may not start while these rules fail; null unless they fail closed. */
+  public @Nullable GuardedResources guarded() {
+    String manifest = toFiles().getOrDefault(PolicyManifest.FILE_NAME, "");
+    return PolicyManifest.parse(manifest, PolicyManifest.FILE_NAME).guarded();
   }
 
   /** Returns the stored rule files, without the built-in ones. */

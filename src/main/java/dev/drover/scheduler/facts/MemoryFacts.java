@@ -1,10 +1,12 @@
 package dev.drover.scheduler.facts;
 
+import dev.drover.model.fact.BecameTrue;
 import dev.drover.model.fact.LastFencing;
 import dev.drover.model.fact.LastLocation;
 import dev.drover.model.fact.LastNodeAttribute;
 import dev.drover.model.fact.LastUnexpectedReboot;
 import dev.drover.model.fact.PastMove;
+import dev.drover.model.fact.TrueSince;
 import dev.drover.model.status.ClockLag;
 import dev.drover.model.status.ClusterMemory;
 import dev.drover.model.status.ClusterMemory.Fencing;
@@ -12,6 +14,7 @@ import dev.drover.model.status.ClusterMemory.Location;
 import dev.drover.model.status.ClusterMemory.Move;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.RememberedAttributes;
+import dev.drover.model.status.TrackedCondition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,6 +70,17 @@ public final class MemoryFacts {
     }
     if (isRead.test(LastNodeAttribute.class)) {
       nodes.entries().forEach(node -> addAttributes(facts, memory, node, now));
+    }
+    for (TrackedCondition condition : memory.trackedConditions()) {
+      int number = 0;
+      for (long start : condition.starts()) {
+        long time = seconds(lag.toPresentClock(start));
+        facts.add(new BecameTrue(condition.name(), condition.subject(), time, ++number));
+        if (number == 1 && condition.isTrue()) {
+          long age = Math.max(0, now.getEpochSecond() - time);
+          facts.add(new TrueSince(condition.name(), condition.subject(), time, age));
+        }
+      }
     }
     return facts;
   }

@@ -93,7 +93,7 @@ final class CapacityAmounts {
     return combined;
   }
 
-  private static Map<String, Integer> parse(Map<String, String> values) {
+  static Map<String, Integer> parse(Map<String, String> values) {
     Map<String, Integer> numbers = new TreeMap<>();
     values.forEach(
         (name, value) ->

@@ -3,14 +3,23 @@ package dev.drover.daemon.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.common.SchedulerLoader;
+import dev.drover.daemon.rules.PlannerLoader.RuleLoader;
 import dev.drover.policy.RecipePolicies;
+import dev.drover.rules.source.Policy;
+import dev.drover.scheduler.Scheduler;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the policies in docs/policies on real daemons in virtual time. */
 class RecipePoliciesInClusterTest {
+  private static @Nullable Scheduler misspelt;
+
   /** Starts a cluster in which {@code web} runs on {@code n1}, and stays wherever it runs. */
   private static ScriptedCluster start(int members, String option, Setup.Feature... features) {
     ScriptedCluster cluster = new ScriptedCluster(Setup.of(members, 0, features));
@@ -171,5 +180,57 @@ class RecipePoliciesInClusterTest {
       assertThat(cluster.send("config-apply", Map.of("name", "c.yaml", "text", text)).text())
           .contains("found `memory`, which only simulations read");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "{options: [x-max-lag]};0",
+        "{resources: [web]};0",
+        "{resources: [misspelt]};0",
+        "true;0",
+        "{options: [x-other]};1",
+        "false;1"
+      })
+  void failingPolicyKeepsWhatItGuardsOffALaggingBackup(String guarded, int starts)
+      throws IOException {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(2, 0))) {
+      RuleLoader builtIn = cluster.simulation.ruleLoader;
+      cluster.simulation.ruleLoader =
+          folder ->
+              Policy.isAt(folder)
+                  ? compileOnce(folder)::decideWithAgentCalls
+                  : builtIn.load(folder);
+      cluster.start(cluster.configuration().replace("priority: 10", "x-max-lag: 10"));
+      Map<String, String> policy = RecipePolicies.misspelt();
+      policy.put("policy.yaml", "fail-closed: " + guarded);
+      cluster.succeed("policy-apply", policy);
+      report(cluster, "n1", 5000);
+      report(cluster, "n2", 100);
+
+      cluster.cutPower("n1");
+      cluster.awaitLog("n2 continues alone");
+      cluster.runFor(Duration.ofSeconds(20));
+
+      assertThat(cluster.countCalls("start web n2")).isEqualTo(starts);
+      assertThat(cluster.status()).contains("`wbe`");
+      if (starts == 0) {
+        assertThat(cluster.succeed("why", Map.of("subject", "web"))).contains("the failed policy");
+        cluster.restart("n2");
+        cluster.runFor(Duration.ofSeconds(50));
+        assertThat(cluster.countCalls("start web n2")).isZero();
+        report(cluster, "n2", 5001);
+        cluster.awaitRunning("web", "n2");
+        assertThat(cluster.status()).doesNotContain("`wbe`");
+      }
+    }
+  }
+
+  private static synchronized Scheduler compileOnce(Path folder) {
+    if (misspelt == null) {
+      misspelt = SchedulerLoader.create(folder);
+    }
+    return misspelt;
   }
 }
