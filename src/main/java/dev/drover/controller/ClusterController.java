@@ -554,6 +554,7 @@ public final class ClusterController {
       PlannedOperation operation,
       OperationResult result,
       Instant now) {
+    listener.operationFinished(assignment, result);
     current.addEvent(EventLine.operationFinished(operation, result, assignment.token()));
     current.edit(
         status -> {

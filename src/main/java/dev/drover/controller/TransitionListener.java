@@ -5,6 +5,7 @@ import dev.drover.controller.protocol.OperationAssignment;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.OperationResult;
 
 /**
  * Port: learns which decision and action each step of a {@link ClusterController} belongs to. No
@@ -19,6 +20,9 @@ public interface TransitionListener {
 
   /** Handles an operation before the {@link ActionDispatcher} gets it. */
   default void operationAssigned(Action action, OperationAssignment assignment) {}
+
+  /** Handles the result of an operation, whether a node or the controller itself has run it. */
+  default void operationFinished(OperationAssignment assignment, OperationResult result) {}
 
   /** Handles a fencing request before the {@link ActionDispatcher} gets it. */
   default void fencingAssigned(Action action, FencingAssignment assignment) {}

@@ -20,6 +20,7 @@ import dev.drover.simulator.cluster.SimulatedMembership;
 import dev.drover.simulator.cluster.SimulatedMonitors;
 import dev.drover.simulator.cluster.SimulatedWorld;
 import dev.drover.simulator.cluster.StartedAction;
+import dev.drover.simulator.fencing.SimulatedDevices.Health;
 import dev.drover.simulator.scenario.ConfigurationChange;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
@@ -212,11 +213,11 @@ final class EventApplier {
           service ->
               machines.setRole(started.node(), service, Role.STARTED, event.description(), false));
     } else if (event instanceof AgentEvent.FencingDeviceFails breaks) {
-      faults.breakDevice(breaks.resource());
+      faults.setHealth(breaks.resource(), Health.FAILS);
     } else if (event instanceof AgentEvent.FencingDeviceHangs hangs) {
-      faults.hangDevice(hangs.resource());
+      faults.setHealth(hangs.resource(), Health.HANGS);
     } else if (event instanceof AgentEvent.FencingDeviceRepaired repaired) {
-      faults.repairDevice(repaired.resource());
+      faults.setHealth(repaired.resource(), Health.WORKS);
     } else if (event instanceof AgentEvent.AgentSetsAttribute sets) {
       faults.add(sets, services);
     }

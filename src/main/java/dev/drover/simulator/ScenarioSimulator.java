@@ -1,4 +1,5 @@
 package dev.drover.simulator;
+import dev.drover.model.plan.Decision;
 
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.RecordedResourceNames;
@@ -23,7 +24,6 @@ import dev.drover.simulator.cluster.SimulationLog.LoggedDecision;
 import dev.drover.simulator.cluster.StartedAction;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Scenario;
-import dev.drover.simulator.scenario.Scenario.QuorumRule;
 import dev.drover.simulator.scenario.Scenario.Step;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import java.time.Instant;
@@ -48,15 +48,19 @@ public final class ScenarioSimulator {
   /**
    * Creates a simulated cluster in which all services run that the cluster state reports as
    * running.
-   *
-   * @param quorumRule how quorum is determined
-   * @param clock the start time
    */
-  public ScenarioSimulator(
-      TransitionPlanner planner, ClusterState cluster, QuorumRule quorumRule, Instant clock) {
-    machines = new SimulatedMachines(clock);
-    startServices(planner.plan(cluster, clock).decision().assessment());
-    world = new SimulatedWorld(planner, machines, cluster, quorumRule);
+  public ScenarioSimulator(TransitionPlanner planner, Scenario scenario) {
+    this(planner, scenario, true);
+}
+
+/** Creates a cluster that may lack worker nodes, so that any connection can get faults later. */
+ScenarioSimulator(TransitionPlanner planner, Scenario scenario, boolean allowsWorkers) {
+ClusterState cluster = scenario.cluster();
+Decision start = planner.plan(cluster, scenario.startTime()).decision();
+boolean hasWorkers = allowsWorkers && ConnectionModel.hasWorkerNodes(scenario, start);
+machines = new SimulatedMachines(scenario.startTime(), hasWorkers);
+startServices(start.assessment());
+world = new SimulatedWorld(planner, machines, cluster, scenario.quorumRule());
     eventApplier = new EventApplier(world, cluster.configuration());
   }
 
@@ -89,9 +93,7 @@ public final class ScenarioSimulator {
 
   /** Simulates all steps of a scenario. */
   public static List<StepReport> run(TransitionPlanner planner, Scenario scenario) {
-    ScenarioSimulator simulator =
-        new ScenarioSimulator(
-            planner, scenario.cluster(), scenario.quorumRule(), scenario.startTime());
+    ScenarioSimulator simulator = new ScenarioSimulator(planner, scenario);
     List<StepReport> reports = new ArrayList<>();
     for (Step step : scenario.steps()) {
       reports.add(simulator.run(step, scenario.permanentExpectations()));

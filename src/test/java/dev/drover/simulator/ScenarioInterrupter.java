@@ -71,9 +71,7 @@ final class ScenarioInterrupter {
   }
 
   private List<StepReport> run(int stepCount, EventChoice choice) {
-    ScenarioSimulator simulator =
-        new ScenarioSimulator(
-            planner, scenario.cluster(), scenario.quorumRule(), scenario.startTime());
+    ScenarioSimulator simulator = new ScenarioSimulator(planner, scenario, /* allowsWorkers= */ false);
     List<StepReport> reports = new ArrayList<>();
     for (Step step : scenario.steps().subList(0, stepCount)) {
       int[] started = {0};

@@ -9,6 +9,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.simulator.StepReport.ExpectationResult;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Expectation.ActionPattern;
+import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.Scenario.QuorumRule;
 import dev.drover.simulator.scenario.Scenario.Step;
 import dev.drover.simulator.scenario.ScenarioEvent;
@@ -25,7 +26,9 @@ class ScenarioSimulatorTest {
   private static final Instant START_TIME = Instant.parse("2026-01-01T00:00:00Z");
 
   private ScenarioSimulator createSimulator(ClusterState state) {
-    return new ScenarioSimulator(new RulelessScheduler(), state, QuorumRule.TWO_NODE, START_TIME);
+    return new ScenarioSimulator(
+        new RulelessScheduler(),
+        new Scenario("", "", state, QuorumRule.TWO_NODE, START_TIME, List.of(), List.of()));
   }
 
   private ScenarioSimulator createTwoNodeCluster() {

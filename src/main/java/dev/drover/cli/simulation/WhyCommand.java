@@ -259,11 +259,7 @@ public final class WhyCommand implements Callable<Integer> {
           "found `%d` after `--at`, expected a step from 1 to %d".formatted(last, count));
     }
     ScenarioSimulator simulator =
-        new ScenarioSimulator(
-            ScenarioDecisions.create(scheduler, false),
-            scenario.cluster(),
-            scenario.quorumRule(),
-            scenario.startTime());
+        new ScenarioSimulator(ScenarioDecisions.create(scheduler, false), scenario);
     List<PartitionView> views = List.of();
     for (Step step : scenario.steps().subList(0, last)) {
       views = simulator.run(new Step(step.title(), step.events(), List.of()), List.of()).views();

@@ -1,10 +1,16 @@
 package dev.drover.controller.protocol;
 
+import dev.drover.fencing.FencingRequest;
+import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.model.StoredName;
 import dev.drover.model.plan.FencingDeviceAccess;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +77,47 @@ public record FencingAssignment(
     return skippableDelayMs == null || skippableDelayMs < 0 || skippableDelayMs > delayMs
         ? Duration.ZERO
         : Duration.ofMillis(skippableDelayMs);
+  }
+
+  /** Returns how long one device may take. */
+  public Duration timeout() {
+    return timeoutMs > 0 ? Duration.ofMillis(timeoutMs) : Duration.ofMinutes(1);
+  }
+
+  /** Returns the request that the assigned member carries out. */
+  public FencingRequest toRequest(String requester) {
+    return new FencingRequest(
+        target,
+        FenceAgentAction.of(action).orElse(FenceAgentAction.OFF),
+        requester,
+        Duration.ofMillis(delayMs),
+        skippableDelay(),
+        timeout(),
+        levels,
+        Objects.requireNonNullElse(excludedDevices, Set.of()));
+  }
+
+  /**
+   * Chooses the member for this attempt. A member is fenced by itself only if there is no other,
+   * but is the first to unfence itself, because some agents must run on their target.
+   *
+   * @param members the reachable members, with the leader
+   */
+  public String chooseMember(
+      String leader, Collection<String> members, FencingDeviceAccess access) {
+    List<String> candidates = new ArrayList<>();
+    if (action.equals("on") && members.contains(target)) {
+      candidates.add(target);
+    }
+    Stream.concat(Stream.of(leader), members.stream().sorted())
+        .distinct()
+        .filter(member -> !member.equals(target))
+        .forEach(candidates::add);
+    return access.chooseExecutor(
+        candidates.isEmpty() ? List.of(leader) : candidates,
+        target,
+        Objects.requireNonNullElse(levels, List.of()),
+        previousFailures);
   }
 
   /** Returns the assignment for one member, without the devices that this member may not use. */

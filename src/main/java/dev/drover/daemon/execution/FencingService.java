@@ -17,7 +17,6 @@ import dev.drover.fencing.FencingRequest;
 import dev.drover.fencing.FencingResult;
 import dev.drover.fencing.agent.FenceAgent;
 import dev.drover.fencing.agent.FenceAgent.FenceAgentResult;
-import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.fencing.agent.FenceAgentMetadataCache;
 import dev.drover.fencing.device.DeviceRunner;
 import dev.drover.fencing.device.FencingDevice;
@@ -26,21 +25,15 @@ import dev.drover.fencing.device.FencingDeviceReader.ParsedDevice;
 import dev.drover.fencing.device.FencingDeviceResourceAgent;
 import dev.drover.fencing.device.TargetCheck;
 import dev.drover.format.xml.AgentMetadataReader;
-import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
-import dev.drover.scheduler.conditions.ConditionContext;
-import dev.drover.scheduler.conditions.SettingResolver;
 import dev.drover.scheduler.facts.FencingTopologyBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Fences nodes with the fencing devices that are currently configured. */
 public final class FencingService implements AutoCloseable {
@@ -109,27 +102,11 @@ public final class FencingService implements AutoCloseable {
   /** Replaces the fencing devices and levels by those of a configuration. */
   public void useConfiguration(ClusterState state) {
     List<FencingDevice> devices =
-        devices(state.configuration(), clock.instant()).map(this::withLoggedProblems).toList();
+        FencingDeviceReader.readAll(state.configuration(), clock.instant())
+            .map(this::withLoggedProblems)
+            .toList();
     fencingExecutor.configure(
         new FencingConfiguration(devices, FencingTopologyBuilder.build(state, clock.instant())));
-  }
-
-  /** Returns the fencing devices of a configuration. */
-  public static Stream<ParsedDevice> devices(Configuration configuration, Instant now) {
-    return configuration
-        .allResources()
-        .flatMap(
-            config -> {
-              AgentId agent = config.agent();
-              return agent != null && agent.isFenceDevice()
-                  ? Stream.of(
-                      FencingDeviceReader.read(
-                          config.id(),
-                          agent.type(),
-                          SettingResolver.resolve(
-                              config.parameters(), ConditionContext.atTime(now).withAgent(agent))))
-                  : Stream.of();
-            });
   }
 
   private FencingDevice withLoggedProblems(ParsedDevice parsedDevice) {
@@ -161,17 +138,7 @@ public final class FencingService implements AutoCloseable {
     }
     // fencing levels may depend on node attributes, which can change at any time
     useConfiguration(state);
-    FenceAgentAction action = FenceAgentAction.of(assignment.action()).orElse(FenceAgentAction.OFF);
-    FencingRequest request =
-        new FencingRequest(
-            assignment.target(),
-            action,
-            requester,
-            Duration.ofMillis(assignment.delayMs()),
-            assignment.skippableDelay(),
-            timeout(assignment),
-            assignment.levels(),
-            excludedDevices(assignment));
+    FencingRequest request = assignment.toRequest(requester);
     boolean isDecidedHere = assignment.token().equals(LeaderToken.NONE);
     var unused =
         fencingExecutor
@@ -191,7 +158,9 @@ public final class FencingService implements AutoCloseable {
    */
   public CompletableFuture<FenceAgentResult> testDevice(String name, Configuration configuration) {
     List<FencingDevice> devices =
-        devices(configuration, clock.instant()).map(ParsedDevice::device).toList();
+        FencingDeviceReader.readAll(configuration, clock.instant())
+            .map(ParsedDevice::device)
+            .toList();
     FencingDevice found =
         devices.stream()
             .filter(device -> device.id().equals(name))
@@ -210,11 +179,6 @@ public final class FencingService implements AutoCloseable {
     return runner.test(found, TIMEOUT);
   }
 
-  /** Returns how long one device may take. */
-  public static Duration timeout(FencingAssignment assignment) {
-    return assignment.timeoutMs() > 0 ? Duration.ofMillis(assignment.timeoutMs()) : TIMEOUT;
-  }
-
   /**
    * Whether any device may be able to fence a node; false only if every configured device says that
    * it cannot, and rules have not chosen any.
@@ -226,12 +190,9 @@ public final class FencingService implements AutoCloseable {
       return CompletableFuture.completedFuture(true);
     }
     useConfiguration(state);
+    FencingRequest request = assignment.toRequest("");
     return fencingExecutor.hasDeviceFor(
-        assignment.target(), excludedDevices(assignment), timeout(assignment));
-  }
-
-  private static Set<String> excludedDevices(FencingAssignment assignment) {
-    return Objects.requireNonNullElse(assignment.excludedDevices(), Set.of());
+        request.node(), request.excludedDevices(), request.timeout());
   }
 
   private static String describe(FencingResult result) {

@@ -2,22 +2,19 @@ package dev.drover.daemon.leader;
 
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.FencingAssignment;
-import dev.drover.daemon.execution.FencingService;
 import dev.drover.fencing.agent.FenceAgentAction;
+import dev.drover.fencing.device.FencingDeviceReader;
 import dev.drover.fencing.device.FencingDeviceReader.ParsedDevice;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.FencingDeviceAccess;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -72,13 +69,7 @@ final class FencingDispatcher {
   }
 
   private String chooseMember(FencingAssignment assignment) {
-    return deviceAccess
-        .get()
-        .chooseExecutor(
-            candidates(assignment),
-            assignment.target(),
-            Objects.requireNonNullElse(assignment.levels(), List.of()),
-            assignment.previousFailures());
+    return assignment.chooseMember(node, fencingMembers.get(), deviceAccess.get());
   }
 
   /** Cancels a fencing unless a device was already asked. */
@@ -89,27 +80,6 @@ final class FencingDispatcher {
       // An unreachable member continues to fence, as if its device had already been asked.
       var unused = send.test(member, new ClusterMessage.FencingCancellation(assignment));
     }
-  }
-
-  /**
-   * Returns the members that can carry out an assignment. A member is fenced by itself only if
-   * there is no other, but is the first to unfence itself, because some agents must run on their
-   * target.
-   */
-  private List<String> candidates(FencingAssignment assignment) {
-    String target = assignment.target();
-    Set<String> others = new TreeSet<>(fencingMembers.get());
-    others.remove(node);
-    others.remove(target);
-    List<String> candidates = new ArrayList<>();
-    if (assignment.action().equals("on") && fencingMembers.get().contains(target)) {
-      candidates.add(target);
-    }
-    if (!target.equals(node)) {
-      candidates.add(node);
-    }
-    candidates.addAll(others);
-    return candidates.isEmpty() ? List.of(node) : candidates;
   }
 
   /** Repeats the last message about each assignment of a member, because it may be lost. */
@@ -137,8 +107,8 @@ final class FencingDispatcher {
    */
   static Duration timeout(FencingAssignment assignment, Configuration configuration, Instant now) {
     FenceAgentAction action = FenceAgentAction.of(assignment.action()).orElse(FenceAgentAction.OFF);
-    Duration clusterTimeout = FencingService.timeout(assignment);
-    return FencingService.devices(configuration, now)
+    Duration clusterTimeout = assignment.timeout();
+    return FencingDeviceReader.readAll(configuration, now)
         .map(ParsedDevice::device)
         .map(
             device ->

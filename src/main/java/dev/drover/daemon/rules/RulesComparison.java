@@ -2,7 +2,7 @@ package dev.drover.daemon.rules;
 
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.FencingEffects;
-import dev.drover.daemon.execution.FencingService;
+import dev.drover.fencing.device.FencingDeviceReader;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.model.Role;
 import dev.drover.model.plan.Action;
@@ -56,7 +56,7 @@ public final class RulesComparison {
       Instant now) {
     RulesComparison comparison =
         new RulesComparison(
-            FencingService.devices(state.configuration(), now)
+            FencingDeviceReader.readAll(state.configuration(), now)
                 .map(parsed -> parsed.device().id())
                 .collect(Collectors.toSet()));
     comparison.compare(

@@ -74,7 +74,7 @@ public record FencingDevice(
     }
 
     /** Returns the port of a node, which is its name if the map does not contain it. */
-    String portFor(String node) {
+    public String portFor(String node) {
       return findPort(node).orElse(node);
     }
 

@@ -9,23 +9,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of a fencing device that say which nodes it can fence, and after which delay.
+ * The options of a fencing device that say which nodes it can fence.
  *
  * @param hostList {@code pcmk_host_list}; empty if it is not set
  * @param hostMap {@code pcmk_host_map}; empty if it is not set
  * @param hostCheck {@code pcmk_host_check}; null if it is not set
- * @param delayBase {@code pcmk_delay_base}; empty if it is not set
  */
 public record FencingTargetOptions(
-    String id, String hostList, String hostMap, @Nullable String hostCheck, String delayBase) {
+    String id, String hostList, String hostMap, @Nullable String hostCheck) {
   /** Reads the options from the device's parameters. */
   public static FencingTargetOptions of(ResourceConfig device) {
     return new FencingTargetOptions(
         device.id(),
         parameterOrEmpty(device, "pcmk_host_list"),
         parameterOrEmpty(device, "pcmk_host_map"),
-        parameter(device, "pcmk_host_check"),
-        parameterOrEmpty(device, "pcmk_delay_base"));
+        parameter(device, "pcmk_host_check"));
   }
 
   /** Returns {@code pcmk_delay_max} of a device; empty if it is not set. */

@@ -1,17 +1,23 @@
 package dev.drover.simulator.cluster;
 
+import static dev.drover.simulator.fencing.SimulatedDevices.SWITCH_DURATION;
+
 import dev.drover.controller.ClusterController;
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.controller.transition.FencingActionDetails;
 import dev.drover.controller.transition.FencingEffects;
 import dev.drover.controller.transition.WatchdogFencingTimeout;
+import dev.drover.fencing.FencingRequest;
+import dev.drover.fencing.FencingResult;
 import dev.drover.model.fact.ExecutionLimitKind;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.ExecutionPolicy;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.status.NodeState;
+import dev.drover.simulator.fencing.SimulatedDevices;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +26,6 @@ import java.util.Optional;
 
 /** Simulates the fencing for one leader: powers machines off unless the fencing devices fail. */
 final class FencingSimulator {
-  private static final Duration SWITCH_DURATION = Duration.ofSeconds(2);
 
   /** How long fencing takes, and whether it succeeds. */
   private record Outcome(Duration duration, boolean succeeds) {}
@@ -41,6 +46,8 @@ final class FencingSimulator {
 
   /** The next attempt for each node whose fencing has failed. */
   private final Map<String, SimulatedTimer.Task> retries = new LinkedHashMap<>();
+
+  private final Map<String, SimulatedTimer.Task> resets = new HashMap<>();
 
   FencingSimulator(SimulatedWorld world, Partition partition, ClusterController controller) {
     this.world = world;
@@ -65,66 +72,46 @@ final class FencingSimulator {
   private Outcome findOutcome(StartedAction started, FencingAssignment assignment) {
     String target = assignment.target();
     ExecutionPolicy policy = decisionOf(started).executionPolicy();
-    FencingDeviceLookup devices =
-        new FencingDeviceLookup(
-            partition.state(), machines.clock(), policy, partition.members(), target);
-    List<List<String>> deviceGroups =
-        policy.fencingLevels().getOrDefault(target, devices.deviceGroups(target));
-    if (FencingEffects.isUnfencing(started.action())) {
-      List<String> isolating = devices.unfencingDevices(target);
-      return findUnfencingOutcome(isolating.isEmpty() ? deviceGroups : List.of(isolating), policy);
+    String leader = partition.members().stream().findFirst().orElse(target);
+    String member = assignment.chooseMember(leader, partition.members(), policy.deviceAccess());
+    FencingRequest request = assignment.forMember(member, policy.deviceAccess()).toRequest(member);
+    FencingResult result =
+        new SimulatedDevices(request, world.faults()::healthOf, machines.machine(target).hasPower())
+            .fence(partition.state(), machines.clock())
+            .orElse(null);
+    if (result != null) {
+      return new Outcome(
+          Collections.max(List.of(result.duration(), SWITCH_DURATION)), result.hasSucceeded());
     }
-    if (deviceGroups.isEmpty()) {
-      WatchdogFencingTimeout watchdogTimeout =
-          WatchdogFencingTimeout.of(target, watchdogResetMs(target), policy.watchdogTimeout());
-      return watchdogTimeout.rejectionReason().isEmpty()
-          ? new Outcome(watchdogTimeout.duration(), true)
-          : new Outcome(SWITCH_DURATION, false);
-    }
-    Duration wait = Duration.ofMillis(assignment.delayMs());
-    if (isReportedOff(target, deviceGroups, devices)) {
-      wait = wait.minus(assignment.skippableDelay());
-    }
-    for (List<String> deviceGroup : deviceGroups) {
-      Optional<String> failingDevice =
-          deviceGroup.stream()
-              .filter(
-                  device -> !devices.canFence(device, target) || world.faults().cannotFence(device))
-              .findFirst();
-      if (!deviceGroup.isEmpty() && failingDevice.isEmpty()) {
-        return new Outcome(
-            wait.plus(devices.delayBefore(deviceGroup, target)).plus(SWITCH_DURATION), true);
-      }
-      if (failingDevice.filter(world.faults()::isDeviceHanging).isPresent()) {
-        wait = wait.plus(policy.fencingTimeout());
-      }
-    }
-    return new Outcome(wait.plus(SWITCH_DURATION), false);
+    WatchdogFencingTimeout watchdog =
+        WatchdogFencingTimeout.of(target, watchdogResetMs(target), policy.watchdogTimeout());
+    return request.action().isFencing() && watchdog.rejectionReason().isEmpty()
+        ? new Outcome(watchdog.duration(), true)
+        : new Outcome(SWITCH_DURATION, !request.action().isFencing());
   }
 
-  /** Unfencing succeeds with the first group whose devices all work, and has no delay. */
-  private Outcome findUnfencingOutcome(List<List<String>> deviceGroups, ExecutionPolicy policy) {
-    Duration duration = SWITCH_DURATION;
-    for (List<String> deviceGroup : deviceGroups) {
-      if (deviceGroup.stream().noneMatch(world.faults()::cannotFence)) {
-        return new Outcome(duration, true);
-      }
-      if (deviceGroup.stream().anyMatch(world.faults()::isDeviceHanging)) {
-        duration = duration.plus(policy.fencingTimeout());
+  /** Lets the watchdogs reset the members that get no lease, because they have no majority. */
+  void updateLeases(ExecutionPolicy policy) {
+    if (partition.state().status().quorate() || policy.watchdogTimeout().isZero()) {
+      resets.values().forEach(world.timer()::cancel);
+      resets.clear();
+    } else if (WatchdogFencingTimeout.quorumProblem(world.quorum().votes()).isEmpty()) {
+      for (String member : partition.members()) {
+        Duration time = Duration.ofMillis(watchdogResetMs(member));
+        if (!time.isZero()) {
+          resets.computeIfAbsent(member, node -> world.timer().schedule(time, () -> reset(node)));
+        }
       }
     }
-    return new Outcome(duration, deviceGroups.isEmpty());
   }
 
-  /** Whether a machine has no power, and all devices of the first usable group report that. */
-  private boolean isReportedOff(
-      String target, List<List<String>> deviceGroups, FencingDeviceLookup devices) {
-    return deviceGroups.stream()
-            .filter(group -> group.stream().allMatch(device -> devices.canFence(device, target)))
-            .findFirst()
-            .filter(group -> group.stream().noneMatch(world.faults()::cannotFence))
-            .isPresent()
-        && !machines.machine(target).hasPower();
+  private void reset(String node) {
+    if (partition.contains(node) && watchdogResetMs(node) > 0) {
+      String cause = node + " has no majority, and is reset by its watchdog";
+      world.log().addNote(cause);
+      machines.powerOff(node, cause, false);
+      world.membership().update();
+    }
   }
 
   private static Decision decisionOf(StartedAction started) {
@@ -224,6 +211,7 @@ final class FencingSimulator {
   void close() {
     running.values().forEach(fencing -> world.timer().cancel(fencing.end));
     running.clear();
+    resets.values().forEach(world.timer()::cancel);
     retries.values().forEach(world.timer()::cancel);
   }
 }

@@ -2,10 +2,12 @@ package dev.drover.simulator.cluster;
 
 import dev.drover.model.plan.Notification;
 import dev.drover.model.status.OperationResult;
+import dev.drover.simulator.fencing.SimulatedDevices.Health;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -47,8 +49,7 @@ public final class InjectedFaults {
 
   private final List<AttributeWrite> attributeWrites = new ArrayList<>();
   private final List<Fault> faults = new ArrayList<>();
-  private final Set<String> brokenDevices = new HashSet<>();
-  private final Set<String> hangingDevices = new HashSet<>();
+  private final Map<String, Health> faultyDevices = new HashMap<>();
 
   /**
    * Makes an operation fail from now on.
@@ -107,17 +108,8 @@ public final class InjectedFaults {
                 && (event.node() == null || fault.node == null || event.node().equals(fault.node)));
   }
 
-  public void breakDevice(String device) {
-    brokenDevices.add(device);
-  }
-
-  public void hangDevice(String device) {
-    hangingDevices.add(device);
-  }
-
-  public void repairDevice(String device) {
-    brokenDevices.remove(device);
-    hangingDevices.remove(device);
+  public void setHealth(String device, Health health) {
+    faultyDevices.compute(device, (same, old) -> health == Health.WORKS ? null : health);
   }
 
   /** Describes the faults that are not used up, in a fixed order. */
@@ -133,19 +125,14 @@ public final class InjectedFaults {
                   fault.result,
                   fault.remainingTimes));
     }
-    brokenDevices.forEach(device -> lines.add(device + " fails"));
-    hangingDevices.forEach(device -> lines.add(device + " hangs"));
+    faultyDevices.forEach((device, health) -> lines.add(device + " " + health));
     return lines.stream().sorted().toList();
   }
 
-  /** Returns whether a fencing device fails or does not answer. */
-  boolean cannotFence(String device) {
-    return brokenDevices.contains(device) || isDeviceHanging(device);
-  }
+  boolean hasFault(String service, String operation, String node) { return faults.stream().anyMatch(fault -> fault.matches(service, operation, node)); }
 
-  /** Returns whether a fencing device does not answer. */
-  boolean isDeviceHanging(String device) {
-    return hangingDevices.contains(device);
+Health healthOf(String device) {
+    return faultyDevices.getOrDefault(device, Health.WORKS);
   }
 
   /**

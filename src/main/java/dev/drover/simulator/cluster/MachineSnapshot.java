@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The true state of the members' machines at one time.
+ * The true state of members and worker nodes at one time.
  *
- * @param answering the members whose daemon runs
- * @param withoutDaemon the members that have power, but no daemon
- * @param poweredOff the other members
+ * @param answering the nodes whose daemon runs
+ * @param withoutDaemon the nodes that have power, but no daemon
+ * @param poweredOff the other nodes
  * @param network the members that can reach each other, if the network is split; otherwise empty
  * @param services the role of each service on each machine
  */

@@ -22,6 +22,10 @@ public final class QuorumCalculator {
     this.initiallyQuorate = initiallyQuorate;
   }
 
+  int votes() {
+    return configuredMembers;
+  }
+
   /** Sets quorum to a fixed value, whatever the number of members. */
   public void overrideQuorum(boolean hasQuorum) {
     overriddenValue = hasQuorum;

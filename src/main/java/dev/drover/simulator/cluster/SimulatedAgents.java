@@ -104,10 +104,7 @@ public final class SimulatedAgents {
           return OperationResult.exited(InjectedFaults.GENERIC_ERROR);
         }
         if (machines.findMachine(service).filter(remote -> !remote.isMember()).isPresent()) {
-          // A remote node accepts one connection, and drops the previous one.
-          SimulatedMachines.rolesByMachine(machines.runningServices(), service).keySet().stream()
-              .filter(host -> !host.equals(node))
-              .forEach(host -> setRole(host, service, Role.STOPPED, cause));
+          machines.moveConnection(service, node, cause);
         }
         setRole(
             node,

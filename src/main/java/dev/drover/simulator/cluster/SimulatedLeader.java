@@ -13,10 +13,12 @@ import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ExecutableDecision;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.OperationResult;
 import dev.drover.simulator.cluster.SimulationLog.LoggedDecision;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +34,13 @@ public final class SimulatedLeader implements ActionDispatcher, TransitionListen
   private final Partition partition;
   private final ClusterController controller;
   private final FencingSimulator fencing;
+
+  /** The operations of connections, which the controller runs itself. */
+  private final Map<OperationAssignment, StartedAction> ownOperations = new HashMap<>();
+
+  /** The start of each worker node's daemon that has reported to this leader. */
+  private final Map<String, String> reportedWorkers = new HashMap<>();
+
   private @Nullable LoggedDecision latest;
   private @Nullable ClusterState latestState;
   private @Nullable RecordedResourceNames names;
@@ -118,11 +127,48 @@ public final class SimulatedLeader implements ActionDispatcher, TransitionListen
       world.log().add(latest);
     }
     isRechecking = false;
+    fencing.updateLeases(decision.decision().executionPolicy());
   }
 
   @Override
   public void operationAssigned(Action action, OperationAssignment assignment) {
-    world.nodes().start(started(action, assignment.call().meta()), assignment, partition);
+    StartedAction started = started(action, assignment.call().meta());
+    if (hasWorkerSessions() && assignment.operation().isRemoteConnection()) {
+      ownOperations.put(assignment, started);
+      world.log().actionStarted(started, Duration.ZERO);
+    } else {
+      world.nodes().start(started, assignment, partition);
+    }
+  }
+
+  @Override
+  public void operationFinished(OperationAssignment assignment, OperationResult result) {
+    StartedAction started = ownOperations.remove(assignment);
+    if (started != null) {
+      started.finish(!assignment.operation().isExpectedResult(result), result.exitCode(), now());
+    }
+  }
+
+  @Override
+  public boolean hasWorkerSessions() {
+    return world.machines().hasWorkerNodes();
+  }
+
+  @Override
+  public void scheduleTimeout(Duration timeout, Consumer<Instant> task) {
+    world.timer().schedule(timeout, () -> task.accept(now()));
+  }
+
+  /** Tells the controller if a worker node has connected, or is lost. */
+  void updateWorker(SimulatedMachines.Machine worker, boolean isReachable) {
+    if (!isReachable) {
+      reportedWorkers.remove(worker.name());
+      controller.nodeLost(worker.name(), now());
+    } else if (!worker
+        .daemonStartId()
+        .equals(reportedWorkers.put(worker.name(), worker.daemonStartId()))) {
+      partition.receiveReport(worker.name());
+    }
   }
 
   @Override

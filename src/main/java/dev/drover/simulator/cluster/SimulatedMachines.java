@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the real state of all machines: power, network and running services. Decisions never read
@@ -47,6 +48,12 @@ public final class SimulatedMachines {
       return hasPower && isAnswering;
     }
 
+    void turnOn() {
+      hasPower = true;
+      isAnswering = true;
+      daemonStarts++;
+    }
+
     /** Returns an id that changes with each start of the machine's daemon. */
     String daemonStartId() {
       return "simulated-" + daemonStarts;
@@ -74,10 +81,17 @@ public final class SimulatedMachines {
   private final Map<String, Machine> machines = new LinkedHashMap<>();
   private final Map<String, Integer> networkPartitions = new LinkedHashMap<>();
   private final List<StateChange> stateChanges = new ArrayList<>();
+  private final boolean hasWorkerNodes;
   private Instant clock;
 
-  public SimulatedMachines(Instant clock) {
+  public SimulatedMachines(Instant clock, boolean hasWorkerNodes) {
     this.clock = clock;
+    this.hasWorkerNodes = hasWorkerNodes;
+  }
+
+  /** Whether remote and guest nodes run a daemon. Otherwise only their connections reach them. */
+  boolean hasWorkerNodes() {
+    return hasWorkerNodes;
   }
 
   public Instant clock() {
@@ -167,9 +181,7 @@ public final class SimulatedMachines {
   /** Boots a machine without running services. */
   public void boot(String name, String cause) {
     Machine machine = machine(name);
-    machine.hasPower = true;
-    machine.isAnswering = true;
-    machine.daemonStarts++;
+    machine.turnOn();
     machine.services.clear();
     recordChange(cause, false);
   }
@@ -203,6 +215,16 @@ public final class SimulatedMachines {
     recordChange(cause, byCluster);
   }
 
+  /** Runs a connection on one machine, or on none, because its node accepts only one. */
+  void moveConnection(String name, @Nullable String host, String cause) {
+    machines().stream()
+        .filter(other -> !other.name.equals(host))
+        .forEach(other -> setRole(other.name, name, Role.STOPPED, cause, true));
+    if (host != null) {
+      setRole(host, name, Role.STARTED, cause, true);
+    }
+  }
+
   /** Moves a service to another machine without interruption. */
   void migrateService(String service, String from, String to, String cause) {
     Role role = machine(from).role(service);
@@ -226,11 +248,11 @@ public final class SimulatedMachines {
     return running;
   }
 
-  /** Returns the present state of all members. */
+  /** Returns the present state of all members and worker nodes. */
   public MachineSnapshot snapshot() {
     Map<Integer, List<String>> sides = new LinkedHashMap<>();
     if (!networkPartitions.isEmpty()) {
-      members(machine -> true)
+      namesOf(Machine::isMember)
           .forEach(
               name ->
                   sides
@@ -239,16 +261,16 @@ public final class SimulatedMachines {
                       .add(name));
     }
     return new MachineSnapshot(
-        members(Machine::isAnswering),
-        members(machine -> machine.hasPower && !machine.isAnswering),
-        members(machine -> !machine.hasPower),
+        namesOf(Machine::isAnswering),
+        namesOf(machine -> machine.hasPower && !machine.isAnswering),
+        namesOf(machine -> !machine.hasPower),
         List.copyOf(sides.values()),
         runningServices());
   }
 
-  private List<String> members(Predicate<Machine> condition) {
+  private List<String> namesOf(Predicate<Machine> condition) {
     return machines.values().stream()
-        .filter(Machine::isMember)
+        .filter(machine -> machine.isMember || (hasWorkerNodes && machine.daemonStarts > 0))
         .filter(condition)
         .map(Machine::name)
         .toList();

@@ -116,6 +116,9 @@ public final class SimulatedMembership {
         if (parents.size() > 1 && !first.state.status().quorate()) {
           ClusterMemory replicated = initialStateOfNewMembers.status().memory();
           partition.updateState(status -> status.updateMemory(own -> replicated));
+          nodeReports(parents).values().stream()
+              .filter(node -> node.session() != null)
+              .forEach(worker -> partition.updateState(status -> status.replaceNode(worker)));
         }
         boolean hasQuorum =
             parents.stream().anyMatch(snapshot -> snapshot.state.status().quorate());
@@ -139,7 +142,8 @@ public final class SimulatedMembership {
     Map<String, NodeState> reports = new LinkedHashMap<>();
     for (PartitionSnapshot snapshot : parents) {
       for (NodeState node : snapshot.state.status().nodes()) {
-        if (snapshot.members.contains(node.name())) {
+        boolean isItsWorker = node.session() != null && snapshot.state.status().quorate();
+        if (isItsWorker || snapshot.members.contains(node.name())) {
           reports.put(node.name(), node);
         }
       }

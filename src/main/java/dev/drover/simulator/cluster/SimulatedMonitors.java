@@ -1,4 +1,5 @@
 package dev.drover.simulator.cluster;
+import java.util.HashSet;
 
 import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.state.NodeDraft;
@@ -36,7 +37,11 @@ public final class SimulatedMonitors {
       ResourceHistory history,
       OperationRecord operation) {}
 
-  private final SimulatedMachines machines;
+  /** An injected failure after which the next run of the monitor succeeds again. */
+private record PassingFailure(String node, String operationKey, long time) {}
+
+private final Set<PassingFailure> passingFailures = new HashSet<>();
+private final SimulatedMachines machines;
   private final SimulatedMembership membership;
   private final SimulatedAgents agents;
   private final InjectedFaults faults;
@@ -171,8 +176,10 @@ public final class SimulatedMonitors {
       DueMonitor dueMonitor, String service, OperationResult result) {
     if (result.exitCode() == OcfExitCode.NOT_RUNNING) {
       machines.setRole(
-          dueMonitor.node, service, Role.STOPPED, service + " dies on " + dueMonitor.node, false);
-    }
+          dueMonitor.node, service, Role.STOPPED, service + " dies on " + dueMonitor.node, false); } else if (!faults.hasFault(service, Task.MONITOR.text(), dueMonitor.node)) {
+long now = machines.clock().getEpochSecond();
+passingFailures.add(new PassingFailure(dueMonitor.node, dueMonitor.operation.key(), now));
+}
     report(dueMonitor, result);
   }
 
@@ -210,13 +217,15 @@ public final class SimulatedMonitors {
     for (Partition partition : membership.partitions()) {
       for (NodeState node : partition.state().status().nodes()) {
         boolean reachable =
-            membership.isMember(node.name()) ? partition.contains(node.name()) : isUp(node.name());
+            membership.isMember(node.name())
+                ? partition.contains(node.name())
+                : isUp(node.name()) && (!machines.hasWorkerNodes() || node.belongsToCluster());
         if (!reachable) {
           continue;
         }
         for (ResourceHistory history : node.history()) {
           for (OperationRecord monitor : history.operations()) {
-            if (isActive(history, monitor)) {
+            if (isActive(node.name(), history, monitor) && !isRunByLeader(history)) {
               running.add(
                   new DueMonitor(nextRunTime(monitor), partition, node.name(), history, monitor));
             }
@@ -227,14 +236,24 @@ public final class SimulatedMonitors {
     return running;
   }
 
+  private boolean isRunByLeader(ResourceHistory history) {
+    return machines.hasWorkerNodes()
+        && history.agent() != null
+        && history.agent().isRemoteConnection();
+  }
+
   private boolean isUp(String node) {
     return machines.findMachine(node).filter(SimulatedMachines.Machine::hasPower).isPresent();
   }
 
-  private static boolean isActive(ResourceHistory history, OperationRecord monitor) {
+  private boolean hasPassed(String node, OperationRecord failure) {
+return passingFailures.contains(new PassingFailure(node, failure.key(), failure.lastChange())) && machines.clock().toEpochMilli() >= failure.lastChange() * 1000 + failure.intervalMs();
+}
+
+private boolean isActive(String node, ResourceHistory history, OperationRecord monitor) {
     boolean hasNoLaterFailure =
         history.operations().stream()
-            .filter(op -> op.recordsLastFailure() && op.callId() > monitor.callId())
+            .filter(op -> op.recordsLastFailure() && op.callId() > monitor.callId()).filter(op -> !hasPassed(node, op))
             .allMatch(
                 op -> OcfExitCode.withoutDegraded(op.operation(), op.exitCode()) != op.exitCode());
     return monitor.intervalMs() > 0

@@ -12,6 +12,7 @@ import dev.drover.simulator.cluster.SimulatedAgents.SimulatedOperation;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent.AgentSetsAttribute;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -102,12 +103,12 @@ public final class SimulatedNodes {
 
   /**
    * Creates the report of a member for a new leader. The first member of a partition also reports
-   * for the remote and guest nodes, as the hosts of their connections would.
+   * for the nodes without a daemon, as the hosts of their connections would.
    */
   NodeReport report(Partition partition, String node) {
     Predicate<RunningOperation> isReported =
         operation ->
-            operation.operation().remoteNode()
+            !hasDaemon(operation.operation().node())
                 ? operation.assignedBy.equals(partition) && partition.members().indexOf(node) == 0
                 : operation.operation().node().equals(node);
     return new NodeReport(
@@ -124,7 +125,11 @@ public final class SimulatedNodes {
   private boolean isAlive(RunningOperation operation) {
     SimulatedMachines.Machine machine = machines.machine(operation.operation().node());
     return machine.daemonStartId().equals(operation.daemonStartId)
-        && (machine.isMember() ? machine.isAnswering() : machine.hasPower());
+        && (hasDaemon(machine.name()) ? machine.isAnswering() : machine.hasPower());
+  }
+
+  private boolean hasDaemon(String node) {
+    return machines.hasWorkerNodes() || world.membership().isMember(node);
   }
 
   /** Returns the partition that hears from the node of an operation. */
@@ -132,7 +137,16 @@ public final class SimulatedNodes {
     String node = operation.operation().node();
     return world.membership().isMember(node)
         ? world.membership().partitionOf(node)
-        : Optional.of(operation.assignedBy).filter(world.membership().partitions()::contains);
+        : world.membership().partitions().stream()
+            .filter(
+                each ->
+                    hasDaemon(node)
+                        ? each.leader()
+                            .controller()
+                            .pendingOperations()
+                            .contains(operation.assignment)
+                        : each.equals(operation.assignedBy))
+            .max(Comparator.comparing(each -> each.state().status().quorate()));
   }
 
   private void write(RunningOperation operation, AgentSetsAttribute write) {
@@ -152,7 +166,7 @@ public final class SimulatedNodes {
     Optional<Partition> partition = partitionOf(operation);
     if (!isAlive(operation) || partition.isEmpty()) {
       operation.started.lose(machines.clock());
-      if (!world.membership().isMember(planned.node())) {
+      if (!hasDaemon(planned.node())) {
         // Members notice the loss of a member by its heartbeats, but not that of a remote node.
         world.monitors().reportLostConnection(planned.node());
         partition.ifPresent(receiver -> send(receiver, operation, CANCELLED));

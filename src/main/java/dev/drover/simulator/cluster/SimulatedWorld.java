@@ -30,6 +30,7 @@ public final class SimulatedWorld {
   private final InjectedFaults faults = new InjectedFaults();
   private final SimulationLog log = new SimulationLog();
   private final SimulatedNodes nodes;
+  private final SimulatedWorkers workers;
   private final QuorumCalculator quorum;
   private final SimulatedMembership membership;
   private final SimulatedMonitors monitors;
@@ -52,19 +53,26 @@ public final class SimulatedWorld {
     nodes = new SimulatedNodes(this);
     int members = (int) machines.machines().stream().filter(each -> each.isMember()).count();
     quorum = new QuorumCalculator(quorumRule, members, state.status().quorate());
-    membership = new SimulatedMembership(this, state);
+    workers = new SimulatedWorkers(machines);
+    membership = new SimulatedMembership(this, workers.connect(state));
+    workers.report(membership.partitions());
     monitors = new SimulatedMonitors(this, membership, faults);
   }
 
   /** Runs events before any controller decides about them. */
   public void runTogether(Runnable events) {
-    Runnable batch = events;
+    Runnable batch =
+        () -> {
+          events.run();
+          workers.report(membership.partitions());
+        };
     for (Partition partition : membership.partitions()) {
       Runnable inner = batch;
       batch = () -> partition.leader().controller().batch(List.of(inner), machines.clock());
     }
     batch.run();
     membership.partitions().forEach(partition -> partition.leader().startIfNew());
+    workers.showConnections(membership.partitions());
   }
 
   /**

@@ -104,8 +104,7 @@ public final class Explorer {
       Predicate<Fault> isSelected) {
     long startNanos = System.nanoTime();
     Scenario start = startingPoint.scenario();
-    ScenarioSimulator simulator =
-        new ScenarioSimulator(planner, start.cluster(), start.quorumRule(), start.startTime());
+    ScenarioSimulator simulator = new ScenarioSimulator(planner, start);
     List<StepReport> setup = start.steps().stream().map(simulator::runUnchecked).toList();
     List<Violation> violations =
         setup.stream()
@@ -172,13 +171,16 @@ public final class Explorer {
       gaps.add("No fault was tried, because the cluster does not settle without one.");
       return 0;
     }
-    if (machines.answering().size() > NetworkSplits.MAX_MEMBERS_FOR_ALL) {
+    if (catalogue.members(machines).size() > NetworkSplits.MAX_MEMBERS_FOR_ALL) {
       gaps.add("The network was split only into halves, around each node, and between all nodes.");
     }
     if (settled.views().stream()
         .flatMap(view -> view.assessment().nodes().stream())
-        .anyMatch(node -> node.kind() != NodeKind.MEMBER)) {
-      gaps.add("No fault was tried on remote nodes, guest nodes and the containers of bundles.");
+        .anyMatch(
+            node ->
+                node.kind() != NodeKind.MEMBER && !machines.answering().contains(node.name()))) {
+      gaps.add(
+          "No fault was tried on remote nodes, guest nodes and containers that run no daemon.");
     }
     knownStates.add(StateFingerprint.of(settled, machines, simulator.activeFaults()));
     catalogue.whileIdle(machines, simulator.monitoredServices(), FaultSequence.EMPTY).stream()

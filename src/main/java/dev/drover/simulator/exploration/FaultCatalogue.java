@@ -5,6 +5,7 @@ import dev.drover.model.DurationParser;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.FencingTargetOptions;
+import dev.drover.model.config.RemoteNodes;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
@@ -42,23 +43,27 @@ final class FaultCatalogue {
 
   private final Configuration configuration;
   private final List<FencingTargetOptions> devices;
+  private final RemoteNodes remoteNodes;
 
   /** The outermost resource of each configured primitive. */
   private final Map<String, String> servicesByPrimitive = new HashMap<>();
 
   FaultCatalogue(Configuration configuration) {
     this.configuration = configuration;
+    remoteNodes = RemoteNodes.of(configuration);
     devices = FencingTargetOptions.allOf(configuration);
     for (ResourceConfig service : configuration.resources()) {
       service
           .selfAndDescendants()
           .filter(part -> part.kind() == ResourceKind.PRIMITIVE)
+          .filter(part -> !remoteNodes.kinds().containsKey(part.id()))
           .forEach(part -> servicesByPrimitive.put(part.id(), service.id()));
     }
   }
 
   /**
-   * Whether scenarios can name a service. They cannot name the parts that Drover adds to a bundle.
+   * Whether a service can get faults. Scenarios cannot name the parts that Drover adds to a bundle,
+   * and a connection fails only with its node.
    */
   boolean isConfigured(String service) {
     return servicesByPrimitive.containsKey(ResourceHistory.withoutInstanceNumber(service));
@@ -130,7 +135,7 @@ final class FaultCatalogue {
     return List.copyOf(faults);
   }
 
-  private static List<Fault> machineFaults(MachineSnapshot machines) {
+  private List<Fault> machineFaults(MachineSnapshot machines) {
     List<Fault> faults = new ArrayList<>();
     List<String> powered =
         Stream.concat(machines.answering().stream(), machines.withoutDaemon().stream()).toList();
@@ -139,7 +144,7 @@ final class FaultCatalogue {
         .answering()
         .forEach(node -> faults.add(Fault.of(Kind.DAEMON_LOSS, new NodeEvent.DaemonFails(node))));
     if (machines.network().isEmpty()) {
-      for (List<List<String>> sides : NetworkSplits.of(machines.answering())) {
+      for (List<List<String>> sides : NetworkSplits.of(members(machines))) {
         faults.add(
             Fault.of(
                 Kind.SPLIT,
@@ -152,10 +157,17 @@ final class FaultCatalogue {
     machines
         .withoutDaemon()
         .forEach(node -> faults.add(Fault.of(Kind.RETURN, new NodeEvent.AnswersAgain(node))));
-    machines
-        .poweredOff()
+    machines.poweredOff().stream()
+        .filter(node -> !remoteNodes.machines().containsKey(node))
         .forEach(node -> faults.add(Fault.of(Kind.RETURN, new NodeEvent.Boots(node))));
     return faults;
+  }
+
+  /** Returns the members whose daemon runs. */
+  List<String> members(MachineSnapshot machines) {
+    return machines.answering().stream()
+        .filter(node -> !remoteNodes.kinds().containsKey(node))
+        .toList();
   }
 
   private void forEachService(MachineSnapshot machines, BiConsumer<String, String> serviceOnNode) {

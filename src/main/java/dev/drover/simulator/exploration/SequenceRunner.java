@@ -116,7 +116,7 @@ final class SequenceRunner {
   }
 
   private ScenarioSimulator createSimulator() {
-    return new ScenarioSimulator(planner, start.cluster(), start.quorumRule(), start.startTime());
+    return new ScenarioSimulator(planner, start);
   }
 
   /** Returns a wait after which a monitor or a rule has reacted; empty if time changes nothing. */
