@@ -461,6 +461,22 @@
             </manifest>
           </archive>
         </configuration>
+        <executions>
+          <execution>
+            <!-- the step definitions for users' own Cucumber projects -->
+            <id>cucumber-steps</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <classifier>cucumber</classifier>
+              <includes>
+                <include>dev/drover/cucumber/CucumberSteps.class</include>
+              </includes>
+              <archive combine.self="override"/>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
@@ -1105,6 +1121,8 @@ and fence agents.</description>
                   </properties>
                   <systemPropertyVariables>
                     <drover.built>${project.build.directory}</drover.built>
+                    <drover.version>${project.version}</drover.version>
+                    <drover.repository>${settings.localRepository}</drover.repository>
                   </systemPropertyVariables>
                 </configuration>
               </execution>

@@ -21,7 +21,7 @@ cluster:
   fencing-enabled: {type: boolean, default: "true", was: [stonith-enabled], meaning: "Fence lost nodes to be sure of their state; if false, lost nodes count as harmless."}
   fencing-action: {type: choice, values: [reboot, "off"], default: reboot, was: [stonith-action], meaning: "What a fencing device does to a node."}
   fencing-timeout: {type: duration, default: 60s, was: [stonith-timeout], meaning: "How long a fencing device may take."}
-  fencing-max-attempts: {type: integer, default: "10", was: [stonith-max-attempts], meaning: "How often fencing a node may fail before it is no longer tried again at once."}
+  fencing-max-attempts: {type: score, default: "10", was: [stonith-max-attempts], meaning: "How often fencing a node may fail before it is no longer tried again at once."}
   fencing-reaction: {type: choice, values: [stop, panic], default: stop, was: [fence-reaction], meaning: "In Pacemaker: what a node does when it learns of its own fencing; Drover ignores it."}
   fencing-watchdog-timeout: {type: signed-duration, default: "0", was: [stonith-watchdog-timeout], meaning: "How long fencing waits for the watchdog of a node that no device can fence; 0 not to rely on watchdogs, negative for as long as the node and the leader need."}
   have-watchdog: {type: boolean, default: "false", meaning: "Whether watchdogs count as a means of fencing regardless of what nodes report; for configurations from Pacemaker."}

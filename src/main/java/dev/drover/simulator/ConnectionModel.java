@@ -1,18 +1,17 @@
 package dev.drover.simulator;
-import dev.drover.simulator.scenario.Expectation;
-import dev.drover.model.plan.Decision;
-import java.util.stream.Stream;
-import dev.drover.simulator.scenario.Expectation.ActionPattern.ActionType;
-import dev.drover.model.task.Task;
-import dev.drover.simulator.scenario.Expectation.ActionPattern;
 
 import dev.drover.model.NodeKind;
 import dev.drover.model.config.RemoteNodes;
-import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.plan.Decision;
+import dev.drover.model.task.Task;
+import dev.drover.simulator.scenario.Expectation;
+import dev.drover.simulator.scenario.Expectation.ActionPattern;
+import dev.drover.simulator.scenario.Expectation.ActionPattern.ActionType;
 import dev.drover.simulator.scenario.Scenario;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import dev.drover.simulator.scenario.ScenarioEvent.AgentEvent;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Chooses how remote and guest nodes are simulated. They are worker nodes, as in a running cluster,
@@ -22,27 +21,40 @@ final class ConnectionModel {
   private ConnectionModel() {}
 
   /**
- * Whether the nodes of a scenario can run as worker nodes.
- *
- * @param start the decision before the first step
- */
-static boolean hasWorkerNodes(Scenario scenario, Decision start) {
-Set<String> names = RemoteNodes.of(scenario.cluster().configuration()).kinds().keySet();
-boolean isNew = scenario.cluster().status().nodes().stream().allMatch(node -> node.history().isEmpty());
-return !names.isEmpty()
-&& start.assessment().nodes().stream().filter(node -> node.kind() != NodeKind.MEMBER).allMatch(node -> names.contains(node.name()) && (isNew || node.online()))
-&& start.transition().executedActions().stream().noneMatch(each -> each.task() == Task.STOP)
-&& scenario.allExpectations().flatMap(ConnectionModel::expectedActions).noneMatch(each -> each.type() != ActionType.FENCE && names.contains(each.target()))
-&& scenario.steps().stream().flatMap(step -> step.events().stream()).noneMatch(event -> affects(event, names));
-}
+   * Whether the nodes of a scenario can run as worker nodes.
+   *
+   * @param start the decision before the first step
+   */
+  static boolean hasWorkerNodes(Scenario scenario, Decision start) {
+    Set<String> names = RemoteNodes.of(scenario.cluster().configuration()).kinds().keySet();
+    boolean isNew =
+        scenario.cluster().status().nodes().stream().allMatch(node -> node.history().isEmpty());
+    return !names.isEmpty()
+        && start.assessment().nodes().stream()
+            .filter(node -> node.kind() != NodeKind.MEMBER)
+            .allMatch(node -> names.contains(node.name()) && (isNew || node.online()))
+        && start.transition().executedActions().stream().noneMatch(each -> each.task() == Task.STOP)
+        && scenario
+            .allExpectations()
+            .flatMap(ConnectionModel::expectedActions)
+            .noneMatch(each -> each.type() != ActionType.FENCE && names.contains(each.target()))
+        && scenario.steps().stream()
+            .flatMap(step -> step.events().stream())
+            .noneMatch(event -> affects(event, names));
+  }
 
-private static Stream<ActionPattern> expectedActions(Expectation expectation) {
-if (expectation instanceof Expectation.ActionsInOrder order) { return order.actions().stream(); }
-else if (expectation instanceof Expectation.ActionDoneInTime timed) { return Stream.of(timed.action()); }
-return expectation instanceof Expectation.ActionDone done ? Stream.of(done.action()) : Stream.empty();
-}
+  private static Stream<ActionPattern> expectedActions(Expectation expectation) {
+    if (expectation instanceof Expectation.ActionsInOrder order) {
+      return order.actions().stream();
+    } else if (expectation instanceof Expectation.ActionDoneInTime timed) {
+      return Stream.of(timed.action());
+    }
+    return expectation instanceof Expectation.ActionDone done
+        ? Stream.of(done.action())
+        : Stream.empty();
+  }
 
-private static boolean affects(ScenarioEvent event, Set<String> connections) {
+  private static boolean affects(ScenarioEvent event, Set<String> connections) {
     return event instanceof ScenarioEvent.During during
         ? during.events().stream().anyMatch(each -> affects(each, connections))
         : event instanceof AgentEvent fault && connections.contains(fault.resource());

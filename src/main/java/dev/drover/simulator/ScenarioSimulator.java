@@ -1,5 +1,4 @@
 package dev.drover.simulator;
-import dev.drover.model.plan.Decision;
 
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.RecordedResourceNames;
@@ -7,6 +6,7 @@ import dev.drover.model.NodeKind;
 import dev.drover.model.Role;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.ClusterAssessment;
+import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterState;
@@ -51,16 +51,16 @@ public final class ScenarioSimulator {
    */
   public ScenarioSimulator(TransitionPlanner planner, Scenario scenario) {
     this(planner, scenario, true);
-}
+  }
 
-/** Creates a cluster that may lack worker nodes, so that any connection can get faults later. */
-ScenarioSimulator(TransitionPlanner planner, Scenario scenario, boolean allowsWorkers) {
-ClusterState cluster = scenario.cluster();
-Decision start = planner.plan(cluster, scenario.startTime()).decision();
-boolean hasWorkers = allowsWorkers && ConnectionModel.hasWorkerNodes(scenario, start);
-machines = new SimulatedMachines(scenario.startTime(), hasWorkers);
-startServices(start.assessment());
-world = new SimulatedWorld(planner, machines, cluster, scenario.quorumRule());
+  /** Creates a cluster that may lack worker nodes, so that any connection can get faults later. */
+  ScenarioSimulator(TransitionPlanner planner, Scenario scenario, boolean allowsWorkers) {
+    ClusterState cluster = scenario.cluster();
+    Decision start = planner.plan(cluster, scenario.startTime()).decision();
+    boolean hasWorkers = allowsWorkers && ConnectionModel.hasWorkerNodes(scenario, start);
+    machines = new SimulatedMachines(scenario.startTime(), hasWorkers);
+    startServices(start.assessment());
+    world = new SimulatedWorld(planner, machines, cluster, scenario.quorumRule());
     eventApplier = new EventApplier(world, cluster.configuration());
   }
 

@@ -71,7 +71,8 @@ final class ScenarioInterrupter {
   }
 
   private List<StepReport> run(int stepCount, EventChoice choice) {
-    ScenarioSimulator simulator = new ScenarioSimulator(planner, scenario, /* allowsWorkers= */ false);
+    ScenarioSimulator simulator =
+        new ScenarioSimulator(planner, scenario, /* allowsWorkers= */ false);
     List<StepReport> reports = new ArrayList<>();
     for (Step step : scenario.steps().subList(0, stepCount)) {
       int[] started = {0};

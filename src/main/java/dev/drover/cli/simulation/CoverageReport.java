@@ -10,44 +10,43 @@ import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.StageNames;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Describes which parts of rules had no effect in any test. */
-final class CoverageReport {
-  private CoverageReport() {}
+/**
+ * Describes which parts of rules had no effect in any test.
+ *
+ * @param percent the share of the rules that fired, rounded down
+ */
+record CoverageReport(String text, int percent) {
 
   /**
    * Lists rules that never fired, each with its first condition that was not true, and facts that
-   * nobody reads. Built-in rules are last, and built-in checks are left out.
+   * nobody reads. Built-in rules count only if there are no others, and built-in checks never.
    *
    * @param folder the tested rules
    * @param shippedFolder the built-in rules
    */
-  static String of(RuleCoverage coverage, Path folder, Path shippedFolder) {
+  static CoverageReport of(RuleCoverage coverage, Path folder, Path shippedFolder) {
     RuleFolder rules = RuleFolder.read(folder);
     RuleFolder shippedRules = RuleFolder.read(shippedFolder);
     Set<String> shippedTexts =
         RuleCatalogue.of(shippedRules).rules().stream()
             .map(RuleDescription::text)
             .collect(Collectors.toSet());
+    List<RuleDescription> tested = RuleCatalogue.of(rules).rules();
+    List<RuleDescription> own =
+        tested.stream().filter(rule -> !shippedTexts.contains(rule.text())).toList();
     List<RuleDescription> all =
-        RuleCatalogue.of(rules).rules().stream()
-            .filter(
-                rule ->
-                    !rule.stage().equals(StageNames.VERIFY) || !shippedTexts.contains(rule.text()))
-            .toList();
-    List<RuleDescription> silent =
-        all.stream()
-            .filter(rule -> !coverage.hasFired(rule))
-            .sorted(Comparator.comparing(rule -> shippedTexts.contains(rule.text())))
-            .toList();
-    StringBuilder text =
-        new StringBuilder("%d of %d rules never fired\n".formatted(silent.size(), all.size()));
+        own.isEmpty()
+            ? tested.stream().filter(rule -> !rule.stage().equals(StageNames.VERIFY)).toList()
+            : own;
+    List<RuleDescription> silent = all.stream().filter(rule -> !coverage.hasFired(rule)).toList();
+    StringBuilder text = new StringBuilder(own.isEmpty() ? "" : "Your own rules:\n");
+    text.append("%d of %d rules never fired\n".formatted(silent.size(), all.size()));
     Map<String, List<WrittenCondition>> conditions = RuleConditions.read(rules);
     for (RuleDescription rule : silent) {
       text.append("  %s:%d: %s\n".formatted(rule.file(), rule.line(), rule.name()));
@@ -66,6 +65,7 @@ final class CoverageReport {
       text.append(
           "  %s:%d: %s\n".formatted(conclusion.file(), conclusion.line(), conclusion.found()));
     }
-    return text.toString();
+    return new CoverageReport(
+        text.toString(), 100 * (all.size() - silent.size()) / Math.max(1, all.size()));
   }
 }

@@ -18,11 +18,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the planners of simulations, which compute no more than is needed. */
-final class ScenarioDecisions {
+public final class ScenarioDecisions {
   private ScenarioDecisions() {}
 
   /** Creates the planner of a scenario. */
-  static TransitionPlanner forScenario(
+  public static TransitionPlanner forScenario(
       Scheduler scheduler, boolean withDerivations, Scenario scenario) {
     boolean expectsReasons =
         scenario.allExpectations().anyMatch(Expectation.ReasonGiven.class::isInstance);

@@ -79,6 +79,12 @@ public final class TestCommand implements Callable<Integer> {
   private boolean showCoverage;
 
   @Option(
+      names = "--min-coverage",
+      paramLabel = "PERCENT",
+      description = "Like --coverage, and exit with 1 if a smaller share of your rules has fired.")
+  private int minCoverage;
+
+  @Option(
       names = {"--steps", "--sentences"},
       description = "List the available Gherkin steps, and run nothing.")
   private boolean listSentences;
@@ -92,6 +98,11 @@ public final class TestCommand implements Callable<Integer> {
       printSentences(out);
       return ExitCode.OK.number();
     }
+    if (minCoverage < 0 || minCoverage > 100) {
+      throw new ParameterException(
+          spec.commandLine(), "found `--min-coverage " + minCoverage + "`, expected 0 to 100");
+    }
+    showCoverage |= minCoverage > 0;
     useTestsOfPolicy();
     Path shippedRules = DefaultScheduler.installationFolder().resolve("rules");
     Path rules = rulesFolder == null ? shippedRules : rulesFolder;
@@ -117,7 +128,13 @@ public final class TestCommand implements Callable<Integer> {
             : SchedulerLoader.loadInBackground(rulesFolder, err);
     ExitCode exitCode = suite.run(scheduler, () -> false).orElseThrow();
     if (showCoverage) {
-      out.print(CoverageReport.of(coverage, rules, shippedRules));
+      CoverageReport report = CoverageReport.of(coverage, rules, shippedRules);
+      out.print(report.text());
+      if (report.percent() < minCoverage && exitCode == ExitCode.OK) {
+        out.printf(
+            "FAILED: %d%% of the rules fired, expected %d%%%n", report.percent(), minCoverage);
+        exitCode = ExitCode.EXPECTATION_FAILED;
+      }
     }
     out.flush();
     return exitCode.number();

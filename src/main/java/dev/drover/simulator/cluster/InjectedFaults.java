@@ -129,9 +129,11 @@ public final class InjectedFaults {
     return lines.stream().sorted().toList();
   }
 
-  boolean hasFault(String service, String operation, String node) { return faults.stream().anyMatch(fault -> fault.matches(service, operation, node)); }
+  boolean hasFault(String service, String operation, String node) {
+    return faults.stream().anyMatch(fault -> fault.matches(service, operation, node));
+  }
 
-Health healthOf(String device) {
+  Health healthOf(String device) {
     return faultyDevices.getOrDefault(device, Health.WORKS);
   }
 

@@ -1,5 +1,4 @@
 package dev.drover.simulator.cluster;
-import java.util.HashSet;
 
 import dev.drover.controller.gate.ClaimRecorder;
 import dev.drover.controller.state.NodeDraft;
@@ -20,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,10 +38,10 @@ public final class SimulatedMonitors {
       OperationRecord operation) {}
 
   /** An injected failure after which the next run of the monitor succeeds again. */
-private record PassingFailure(String node, String operationKey, long time) {}
+  private record PassingFailure(String node, String operationKey, long time) {}
 
-private final Set<PassingFailure> passingFailures = new HashSet<>();
-private final SimulatedMachines machines;
+  private final Set<PassingFailure> passingFailures = new HashSet<>();
+  private final SimulatedMachines machines;
   private final SimulatedMembership membership;
   private final SimulatedAgents agents;
   private final InjectedFaults faults;
@@ -176,10 +176,11 @@ private final SimulatedMachines machines;
       DueMonitor dueMonitor, String service, OperationResult result) {
     if (result.exitCode() == OcfExitCode.NOT_RUNNING) {
       machines.setRole(
-          dueMonitor.node, service, Role.STOPPED, service + " dies on " + dueMonitor.node, false); } else if (!faults.hasFault(service, Task.MONITOR.text(), dueMonitor.node)) {
-long now = machines.clock().getEpochSecond();
-passingFailures.add(new PassingFailure(dueMonitor.node, dueMonitor.operation.key(), now));
-}
+          dueMonitor.node, service, Role.STOPPED, service + " dies on " + dueMonitor.node, false);
+    } else if (!faults.hasFault(service, Task.MONITOR.text(), dueMonitor.node)) {
+      long now = machines.clock().getEpochSecond();
+      passingFailures.add(new PassingFailure(dueMonitor.node, dueMonitor.operation.key(), now));
+    }
     report(dueMonitor, result);
   }
 
@@ -247,13 +248,15 @@ passingFailures.add(new PassingFailure(dueMonitor.node, dueMonitor.operation.key
   }
 
   private boolean hasPassed(String node, OperationRecord failure) {
-return passingFailures.contains(new PassingFailure(node, failure.key(), failure.lastChange())) && machines.clock().toEpochMilli() >= failure.lastChange() * 1000 + failure.intervalMs();
-}
+    return passingFailures.contains(new PassingFailure(node, failure.key(), failure.lastChange()))
+        && machines.clock().toEpochMilli() >= failure.lastChange() * 1000 + failure.intervalMs();
+  }
 
-private boolean isActive(String node, ResourceHistory history, OperationRecord monitor) {
+  private boolean isActive(String node, ResourceHistory history, OperationRecord monitor) {
     boolean hasNoLaterFailure =
         history.operations().stream()
-            .filter(op -> op.recordsLastFailure() && op.callId() > monitor.callId()).filter(op -> !hasPassed(node, op))
+            .filter(op -> op.recordsLastFailure() && op.callId() > monitor.callId())
+            .filter(op -> !hasPassed(node, op))
             .allMatch(
                 op -> OcfExitCode.withoutDegraded(op.operation(), op.exitCode()) != op.exitCode());
     return monitor.intervalMs() > 0

@@ -1,5 +1,6 @@
 package dev.drover.cli.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -117,5 +118,16 @@ class TestCommandTest {
                 + "    never true: LacksTicket($r : resource, policy == \"stop\", $t : ticket)"),
         result);
     assertTrue(result.endsWith("Every fact is read\n"), result);
+  }
+
+  @Test
+  void coverageOfAPolicyCountsItsOwnRulesAndHasAThreshold() {
+    String rules = "--rules=docs/cucumber/policy";
+    assertThat(run("test", folder.resolve("scenario.yaml").toString(), rules, "--min-coverage=1"))
+        .startsWith("1")
+        .contains("1 of 1 rules never fired", "FAILED: 0% of the rules fired, expected 1%");
+    assertThat(run("test", "docs/cucumber/src", rules, "--min-coverage=100"))
+        .startsWith("0")
+        .contains("0 of 1 rules never fired");
   }
 }

@@ -101,15 +101,22 @@ class ExplorerTest {
   }
 
   @Test
-void remoteNodesGetFaults() throws InputException {
-String cluster = PAIR.replace("a b", "a b far").replace("on: a", "on: far").replace("resources:", "resources:\n  - {primitive: far, agent: \"ocf:pacemaker:remote\"}");
-Exploration result = explore(cluster, 12);
-assertThat(effects(result).get("far loses power")).startsWith("moves to");
-assertThat(effects(result)).containsEntry("a loses power", "unaffected").containsKey("web dies on far");
-assertThat(result.findings()).isEmpty();
-}
+  void remoteNodesGetFaults() throws InputException {
+    String cluster =
+        PAIR.replace("a b", "a b far")
+            .replace("on: a", "on: far")
+            .replace(
+                "resources:", "resources:\n  - {primitive: far, agent: \"ocf:pacemaker:remote\"}");
+    Exploration result = explore(cluster, 12);
+    assertThat(effects(result).get("far loses power")).startsWith("moves to");
+    assertThat(effects(result))
+        .containsEntry("a loses power", "unaffected")
+        .containsKey("web dies on far");
+    assertThat(result.findings()).isEmpty();
+  }
 
-@Test void fencingDelayDecidesTheRace() throws InputException {
+  @Test
+  void fencingDelayDecidesTheRace() throws InputException {
     assertThat(effects(explore(PAIR.replace("a b}", "a b, pcmk_delay_base: 'a:5s'}"), 5)).keySet())
         .filteredOn(title -> title.contains("network"))
         .containsExactly("the network splits");

@@ -34,6 +34,8 @@ public final class ClusterFileCompatibilityCheck {
 
   private static final int SCALAR_ALIAS_PROTOCOL_VERSION = 2;
 
+  private static final int INFINITE_ATTEMPTS_PROTOCOL_VERSION = 3;
+
   private final Supplier<List<String>> members;
   private final NodeProtocolVersions protocolVersions;
 
@@ -76,6 +78,14 @@ public final class ClusterFileCompatibilityCheck {
             "%s: found the option `%s`, but %s runs an older release that cannot read it, or has not reported its release yet%nhint: start or upgrade every member first"
                 .formatted(name, option, String.join(", ", formerMembers)));
       }
+    }
+    List<String> older = membersBefore(INFINITE_ATTEMPTS_PROTOCOL_VERSION);
+    if (!older.isEmpty()
+        && hasInfiniteAttempts(name, configuration)
+        && !hasInfiniteAttempts(presentName, present)) {
+      throw new IllegalArgumentException(
+          "%s: found an infinite `fencing-max-attempts`, but %s runs an older release that cannot read it, or has not reported its release yet%nhint: use 1000000"
+              .formatted(name, String.join(", ", older)));
     }
   }
 
@@ -152,6 +162,14 @@ public final class ClusterFileCompatibilityCheck {
       String option, String name, Configuration configuration) {
     return !ConfigurationTextReader.isCibName(name)
         && configuration.options().stream().anyMatch(set -> set.values().containsKey(option));
+  }
+
+  private static boolean hasInfiniteAttempts(String name, Configuration configuration) {
+    return !ConfigurationTextReader.isCibName(name)
+        && configuration.options().stream()
+            .anyMatch(
+                set ->
+                    !set.values().getOrDefault("fencing-max-attempts", "0").matches("[-+]?\\d+"));
   }
 
   private List<String> membersBefore(int version) {

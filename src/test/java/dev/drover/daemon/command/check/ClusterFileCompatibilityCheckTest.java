@@ -76,4 +76,20 @@ class ClusterFileCompatibilityCheckTest {
     versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, 1, true));
     check.check("c.yaml", "nodes: [a]");
   }
+
+  @Test
+  void rejectsInfiniteFencingAttemptsUntilAllMembersReadThem() throws Exception {
+    Configuration with =
+        ClusterFileReader.read("{nodes: [a], options: {fencing-max-attempts: INFINITY}}", "test")
+            .configuration();
+    NodeProtocolVersions versions = new NodeProtocolVersions("a");
+    ClusterFileCompatibilityCheck check =
+        new ClusterFileCompatibilityCheck(() -> List.of("a", "b"), versions);
+    versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, 2, true));
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> check.checkAddedOptions("c.yaml", with, "c.yaml", Configuration.EMPTY));
+    versions.recordVersion("b", new LogStatus("b", 1, "6c2f", true, false, false, 3, true));
+    check.checkAddedOptions("c.yaml", with, "c.yaml", Configuration.EMPTY);
+  }
 }

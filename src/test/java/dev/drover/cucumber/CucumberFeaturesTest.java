@@ -1,4 +1,4 @@
-package dev.drover.cli.simulation;
+package dev.drover.cucumber;
 
 import io.cucumber.junit.platform.engine.Constants;
 import org.junit.platform.suite.api.ConfigurationParameter;
@@ -10,7 +10,7 @@ import org.junit.platform.suite.api.Suite;
 @Suite
 @IncludeEngines("cucumber")
 @SelectDirectories("features")
-@ConfigurationParameter(key = Constants.GLUE_PROPERTY_NAME, value = "dev.drover.cli.simulation")
+@ConfigurationParameter(key = Constants.GLUE_PROPERTY_NAME, value = "dev.drover.cucumber")
 @ConfigurationParameter(
     key = Constants.JUNIT_PLATFORM_NAMING_STRATEGY_PROPERTY_NAME,
     value = "long")

@@ -1,4 +1,4 @@
-package dev.drover.cli.simulation;
+package dev.drover.cucumber;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

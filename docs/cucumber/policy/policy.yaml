@@ -1,0 +1,1 @@
+# Keeps services off nodes that are being retired.
