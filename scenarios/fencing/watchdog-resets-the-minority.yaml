@@ -12,6 +12,7 @@ steps:
       - {runs: web, on: a}
   - when:
       - network: {splits: [[a], [b], [c]]}
+      - time-passes: 30s
     then:
       - stopped: web
       - never: [stop web, fence a]

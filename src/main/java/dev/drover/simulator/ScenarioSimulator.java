@@ -28,6 +28,7 @@ import dev.drover.simulator.scenario.Scenario.Step;
 import dev.drover.simulator.scenario.ScenarioEvent;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -156,6 +157,13 @@ public final class ScenarioSimulator {
   /** Returns when a monitor next fails or changes an attribute; empty if none does until a time. */
   public Optional<Instant> nextMonitorChange(Instant until) {
     return world.monitors().nextChangeTime(until);
+  }
+
+  /** Returns when the watchdogs will have reset all members that have no majority. */
+  public Optional<Instant> lastResetTime() {
+    return world.membership().partitions().stream()
+        .flatMap(each -> each.leader().resetTimes())
+        .max(Comparator.naturalOrder());
   }
 
   /** Sets what learns of each action that starts from now on. */

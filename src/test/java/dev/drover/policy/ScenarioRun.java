@@ -1,5 +1,6 @@
 package dev.drover.policy;
 
+import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.InputException;
 import dev.drover.model.plan.ConfigurationChecks;
 import dev.drover.model.plan.Decision;
@@ -10,6 +11,7 @@ import dev.drover.model.status.ClusterState;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
+import dev.drover.simulator.WithoutWorkers;
 import dev.drover.simulator.reader.ScenarioReader;
 import dev.drover.simulator.scenario.Scenario;
 import java.io.IOException;
@@ -81,15 +83,18 @@ public record ScenarioRun(String name, List<RecordedDecision> decisions, List<St
 
   static ScenarioRun run(String name, Scenario scenario, Scheduler scheduler) {
     List<RecordedDecision> asked = new ArrayList<>();
-    List<StepReport> reports =
-        ScenarioSimulator.run(
-            (state, now) -> {
-              ExecutableDecision decision =
-                  scheduler.decideWithAgentCalls(state, now, Scheduler.Detail.DERIVATIONS);
-              asked.add(new RecordedDecision(state, now, decision.decision()));
-              return decision;
-            },
-            scenario);
+    TransitionPlanner planner =
+        (state, now) -> {
+          ExecutableDecision decision =
+              scheduler.decideWithAgentCalls(state, now, Scheduler.Detail.DERIVATIONS);
+          asked.add(new RecordedDecision(state, now, decision.decision()));
+          return decision;
+        };
+    List<StepReport> reports = ScenarioSimulator.run(planner, scenario);
+    if (Path.of(name).startsWith(FOLDER)
+        && WithoutWorkers.differs(scenario, asked.get(0).decision())) {
+      WithoutWorkers.run(planner, scenario);
+    }
     return new ScenarioRun(name, List.copyOf(asked), reports);
   }
 

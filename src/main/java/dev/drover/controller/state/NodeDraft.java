@@ -93,6 +93,14 @@ public final class NodeDraft {
     flags.remove(NodeState.CONFIGURED_AT_SHUTDOWN);
   }
 
+  /** Records that the connection of a remote or guest node has started, if it has a session. */
+  public void markConnected() {
+    if (flags.containsKey(NodeState.SESSION)) {
+      markOnline();
+      setSession(SessionState.CONNECTED);
+    }
+  }
+
   /** Marks the node as shut down. */
   public void markOffline() {
     node = node.withMembership(ReportedMembership.OFFLINE);

@@ -2,7 +2,6 @@ package dev.drover.controller.transition;
 
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
-import dev.drover.model.SessionState;
 import dev.drover.model.status.FailureTimes;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OcfExitCode;
@@ -73,10 +72,7 @@ public final class OperationEffects {
     if (started && plannedOperation.isRemoteConnection()) {
       NodeDraft connected = status.node(entry.resource(), true);
       connected.flags().remove(NodeState.FENCED);
-      if (connected.flags().containsKey(NodeState.SESSION)) {
-        connected.markOnline();
-        connected.setSession(SessionState.CONNECTED);
-      }
+      connected.markConnected();
     }
     updateShutdownLock(node, plannedOperation, result, asExpected);
     if (entry.task() == Task.STOP && asExpected) {

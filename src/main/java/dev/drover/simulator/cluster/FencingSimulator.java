@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Simulates the fencing for one leader: powers machines off unless the fencing devices fail. */
 final class FencingSimulator {
@@ -99,13 +100,20 @@ final class FencingSimulator {
       for (String member : partition.members()) {
         Duration time = Duration.ofMillis(watchdogResetMs(member));
         if (!time.isZero()) {
-          resets.computeIfAbsent(member, node -> world.timer().schedule(time, () -> reset(node)));
+          resets.computeIfAbsent(
+              member, node -> world.timer().scheduleInBackground(time, () -> reset(node)));
         }
       }
     }
   }
 
+  /** Returns when watchdogs will reset members of the partition. */
+  Stream<Instant> resetTimes() {
+    return resets.values().stream().map(SimulatedTimer.Task::time);
+  }
+
   private void reset(String node) {
+    resets.remove(node);
     if (partition.contains(node) && watchdogResetMs(node) > 0) {
       String cause = node + " has no majority, and is reset by its watchdog";
       world.log().addNote(cause);

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,6 +89,11 @@ public final class SimulatedLeader implements ActionDispatcher, TransitionListen
   /** Makes the cluster wait for the next attempt of fencing that has failed too often. */
   public void awaitFencingRetries() {
     fencing.awaitRetries();
+  }
+
+  /** Returns when watchdogs will reset members that have no majority. */
+  public Stream<Instant> resetTimes() {
+    return fencing.resetTimes();
   }
 
   /** Stops deciding, because another member leads or none is left. */

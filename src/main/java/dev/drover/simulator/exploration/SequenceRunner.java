@@ -128,6 +128,7 @@ final class SequenceRunner {
     }
     return simulator
         .nextMonitorChange(last.endTime().plus(left))
+        .or(simulator::lastResetTime)
         .map(time -> Duration.between(last.endTime(), time))
         .or(() -> findPlanChange(last, left))
         .map(

@@ -10,7 +10,9 @@ import dev.drover.model.plan.Action.ExecutedAction;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.NodeState;
 import dev.drover.model.status.OperationResult;
+import dev.drover.model.task.Task;
 import dev.drover.simulator.preview.StatusInjections.InjectedResult;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,12 +39,18 @@ public final class TransitionPreview {
   private final Instant now;
   private final StatusDraft status;
   private final ActionRecorder recorder;
+  private final List<String> sessions;
 
   private TransitionPreview(
       ClusterState state, Decision decision, List<InjectedResult> failures, Instant now) {
     this.decision = decision;
     this.failures = failures;
     this.now = now;
+    sessions =
+        state.status().nodes().stream()
+            .filter(n -> n.session() != null)
+            .map(NodeState::name)
+            .toList();
     status = new StatusDraft(state);
     recorder = new ActionRecorder(decision);
   }
@@ -114,6 +122,9 @@ public final class TransitionPreview {
                 now));
     int exitCode = failure.map(InjectedResult::exitCode).orElse(recorder.expectedRc(action));
     recorder.record(status, action, OperationResult.exited(exitCode), now);
+    if (action.task() == Task.START && failure.isEmpty() && sessions.contains(resource)) {
+      status.node(resource).markConnected();
+    }
     return new ExecutedAction(action, failure.isPresent(), exitCode);
   }
 }

@@ -106,13 +106,23 @@ class ExplorerTest {
         PAIR.replace("a b", "a b far")
             .replace("on: a", "on: far")
             .replace(
-                "resources:", "resources:\n  - {primitive: far, agent: \"ocf:pacemaker:remote\"}");
+                "constraints:",
+                "  - {primitive: far, agent: \"ocf:pacemaker:remote\"}\nconstraints:");
     Exploration result = explore(cluster, 12);
     assertThat(effects(result).get("far loses power")).startsWith("moves to");
     assertThat(effects(result))
         .containsEntry("a loses power", "unaffected")
         .containsKey("web dies on far");
     assertThat(result.findings()).isEmpty();
+  }
+
+  @Test
+  void watchdogsResetAllMembersWithoutAMajority() throws InputException {
+    String cluster =
+        "options: {fencing-watchdog-timeout: -1}\n"
+            + TRIO.replace(
+                "[a, b, c]", "{a: {watchdog: 9s}, b: {watchdog: 9s}, c: {watchdog: 9s}}");
+    assertThat(explore(cluster, 10).table().reasons()).contains("no node is left");
   }
 
   @Test
