@@ -1,6 +1,7 @@
 package dev.drover.verification;
 
 import dev.drover.model.config.Configuration;
+import dev.drover.model.config.NodeConfig;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.Finding;
@@ -44,12 +45,8 @@ public record Suppression(
               .formatted(text));
     }
     String subject = parts.group(2);
-    return new Suppression(
-        parts.group(1),
-        subject == null ? Set.of() : Set.of(subject),
-        parts.group(3),
-        SubjectKind.CLUSTER,
-        "");
+    Set<String> subjects = subject == null ? Set.of() : Set.of(subject);
+    return new Suppression(parts.group(1), subjects, parts.group(3), SubjectKind.CLUSTER, "");
   }
 
   /** Returns the suppressions in a configuration whose conditions hold at a time. */
@@ -57,47 +54,27 @@ public record Suppression(
     List<Suppression> all =
         new ArrayList<>(read(configuration.options(), now, SubjectKind.CLUSTER, "", Set.of()));
     all.addAll(read(configuration.resourceDefaults(), now, SubjectKind.CLUSTER, "", Set.of()));
-    configuration
-        .nodes()
-        .forEach(
-            node ->
-                all.addAll(
-                    read(
-                        node.attributes(),
-                        now,
-                        SubjectKind.NODE,
-                        node.name(),
-                        Set.of(node.name()))));
-    configuration
-        .allResources()
-        .forEach(
-            resource ->
-                all.addAll(
-                    read(
-                        resource.meta(),
-                        now,
-                        SubjectKind.RESOURCE,
-                        resource.id(),
-                        resource
-                            .selfAndDescendants()
-                            .map(ResourceConfig::id)
-                            .collect(Collectors.toSet()))));
+    for (NodeConfig node : configuration.nodes()) {
+      all.addAll(read(node.attributes(), now, SubjectKind.NODE, node.name(), Set.of(node.name())));
+    }
+    for (ResourceConfig resource : configuration.allResources().toList()) {
+      Set<String> parts =
+          resource.selfAndDescendants().map(ResourceConfig::id).collect(Collectors.toSet());
+      all.addAll(read(resource.meta(), now, SubjectKind.RESOURCE, resource.id(), parts));
+    }
     return all;
   }
 
   private static List<Suppression> read(
       List<SettingSet> sets, Instant now, SubjectKind kind, String owner, Set<String> subjects) {
-    return SettingResolver.resolve(sets, ConditionContext.atTime(now)).entrySet().stream()
-        .filter(setting -> setting.getKey().startsWith(PREFIX))
-        .map(
-            setting ->
-                new Suppression(
-                    setting.getKey().substring(PREFIX.length()),
-                    subjects,
-                    setting.getValue(),
-                    kind,
-                    owner))
-        .toList();
+    List<Suppression> found = new ArrayList<>();
+    for (var setting : SettingResolver.resolve(sets, ConditionContext.atTime(now)).entrySet()) {
+      if (setting.getKey().startsWith(PREFIX)) {
+        String check = setting.getKey().substring(PREFIX.length());
+        found.add(new Suppression(check, subjects, setting.getValue(), kind, owner));
+      }
+    }
+    return found;
   }
 
   private static boolean isReason(String text) {
@@ -116,15 +93,9 @@ public record Suppression(
 
   /** Returns a finding about this suppression itself. */
   Finding toFinding(String id, String problem, String consequence, String remedy) {
-    return new Finding(
-        id,
-        ownerKind,
-        owner,
-        "the suppression of `%s` %s".formatted(check, problem),
-        consequence,
-        remedy,
-        List.of(),
-        Finding.Part.OPTION,
-        PREFIX + check);
+    String text = "the suppression of `%s` %s".formatted(check, problem);
+    return Finding.of(id, ownerKind, owner, text, consequence)
+        .withRemedy(remedy)
+        .atOption(PREFIX + check);
   }
 }

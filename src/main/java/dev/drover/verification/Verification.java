@@ -66,11 +66,8 @@ public record Verification(
           !suppression.check().equals(UNUSED)
               && (observations.unchecked().isEmpty()
                   || !result.checksOfReports().contains(suppression.check()));
-      judge(
-              suppression,
-              checks,
-              wasChecked && result.findings().stream().noneMatch(suppression::covers))
-          .ifPresent(all::add);
+      boolean isUnused = wasChecked && result.findings().stream().noneMatch(suppression::covers);
+      judge(suppression, checks, isUnused).ifPresent(all::add);
     }
     all.sort(ORDER);
     Secrets secrets =
@@ -106,12 +103,9 @@ public record Verification(
           suppression.toFinding(INVALID, "names no check", "it has no effect", remedy));
     }
     if (!suppression.hasReason()) {
+      String remedy = "make its value a sentence that says why the danger is acceptable";
       return Optional.of(
-          suppression.toFinding(
-              INVALID,
-              "gives no reason",
-              "it has no effect",
-              "make its value a sentence that says why the danger is acceptable"));
+          suppression.toFinding(INVALID, "gives no reason", "it has no effect", remedy));
     }
     return isUnused
         ? Optional.of(

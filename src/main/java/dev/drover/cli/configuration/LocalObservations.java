@@ -9,6 +9,9 @@ import dev.drover.model.AgentId;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.fact.FindingText;
 import dev.drover.verification.Observations;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -54,28 +57,16 @@ public final class LocalObservations {
    */
   private static void addIfMissing(
       AgentId agent, Set<String> installed, ObservationCollector collector) {
+    List<AgentId> others = installed.stream().map(AgentId::parse).toList();
     boolean hasProvider =
         agent.provider() != null
-            && installed.stream()
-                .map(AgentId::parse)
+            && others.stream()
                 .anyMatch(other -> Objects.equals(other.provider(), agent.provider()));
+    Map<String, String> byName = new LinkedHashMap<>();
+    others.forEach(other -> byName.putIfAbsent(ownName(other), other.toString()));
     Optional<String> similar =
-        installed.stream()
-            .filter(other -> AgentId.parse(other).type().equals(agent.type()))
-            .findFirst()
-            .or(
-                () ->
-                    SpellingSuggestion.closest(
-                            ownName(agent),
-                            installed.stream()
-                                .map(AgentId::parse)
-                                .map(LocalObservations::ownName)
-                                .toList())
-                        .flatMap(
-                            name ->
-                                installed.stream()
-                                    .filter(other -> ownName(AgentId.parse(other)).equals(name))
-                                    .findFirst()));
+        Optional.ofNullable(byName.get(ownName(agent)))
+            .or(() -> SpellingSuggestion.closest(ownName(agent), byName.keySet()).map(byName::get));
     if (hasProvider || similar.isPresent()) {
       collector.addMissing(agent.toString(), "", similar.orElse(""));
     }

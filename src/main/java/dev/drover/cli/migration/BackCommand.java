@@ -25,6 +25,7 @@ import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.ReportedClusterStatus;
+import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import dev.drover.model.task.Task;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -193,30 +194,23 @@ final class BackCommand implements Callable<Integer> {
 
   private static String script(ClusterState state) {
     List<Stream<String>> commands = new ArrayList<>();
-    PacemakerExport.transientAttributes(state)
-        .forEach(
-            (node, attributes) ->
-                attributes.forEach(
-                    (name, value) ->
-                        commands.add(
-                            Stream.of(
-                                "attrd_updater",
-                                "--node=" + node,
-                                "--name=" + name,
-                                "--update=" + value))));
-    state
-        .status()
-        .tickets()
-        .forEach(
-            ticket ->
-                Stream.of(
-                        ticket.granted() ? "--grant" : "--revoke",
-                        ticket.standby() ? "--standby" : "--activate")
-                    .forEach(
-                        change ->
-                            commands.add(
-                                Stream.of(
-                                    "crm_ticket", "--ticket=" + ticket.id(), change, "--force"))));
+    for (var node : PacemakerExport.transientAttributes(state).entrySet()) {
+      for (var each : node.getValue().entrySet()) {
+        commands.add(
+            Stream.of(
+                "attrd_updater",
+                "--node=" + node.getKey(),
+                "--name=" + each.getKey(),
+                "--update=" + each.getValue()));
+      }
+    }
+    for (TicketState ticket : state.status().tickets()) {
+      String id = "--ticket=" + ticket.id();
+      commands.add(
+          Stream.of("crm_ticket", id, ticket.granted() ? "--grant" : "--revoke", "--force"));
+      commands.add(
+          Stream.of("crm_ticket", id, ticket.standby() ? "--standby" : "--activate", "--force"));
+    }
     return commands.stream()
         .map(words -> words.map(ShellCommand::quote).collect(Collectors.joining(" ", "", "\n")))
         .collect(

@@ -36,7 +36,11 @@ record MigratedNodes(Map<String, Node> nodes, List<String> differences) {
    *
    * @param hosts as {@code cluster init} takes them
    */
-  record Node(PeerRole role, String hosts) {}
+  record Node(PeerRole role, String hosts) {
+    String describe() {
+      return (role == PeerRole.WORKER ? "worker node" : role.text()) + " at " + hosts;
+    }
+  }
 
   /**
    * Combines the addresses and votes of Corosync with the names of Pacemaker.
@@ -142,6 +146,13 @@ record MigratedNodes(Map<String, Node> nodes, List<String> differences) {
   private List<String> namesOf(PeerRole role) {
     return nodes.keySet().stream()
         .filter(name -> Objects.requireNonNull(nodes.get(name)).role == role)
+        .toList();
+  }
+
+  /** Returns a line for each node. */
+  List<String> describe() {
+    return nodes.entrySet().stream()
+        .map(each -> each.getKey() + ": " + each.getValue().describe())
         .toList();
   }
 

@@ -13,6 +13,7 @@ import dev.drover.format.yaml.ClusterFileWriter;
 import dev.drover.model.ResourceKind;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ConfigurationSettings;
+import dev.drover.model.config.ConfigurationSettings.Section;
 import dev.drover.model.config.MigrationPhase;
 import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.ValueParser;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -107,38 +109,32 @@ record PacemakerExport(
 
   /** Returns the cluster file, which begins the migration when it is applied. */
   String clusterFile() {
-    return ClusterFileWriter.write(
-        new ConfigurationWithTemplates(configuration(), content.templates()), omissions);
+    return ClusterFileWriter.write(configuration(), omissions);
   }
 
   /** Returns all that the cluster file lacks and no other step carries over. */
   List<String> allOmissions() {
-    return ClusterFileWriter.findOmissions(
-        new ConfigurationWithTemplates(configuration(), content.templates()), omissions);
+    return ClusterFileWriter.findOmissions(configuration(), omissions);
   }
 
-  private Configuration configuration() {
-    return ConfigurationSettings.replaceSets(
-        content.configuration(),
-        (section, owner, sets) ->
-            switch (section) {
-              case CLUSTER_OPTIONS ->
-                  Stream.concat(
-                          SettingSet.without(
-                              sets,
-                              name ->
-                                  DROPPED_OPTIONS.contains(name)
-                                      || isOverride(Kind.CLUSTER_OPTION, name))
-                              .stream(),
-                          Stream.of(
-                              SettingSet.unconditional(
-                                  "migration",
-                                  Map.of(MigrationPhase.OPTION, MigrationPhase.STARTED.text()))))
-                      .toList();
-              case NODE_ATTRIBUTES ->
-                  SettingSet.without(sets, name -> isOverride(Kind.NODE_ATTRIBUTE, name));
-              default -> sets;
-            });
+  private ConfigurationWithTemplates configuration() {
+    return new ConfigurationWithTemplates(
+        ConfigurationSettings.replaceSets(content.configuration(), this::forFile),
+        content.templates());
+  }
+
+  private List<SettingSet> forFile(Section section, String owner, List<SettingSet> sets) {
+    if (section == Section.NODE_ATTRIBUTES) {
+      return SettingSet.without(sets, name -> isOverride(Kind.NODE_ATTRIBUTE, name));
+    } else if (section != Section.CLUSTER_OPTIONS) {
+      return sets;
+    }
+    Predicate<String> isLeftOut =
+        name -> DROPPED_OPTIONS.contains(name) || isOverride(Kind.CLUSTER_OPTION, name);
+    List<SettingSet> kept = new ArrayList<>(SettingSet.without(sets, isLeftOut));
+    Map<String, String> phase = Map.of(MigrationPhase.OPTION, MigrationPhase.STARTED.text());
+    kept.add(SettingSet.unconditional("migration", phase));
+    return kept;
   }
 
   /** Returns whether a setting belongs to an agent, or is the mode of a node. */

@@ -6,6 +6,7 @@ import dev.drover.cli.common.UsageException;
 import dev.drover.cli.setup.ClusterFolder;
 import dev.drover.cli.setup.DaysOption;
 import dev.drover.cli.setup.NewClusterNodes;
+import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.DurableFiles;
 import dev.drover.format.InputException;
 import dev.drover.format.PrintableText;
@@ -19,6 +20,7 @@ import dev.drover.model.config.SettingSet;
 import dev.drover.model.fact.Finding;
 import dev.drover.model.fact.Finding.Severity;
 import dev.drover.model.fact.FindingText;
+import dev.drover.model.status.ReportedClusterStatus.TicketState;
 import dev.drover.transport.peer.PeerRole;
 import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.verification.Verification;
@@ -30,7 +32,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -149,30 +150,13 @@ final class PrepareCommand implements Callable<Integer> {
     }
     differences.addAll(nodes.differences());
 
-    printList(
-        "Nodes of cluster `%s`".formatted(name),
-        nodes.nodes().entrySet().stream()
-            .map(
-                each ->
-                    "%s: %s at %s"
-                        .formatted(
-                            each.getKey(),
-                            each.getValue().role() == PeerRole.WORKER
-                                ? "worker node"
-                                : each.getValue().role().text(),
-                            each.getValue().hosts()))
-            .toList());
+    printList("Nodes of cluster `%s`".formatted(name), nodes.describe());
     printList("Different from Corosync", differences);
-    printList(
-        "Not carried over",
-        Stream.concat(
-                export.allOmissions().stream(),
-                configuration.tickets().stream()
-                    .limit(1)
-                    .map(
-                        ticket ->
-                            "booth: tickets keep their state, but only `drover ticket` changes it"))
-            .toList());
+    List<String> omissions = new ArrayList<>(export.allOmissions());
+    if (!configuration.tickets().isEmpty()) {
+      omissions.add("booth: tickets keep their state, but only `drover ticket` changes it");
+    }
+    printList("Not carried over", omissions);
     printList(
         "Not carried over from this machine",
         PacemakerVariables.FILES.stream()
@@ -245,27 +229,20 @@ final class PrepareCommand implements Callable<Integer> {
   /** Lists only names, because values may be secret. */
   private static List<String> listState(PacemakerExport export) {
     List<String> lines = new ArrayList<>();
-    export
-        .overrides()
-        .forEach(
-            each ->
-                lines.add(
-                    each.target().isEmpty()
-                        ? "the property " + each.name()
-                        : "the attribute %s of %s".formatted(each.name(), each.target())));
-    PacemakerExport.transientAttributes(export.state())
-        .forEach(
-            (node, attributes) ->
-                attributes
-                    .keySet()
-                    .forEach(
-                        name ->
-                            lines.add("the transient attribute %s of %s".formatted(name, node))));
-    export
-        .state()
-        .status()
-        .tickets()
-        .forEach(ticket -> lines.add("the state of the ticket " + ticket.id()));
+    for (ConfigurationOverride each : export.overrides()) {
+      lines.add(
+          each.target().isEmpty()
+              ? "the property " + each.name()
+              : "the attribute %s of %s".formatted(each.name(), each.target()));
+    }
+    for (var node : PacemakerExport.transientAttributes(export.state()).entrySet()) {
+      for (String name : node.getValue().keySet()) {
+        lines.add("the transient attribute %s of %s".formatted(name, node.getKey()));
+      }
+    }
+    for (TicketState ticket : export.state().status().tickets()) {
+      lines.add("the state of the ticket " + ticket.id());
+    }
     return lines;
   }
 

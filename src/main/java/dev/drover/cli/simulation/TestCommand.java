@@ -99,8 +99,7 @@ public final class TestCommand implements Callable<Integer> {
       return ExitCode.OK.number();
     }
     if (minCoverage < 0 || minCoverage > 100) {
-      throw new ParameterException(
-          spec.commandLine(), "found `--min-coverage " + minCoverage + "`, expected 0 to 100");
+      throw new UsageException("found `--min-coverage " + minCoverage + "`, expected 0 to 100");
     }
     showCoverage |= minCoverage > 0;
     useTestsOfPolicy();

@@ -16,13 +16,13 @@ import dev.drover.transport.peer.SiteConfiguration;
 import dev.drover.verification.Observations;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Lists what the checks need to know from the nodes, and turns the answers into facts. */
 final class ObservationSurvey {
@@ -33,9 +33,6 @@ final class ObservationSurvey {
 
   private final List<String> nodes;
   private final List<Question> questions = new ArrayList<>();
-
-  /** These have no limit, because an agent is rejected only if every node lacks it. */
-  private final List<Question> inventory = new ArrayList<>();
 
   /**
    * Creates a survey without questions.
@@ -61,7 +58,7 @@ final class ObservationSurvey {
     if (!wanted.isEmpty()) {
       nodes.forEach(
           node ->
-              inventory.add(
+              questions.add(
                   new Question(node, InstalledAgentInventory.COMMAND, asArguments(wanted))));
     }
     List<String> units =
@@ -70,7 +67,6 @@ final class ObservationSurvey {
             .map(ObservationSurvey::unitOf)
             .distinct()
             .toList();
-    List<String> agents = all.agentsWithMetadata().stream().filter(isWanted).toList();
     for (String node : nodes) {
       for (int i = 0; i < units.size(); i += UnitDefinitions.MAX_UNITS) {
         addQuestionAbout(
@@ -78,15 +74,21 @@ final class ObservationSurvey {
             node,
             AgentQuestionHandler.UNITS_COMMAND);
       }
-
-      agents.forEach(
-          agent ->
-              questions.add(
-                  new Question(
-                      node,
-                      AgentQuestionHandler.METADATA_COMMAND,
-                      Map.of(AgentQuestionHandler.AGENT, agent))));
     }
+    askAboutMetadata(all.agentsWithMetadata().stream().filter(isWanted).toList());
+  }
+
+  void askAboutMetadata(List<String> agents) {
+    for (String node : nodes) {
+      for (String agent : agents) {
+        Map<String, String> arguments = Map.of(AgentQuestionHandler.AGENT, agent);
+        questions.add(new Question(node, AgentQuestionHandler.METADATA_COMMAND, arguments));
+      }
+    }
+  }
+
+  static String agentOf(Question question) {
+    return question.arguments().getOrDefault(AgentQuestionHandler.AGENT, "");
   }
 
   private void addQuestionAbout(Collection<String> services, String node, String command) {
@@ -109,8 +111,18 @@ final class ObservationSurvey {
     return UnitName.complete(AgentId.parse(agent).type());
   }
 
+  /**
+   * Limits each kind of question, except for the inventory: only an agent that all nodes lack is
+   * rejected.
+   */
   List<Question> questions() {
-    return Stream.concat(inventory.stream(), questions.stream().limit(MAX_QUESTIONS)).toList();
+    Map<String, Integer> counts = new HashMap<>();
+    return questions.stream()
+        .filter(
+            each ->
+                each.command().equals(InstalledAgentInventory.COMMAND)
+                    || counts.merge(each.command(), 1, Integer::sum) <= MAX_QUESTIONS)
+        .toList();
   }
 
   /** Evaluates the answers for a configuration. */
@@ -119,7 +131,7 @@ final class ObservationSurvey {
     ObservationCollector collector = new ObservationCollector(configuration);
     collector.addSite(site);
     Set<String> silentNodes = new TreeSet<>();
-    for (Question question : Stream.concat(inventory.stream(), questions.stream()).toList()) {
+    for (Question question : questions) {
       CommandResponse answer = answers.get(question);
       if (answer != null) {
         add(question, answer, configuration, collector);
@@ -155,8 +167,7 @@ final class ObservationSurvey {
           InstalledAgentInventory.readMissingAgents(answer)
               .forEach((agent, similar) -> collector.addMissing(agent, node, similar));
       case AgentQuestionHandler.METADATA_COMMAND ->
-          collector.addMetadata(
-              question.arguments().getOrDefault(AgentQuestionHandler.AGENT, ""), answer.text());
+          collector.addMetadata(agentOf(question), answer.text());
       case AgentQuestionHandler.AUTOSTART_COMMAND ->
           SingleNodeServices.startedAtBoot(
                   configuration, Map.of(node, answer.text().lines().toList()))

@@ -1,19 +1,11 @@
 package dev.drover.daemon.command;
 
-import dev.drover.daemon.command.NodeSurvey.Question;
-import dev.drover.daemon.execution.AgentQuestionHandler;
 import dev.drover.format.xml.PrivateParameters;
 import dev.drover.model.config.Configuration;
-import java.util.Collection;
-import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /** Asks the reachable nodes which parameters of agents are private. On the event loop only. */
 final class PrivateParameterSurvey {
-  /** Beyond this limit, only some nodes are asked for each agent. */
-  private static final int MAX_QUESTIONS = 300;
-
   private final NodeSurvey survey;
 
   /** Is collected again after each new configuration, because agents may have changed. */
@@ -31,31 +23,15 @@ final class PrivateParameterSurvey {
   void findPrivate(
       Configuration configuration, String requestedBy, Consumer<PrivateParameters> onFound) {
     PrivateParameters known = privateParameters;
+    ObservationSurvey questions = new ObservationSurvey(survey.answeringNodes(configuration));
+    questions.askAboutMetadata(known.findUnknownAgents(configuration));
     survey.ask(
-        questions(known.findUnknownAgents(configuration), survey.answeringNodes(configuration)),
+        questions.questions(),
         requestedBy,
         responses -> {
           responses.forEach(
-              (question, response) ->
-                  known.add(
-                      question.arguments().getOrDefault(AgentQuestionHandler.AGENT, ""),
-                      response.text()));
+              (asked, answer) -> known.add(ObservationSurvey.agentOf(asked), answer.text()));
           onFound.accept(known);
         });
-  }
-
-  private static List<Question> questions(Collection<String> agents, List<String> nodes) {
-    return nodes.stream()
-        .flatMap(
-            node ->
-                agents.stream()
-                    .map(
-                        agent ->
-                            new Question(
-                                node,
-                                AgentQuestionHandler.METADATA_COMMAND,
-                                Map.of(AgentQuestionHandler.AGENT, agent))))
-        .limit(MAX_QUESTIONS)
-        .toList();
   }
 }

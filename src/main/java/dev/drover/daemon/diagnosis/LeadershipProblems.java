@@ -6,22 +6,19 @@ import dev.drover.format.ShellCommand;
 import dev.drover.format.report.ClusterStatusData.Votes;
 import dev.drover.model.status.ClusterProblem;
 import dev.drover.transport.peer.Address;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out why no member leads, and what may soon end the present leadership. */
-final class LeadershipProblems {
+final class LeadershipProblems extends ProblemSearch {
   private static final String NOTHING_HAPPENS = "no service is started, moved or recovered";
 
-  private final ClusterObservation observation;
   private final ReplicationState replication;
-  private final List<ClusterProblem> problems = new ArrayList<>();
 
   LeadershipProblems(ClusterObservation observation) {
-    this.observation = observation;
+    super(observation);
     this.replication = observation.replication();
   }
 
@@ -68,23 +65,21 @@ final class LeadershipProblems {
   private void addLittleQuorum() {
     Votes votes = observation.votes();
     if (votes.present() == votes.majority() && votes.present() < votes.expected()) {
-      problems.add(
-          ClusterProblem.warning(
-              ClusterProblem.CLUSTER,
-              "Only %s are present: if one more is lost, the cluster loses quorum."
-                  .formatted(countedVotes()),
-              null));
+      warning(
+          ClusterProblem.CLUSTER,
+          "Only %s are present: if one more is lost, the cluster loses quorum."
+              .formatted(countedVotes()),
+          null);
     }
   }
 
   private void addSilentMember(String member) {
     Address address = Objects.requireNonNull(replication.addresses().get(member));
-    problems.add(
-        ClusterProblem.warning(
-            member,
-            "%s is reachable, but does not receive the cluster state, so its vote is missing. Check whether a firewall blocks %s."
-                .formatted(member, address),
-            connectCommand(address)));
+    warning(
+        member,
+        "%s is reachable, but does not receive the cluster state, so its vote is missing. Check whether a firewall blocks %s."
+            .formatted(member, address),
+        connectCommand(address));
   }
 
   private void addUnopenedLog(UnopenedLog unopenedLog) {
@@ -191,7 +186,7 @@ final class LeadershipProblems {
   }
 
   private void addError(String text, @Nullable String command) {
-    problems.add(ClusterProblem.error(ClusterProblem.CLUSTER, text, command));
+    error(ClusterProblem.CLUSTER, text, command);
   }
 
   static String startCommand(String node) {

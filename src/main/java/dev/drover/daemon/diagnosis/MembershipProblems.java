@@ -20,7 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Finds problems with connections, certificates, disks and rules. */
-final class MembershipProblems {
+final class MembershipProblems extends ProblemSearch {
   /** A certificate is reported this long before its end. */
   private static final Duration CERTIFICATE_NOTICE = Duration.ofDays(30);
 
@@ -31,11 +31,8 @@ final class MembershipProblems {
   /** From this number on, worker nodes that are missing are reported together. */
   private static final int MANY_WORKER_NODES = 4;
 
-  private final ClusterObservation observation;
-  private final List<ClusterProblem> problems = new ArrayList<>();
-
   MembershipProblems(ClusterObservation observation) {
-    this.observation = observation;
+    super(observation);
   }
 
   List<ClusterProblem> find() {
@@ -64,22 +61,20 @@ final class MembershipProblems {
   private void addRulesProblem() {
     String problem = observation.rulesProblem();
     if (problem != null) {
-      problems.add(
-          ClusterProblem.error(
-              ClusterProblem.CLUSTER,
-              "The cluster's rules are not in use: " + problem.replaceAll("\\s*\n\\s*", "; "),
-              "drover policy apply DIR"));
+      error(
+          ClusterProblem.CLUSTER,
+          "The cluster's rules are not in use: " + problem.replaceAll("\\s*\n\\s*", "; "),
+          "drover policy apply DIR");
     }
   }
 
   private void addVoteProblems() {
     for (String node : observation.votes().unlisted()) {
-      problems.add(
-          ClusterProblem.warning(
-              node,
-              "%s has a vote, but is missing from the site file: add it there, or remove its vote if it is permanently off."
-                  .formatted(node),
-              "drover fence confirm --it-is-off " + ShellCommand.quote(node)));
+      warning(
+          node,
+          "%s has a vote, but is missing from the site file: add it there, or remove its vote if it is permanently off."
+              .formatted(node),
+          "drover fence confirm --it-is-off " + ShellCommand.quote(node));
     }
     for (String node : observation.votes().withoutVote()) {
       if (observation.otherNodes().stream().anyMatch(other -> isMissing(other, node))) {
@@ -89,17 +84,16 @@ final class MembershipProblems {
       // A daemon does not start on a disk that has failed.
       boolean hasOtherCause =
           observation.otherProblems().stream().anyMatch(other -> other.subject().equals(node));
-      problems.add(
-          ClusterProblem.warning(
-              node,
-              "%s currently has no vote: it regains it when its daemon rejoins.%s"
-                  .formatted(
-                      node,
-                      address == null
-                          ? ""
-                          : " If its disk works and this persists, check whether a firewall blocks %s."
-                              .formatted(address)),
-              hasOtherCause ? null : ShellCommand.onNode(node, "systemctl restart drover")));
+      warning(
+          node,
+          "%s currently has no vote: it regains it when its daemon rejoins.%s"
+              .formatted(
+                  node,
+                  address == null
+                      ? ""
+                      : " If its disk works and this persists, check whether a firewall blocks %s."
+                          .formatted(address)),
+          hasOtherCause ? null : ShellCommand.onNode(node, "systemctl restart drover"));
     }
   }
 
@@ -116,27 +110,24 @@ final class MembershipProblems {
     Fencing fencing = observation.state().status().memory().fencings().get(name);
     if (isDown
         && (wasFencedAfter(since, name) || (fencing != null && fencing.returnedAt() == null))) {
-      problems.add(
-          ClusterProblem.error(
-              name,
-              "%s was fenced, and has been unreachable since %s: fix the cause, power it on if it is off, and start its daemon."
-                  .formatted(name, AssessmentReport.date(since)),
-              "drover why " + ShellCommand.quote(name)));
+      error(
+          name,
+          "%s was fenced, and has been unreachable since %s: fix the cause, power it on if it is off, and start its daemon."
+              .formatted(name, AssessmentReport.date(since)),
+          "drover why " + ShellCommand.quote(name));
     } else if (isDown) {
-      problems.add(
-          ClusterProblem.warning(
-              name,
-              "%s was shut down at %s.".formatted(name, AssessmentReport.date(since)),
-              startCommand(name)));
+      warning(
+          name,
+          "%s was shut down at %s.".formatted(name, AssessmentReport.date(since)),
+          startCommand(name));
     } else {
       String addresses =
           node.isWorkerNode() ? "" : " at " + ClusterObservation.join(node.addresses());
-      problems.add(
-          ClusterProblem.error(
-              name,
-              "%s has been unreachable%s since %s: power it on if it is off, or else start its daemon."
-                  .formatted(name, addresses, AssessmentReport.date(since)),
-              startCommand(name)));
+      error(
+          name,
+          "%s has been unreachable%s since %s: power it on if it is off, or else start its daemon."
+              .formatted(name, addresses, AssessmentReport.date(since)),
+          startCommand(name));
     }
   }
 
@@ -157,25 +148,23 @@ final class MembershipProblems {
   }
 
   private void addMissingWorkerNodes(List<OtherNode> missing) {
-    problems.add(
-        ClusterProblem.error(
-            ClusterProblem.CLUSTER,
-            "%d worker nodes are unreachable: %s."
-                .formatted(
-                    missing.size(),
-                    ClusterObservation.join(missing.stream().map(OtherNode::name).toList())),
-            "drover status --full"));
+    error(
+        ClusterProblem.CLUSTER,
+        "%d worker nodes are unreachable: %s."
+            .formatted(
+                missing.size(),
+                ClusterObservation.join(missing.stream().map(OtherNode::name).toList())),
+        "drover status --full");
   }
 
   private void addBrokenLinks(OtherNode node) {
     for (LinkState link : node.links()) {
       if (!link.isUp()) {
-        problems.add(
-            ClusterProblem.warning(
-                node.name(),
-                "The link with %s at %s has been down since %s."
-                    .formatted(node.name(), link.address(), AssessmentReport.date(link.since())),
-                "ping " + link.address().replaceFirst(":\\d+$", "").replaceAll("[\\[\\]]", "")));
+        warning(
+            node.name(),
+            "The link with %s at %s has been down since %s."
+                .formatted(node.name(), link.address(), AssessmentReport.date(link.since())),
+            "ping " + link.address().replaceFirst(":\\d+$", "").replaceAll("[\\[\\]]", ""));
       }
     }
   }

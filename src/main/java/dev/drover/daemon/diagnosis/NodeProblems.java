@@ -11,7 +11,6 @@ import dev.drover.model.plan.NodeAssessment;
 import dev.drover.model.plan.NodeAssessment.RecoveryWaitCondition;
 import dev.drover.model.status.ClusterProblem;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,17 +18,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Finds problems with fencing, standby, maintenance and health of nodes. */
-final class NodeProblems {
+final class NodeProblems extends ProblemSearch {
   private static final String APPLY_CONFIGURATION = "drover config apply FILE";
 
   /** A failed fencing is tried again within a minute; devices need some time, too. */
   private static final Duration MAX_RETRY_INTERVAL = Duration.ofMinutes(10);
 
-  private final ClusterObservation observation;
-  private final List<ClusterProblem> problems = new ArrayList<>();
-
   NodeProblems(ClusterObservation observation) {
-    this.observation = observation;
+    super(observation);
   }
 
   List<ClusterProblem> find() {
@@ -37,11 +33,10 @@ final class NodeProblems {
     List<NodeProblem> conflicts = observation.decision().assessment().pacemakerConflicts();
     conflicts.forEach(conflict -> conflict.nodes().forEach(node -> addConflict(node, conflict)));
     if (MigrationPhase.of(observation.state().configuration()) == MigrationPhase.STARTED) {
-      problems.add(
-          ClusterProblem.warning(
-              ClusterProblem.CLUSTER,
-              "The whole cluster is in maintenance for a migration from or to Pacemaker: if a service fails, nothing happens.",
-              "drover migrate finish"));
+      warning(
+          ClusterProblem.CLUSTER,
+          "The whole cluster is in maintenance for a migration from or to Pacemaker: if a service fails, nothing happens.",
+          "drover migrate finish");
     } else if (management != ManagementMode.NORMAL && conflicts.isEmpty()) {
       addManagementProblem(management);
     }
@@ -82,25 +77,23 @@ final class NodeProblems {
     String text =
         "%s starts %s at boot, even while it runs on another node."
             .formatted(node, start.resource());
-    problems.add(ClusterProblem.error(node, text, ShellCommand.onNode(node, start.command())));
+    error(node, text, ShellCommand.onNode(node, start.command()));
   }
 
   private void addConflict(String node, NodeProblem conflict) {
-    problems.add(
-        ClusterProblem.error(
-            node,
-            "%s: %s.".formatted(node, conflict.text()),
-            conflict.command().replace("NODE", ShellCommand.quote(node))));
+    error(
+        node,
+        "%s: %s.".formatted(node, conflict.text()),
+        conflict.command().replace("NODE", ShellCommand.quote(node)));
   }
 
   private void addManagementProblem(ManagementMode management) {
-    problems.add(
-        ClusterProblem.warning(
-            ClusterProblem.CLUSTER,
-            management == ManagementMode.MAINTENANCE
-                ? "The whole cluster is in maintenance (`maintenance-mode` is `true`): if a service fails, nothing happens."
-                : "The cluster keeps all services stopped, because `stop-all-resources` is `true`.",
-            APPLY_CONFIGURATION));
+    warning(
+        ClusterProblem.CLUSTER,
+        management == ManagementMode.MAINTENANCE
+            ? "The whole cluster is in maintenance (`maintenance-mode` is `true`): if a service fails, nothing happens."
+            : "The cluster keeps all services stopped, because `stop-all-resources` is `true`.",
+        APPLY_CONFIGURATION);
   }
 
   private void addFencingProblem(NodeAssessment node) {
@@ -113,12 +106,11 @@ final class NodeProblems {
     Optional<FencingReportEntry> lastFailure =
         isPending ? recentFailure(name) : observation.latestFencing(name);
     if (isPending && lastFailure.isEmpty()) {
-      problems.add(
-          ClusterProblem.error(
-              name,
-              "%s is being fenced, because %s: its services start elsewhere afterwards."
-                  .formatted(name, reason),
-              null));
+      error(
+          name,
+          "%s is being fenced, because %s: its services start elsewhere afterwards."
+              .formatted(name, reason),
+          null);
       return;
     }
     String failure =
@@ -126,12 +118,11 @@ final class NodeProblems {
             .filter(entry -> entry.state() == FencingReportEntry.State.FAILED)
             .map(entry -> "could not be fenced (%s)".formatted(entry.detail()))
             .orElse("is not fenced yet, because %s".formatted(reason));
-    problems.add(
-        ClusterProblem.error(
-            name,
-            "%s %s: its services cannot start elsewhere until it is fenced, or you have checked and confirmed that it is off."
-                .formatted(name, failure),
-            "drover fence confirm --it-is-off " + ShellCommand.quote(name)));
+    error(
+        name,
+        "%s %s: its services cannot start elsewhere until it is fenced, or you have checked and confirmed that it is off."
+            .formatted(name, failure),
+        "drover fence confirm --it-is-off " + ShellCommand.quote(name));
   }
 
   /** Returns the last failed fencing of a node if that was tried again soon. */
@@ -156,9 +147,7 @@ final class NodeProblems {
             others.size() == 1
                 ? warning.command().replace("NODE", ShellCommand.quote(subject))
                 : warning.command();
-        problems.add(
-            ClusterProblem.warning(
-                subject, problem.line() + ".", command.isEmpty() ? null : command));
+        warning(subject, problem.line() + ".", command.isEmpty() ? null : command);
       }
     }
   }
@@ -172,19 +161,18 @@ final class NodeProblems {
             .collect(Collectors.joining(", "));
     boolean canConfirm =
         node.leftRunningCondition() == RecoveryWaitCondition.RETURN_OR_CONFIRMATION;
-    problems.add(
-        ClusterProblem.warning(
-            node.name(),
-            "%s has left the cluster, but %s may still run there, and %s."
-                .formatted(
-                    node.name(),
-                    services,
-                    canConfirm
-                        ? "cannot start elsewhere until the node is back, or you confirm that it is off"
-                        : "cannot start elsewhere until the node is back or fenced"),
-            canConfirm
-                ? "drover fence confirm --it-is-off " + ShellCommand.quote(node.name())
-                : ShellCommand.onNode(node.name(), "systemctl start drover")));
+    warning(
+        node.name(),
+        "%s has left the cluster, but %s may still run there, and %s."
+            .formatted(
+                node.name(),
+                services,
+                canConfirm
+                    ? "cannot start elsewhere until the node is back, or you confirm that it is off"
+                    : "cannot start elsewhere until the node is back or fenced"),
+        canConfirm
+            ? "drover fence confirm --it-is-off " + ShellCommand.quote(node.name())
+            : ShellCommand.onNode(node.name(), "systemctl start drover"));
   }
 
   /** Adds a mode that lasts until an operator ends it. */
@@ -192,34 +180,31 @@ final class NodeProblems {
     Optional<ConfigurationOverride> override =
         observation.findOverride(ConfigurationOverride.Kind.NODE_ATTRIBUTE, node.name(), attribute);
     String since = override.map(ClusterObservation::since).orElse("");
-    problems.add(
-        ClusterProblem.warning(
-            node.name(),
-            node.name() + " " + text.formatted(since),
-            override.isPresent()
-                ? command.formatted(ShellCommand.quote(node.name()))
-                // only another value overrides the one in the configuration file
-                : "drover attribute set %s %s false"
-                    .formatted(ShellCommand.quote(node.name()), attribute)));
+    warning(
+        node.name(),
+        node.name() + " " + text.formatted(since),
+        override.isPresent()
+            ? command.formatted(ShellCommand.quote(node.name()))
+            // only another value overrides the one in the configuration file
+            : "drover attribute set %s %s false"
+                .formatted(ShellCommand.quote(node.name()), attribute));
   }
 
   private void addStandbyAfterFailure(NodeAssessment node) {
-    problems.add(
-        ClusterProblem.error(
-            node.name(),
-            "%s is in standby, because a service with `on-fail: standby` failed there: nothing runs there until you clean up that service."
-                .formatted(node.name()),
-            "drover resource cleanup RESOURCE"));
+    error(
+        node.name(),
+        "%s is in standby, because a service with `on-fail: standby` failed there: nothing runs there until you clean up that service."
+            .formatted(node.name()),
+        "drover resource cleanup RESOURCE");
   }
 
   private void addHealth(NodeAssessment node) {
     String health = node.health().toLowerCase(Locale.ROOT);
     if (health.equals("red") || health.equals("yellow")) {
-      problems.add(
-          ClusterProblem.warning(
-              node.name(),
-              "An agent reports the health of %s as %s.".formatted(node.name(), health),
-              "drover attribute show " + ShellCommand.quote(node.name())));
+      warning(
+          node.name(),
+          "An agent reports the health of %s as %s.".formatted(node.name(), health),
+          "drover attribute show " + ShellCommand.quote(node.name()));
     }
   }
 }

@@ -22,7 +22,6 @@ import dev.drover.model.status.OperationResult;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -38,10 +37,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds resources that failed, are blocked, are not managed, or do not run although they should.
  */
-final class ResourceProblems {
-  private final ClusterObservation observation;
+final class ResourceProblems extends ProblemSearch {
+
   private final Decision decision;
-  private final List<ClusterProblem> problems = new ArrayList<>();
 
   /** The names of resources with a reported failure, without instance number. */
   private final Set<String> failedResources = new HashSet<>();
@@ -50,7 +48,7 @@ final class ResourceProblems {
   private @Nullable Map<String, String> stopReasons;
 
   ResourceProblems(ClusterObservation observation) {
-    this.observation = observation;
+    super(observation);
     this.decision = observation.decision();
   }
 
@@ -100,30 +98,14 @@ final class ResourceProblems {
 
   /** Adds the services that are down until a guest node has booted, which can take minutes. */
   private void addWaitForGuests() {
-    List<Action> starts =
-        decision.transition().executedActions().stream()
-            .filter(action -> action.task() == Task.START)
-            .toList();
-    for (Action start : starts) {
-      String node = start.node();
-      if (node != null && observation.isGuestThatIsDown(node)) {
-        decision
-            .assessment()
-            .primitives()
-            .filter(
-                primitive ->
-                    primitive.id().equals(start.resource()) && !primitive.role().isActive())
-            .filter(
-                primitive ->
-                    primitivesNamed(primitive.baseName()).noneMatch(each -> each.role().isActive()))
-            .forEach(
-                primitive ->
-                    problems.add(
-                        ClusterProblem.warning(
-                            primitive.baseName(),
-                            "%s does not run yet: it starts on %s when that guest node has booted."
-                                .formatted(primitive.baseName(), node),
-                            null)));
+    for (Action action : decision.transition().executedActions()) {
+      String node = action.node();
+      if (action.task() == Task.START && node != null && observation.isGuestThatIsDown(node)) {
+        String name = ResourceHistory.withoutInstanceNumber(String.valueOf(action.resource()));
+        if (primitivesNamed(name).noneMatch(each -> each.role().isActive())) {
+          String text = "%s does not run yet: it starts on %s when that guest node has booted.";
+          warning(name, text.formatted(name, node), null);
+        }
       }
     }
   }
@@ -135,25 +117,23 @@ final class ResourceProblems {
         && operation.entry().intervalMs() == 0
         && primitivesNamed(name).noneMatch(primitive -> primitive.role().isActive())
         && primitivesNamed(name).anyMatch(ResourceProblems::shouldRun)) {
-      problems.add(
-          ClusterProblem.warning(
-              name,
-              "%s is not known to run, and cannot start until its probe on %s has a result."
-                  .formatted(name, operation.node()),
-              ShellCommand.onNode(operation.node(), "journalctl -u drover")));
+      warning(
+          name,
+          "%s is not known to run, and cannot start until its probe on %s has a result."
+              .formatted(name, operation.node()),
+          ShellCommand.onNode(operation.node(), "journalctl -u drover"));
     }
   }
 
   private void addOverdue(OperationAssignment assignment) {
     PlannedOperation operation = assignment.operation();
-    problems.add(
-        ClusterProblem.error(
-            ResourceHistory.withoutInstanceNumber(operation.entry().resource()),
-            "%s is overdue: there is no result after its timeout of %d s, and the actions that follow it wait."
-                .formatted(
-                    EventLine.subject(operation),
-                    Duration.ofMillis(assignment.call().timeoutMs()).toSeconds()),
-            ShellCommand.onNode(operation.node(), "journalctl -u drover")));
+    error(
+        ResourceHistory.withoutInstanceNumber(operation.entry().resource()),
+        "%s is overdue: there is no result after its timeout of %d s, and the actions that follow it wait."
+            .formatted(
+                EventLine.subject(operation),
+                Duration.ofMillis(assignment.call().timeoutMs()).toSeconds()),
+        ShellCommand.onNode(operation.node(), "journalctl -u drover"));
   }
 
   /** Adds a failure that a resource had on one or more nodes. */
@@ -189,12 +169,11 @@ final class ResourceProblems {
             ? null
             : "drover resource cleanup " + ShellCommand.quote(name);
     if (isRemoved) {
-      problems.add(
-          ClusterProblem.error(
-              name,
-              "%s was removed from the configuration, but may still run: it %s on %s%s: %s. Stop it there yourself, and then clean it up."
-                  .formatted(name, whatFailed(failed), nodes, time, reason(failed.result())),
-              command));
+      error(
+          name,
+          "%s was removed from the configuration, but may still run: it %s on %s%s: %s. Stop it there yourself, and then clean it up."
+              .formatted(name, whatFailed(failed), nodes, time, reason(failed.result())),
+          command);
       return;
     }
     problems.add(
@@ -236,12 +215,11 @@ final class ResourceProblems {
 
   private void addBlocked(ResourceAssessment primitive) {
     if (failedResources.add(primitive.baseName())) {
-      problems.add(
-          ClusterProblem.error(
-              primitive.baseName(),
-              "%s is blocked: the cluster does not manage it until you clean it up."
-                  .formatted(primitive.id()),
-              "drover resource cleanup " + ShellCommand.quote(primitive.baseName())));
+      error(
+          primitive.baseName(),
+          "%s is blocked: the cluster does not manage it until you clean it up."
+              .formatted(primitive.id()),
+          "drover resource cleanup " + ShellCommand.quote(primitive.baseName()));
     }
   }
 
@@ -262,12 +240,11 @@ final class ResourceProblems {
             .distinct()
             .toList();
     if (!names.isEmpty()) {
-      problems.add(
-          ClusterProblem.warning(
-              root.baseName(),
-              "%s %s not managed, because of the option `is-managed` or `maintenance`: if it fails, nothing happens."
-                  .formatted(ClusterObservation.join(names), names.size() == 1 ? "is" : "are"),
-              "drover config apply FILE"));
+      warning(
+          root.baseName(),
+          "%s %s not managed, because of the option `is-managed` or `maintenance`: if it fails, nothing happens."
+              .formatted(ClusterObservation.join(names), names.size() == 1 ? "is" : "are"),
+          "drover config apply FILE");
     }
   }
 
@@ -286,18 +263,16 @@ final class ResourceProblems {
         ClusterObservation.join(names) + (names.size() == 1 ? " does not run: " : " do not run: ");
     String failures = nodesWithFailures(first);
     if (!failures.isEmpty()) {
-      problems.add(
-          ClusterProblem.error(
-              first.baseName(),
-              text + "%s failed too often on %s.".formatted(first.baseName(), failures),
-              "drover resource cleanup " + ShellCommand.quote(first.baseName())));
+      error(
+          first.baseName(),
+          text + "%s failed too often on %s.".formatted(first.baseName(), failures),
+          "drover resource cleanup " + ShellCommand.quote(first.baseName()));
       return;
     }
-    problems.add(
-        ClusterProblem.error(
-            first.baseName(),
-            text + stopReasons().get(first.id()) + ".",
-            "drover why " + ShellCommand.quote(first.baseName())));
+    error(
+        first.baseName(),
+        text + stopReasons().get(first.id()) + ".",
+        "drover why " + ShellCommand.quote(first.baseName()));
   }
 
   /** Returns why each resource that should run does not, by the resource's id. */

@@ -57,23 +57,16 @@ final class SafetyGateProblems {
                 node,
                 isPromotion ? "promoted" : "active",
                 ClusterObservation.join(refusal.holders()));
-    return nodes.stream()
-        .filter(holder -> refusal.holders().contains(holder.name()) && !holder.belongsToCluster())
-        .findFirst()
-        .map(
-            absent ->
-                ClusterProblem.error(
-                    resource,
-                    "%s Start Drover on %s, or turn it off and confirm that."
-                        .formatted(text, absent.name()),
-                    confirmation(absent.name())))
-        .orElseGet(
-            () ->
-                ClusterProblem.error(
-                    resource,
-                    text
-                        + " If this lasts, end the maintenance there if there is one; or stop it there yourself, and clean it up.",
-                    "drover resource cleanup " + ShellCommand.quote(resource)));
+    for (NodeState holder : nodes) {
+      if (refusal.holders().contains(holder.name()) && !holder.belongsToCluster()) {
+        String advice = " Start Drover on " + holder.name() + ", or turn it off and confirm that.";
+        return ClusterProblem.error(resource, text + advice, confirmation(holder.name()));
+      }
+    }
+    String advice =
+        " If this lasts, end the maintenance there if there is one; or stop it there yourself, and clean it up.";
+    return ClusterProblem.error(
+        resource, text + advice, "drover resource cleanup " + ShellCommand.quote(resource));
   }
 
   private static String confirmation(String node) {

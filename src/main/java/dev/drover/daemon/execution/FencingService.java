@@ -102,7 +102,7 @@ public final class FencingService implements AutoCloseable {
   /** Replaces the fencing devices and levels by those of a configuration. */
   public void useConfiguration(ClusterState state) {
     List<FencingDevice> devices =
-        FencingDeviceReader.readAll(state.configuration(), clock.instant())
+        FencingTopologyBuilder.devices(state.configuration(), clock.instant())
             .map(this::withLoggedProblems)
             .toList();
     fencingExecutor.configure(
@@ -158,7 +158,7 @@ public final class FencingService implements AutoCloseable {
    */
   public CompletableFuture<FenceAgentResult> testDevice(String name, Configuration configuration) {
     List<FencingDevice> devices =
-        FencingDeviceReader.readAll(configuration, clock.instant())
+        FencingTopologyBuilder.devices(configuration, clock.instant())
             .map(ParsedDevice::device)
             .toList();
     FencingDevice found =

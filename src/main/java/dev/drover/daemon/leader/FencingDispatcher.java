@@ -3,10 +3,10 @@ package dev.drover.daemon.leader;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.FencingAssignment;
 import dev.drover.fencing.agent.FenceAgentAction;
-import dev.drover.fencing.device.FencingDeviceReader;
 import dev.drover.fencing.device.FencingDeviceReader.ParsedDevice;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.plan.FencingDeviceAccess;
+import dev.drover.scheduler.facts.FencingTopologyBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -108,7 +108,7 @@ final class FencingDispatcher {
   static Duration timeout(FencingAssignment assignment, Configuration configuration, Instant now) {
     FenceAgentAction action = FenceAgentAction.of(assignment.action()).orElse(FenceAgentAction.OFF);
     Duration clusterTimeout = assignment.timeout();
-    return FencingDeviceReader.readAll(configuration, now)
+    return FencingTopologyBuilder.devices(configuration, now)
         .map(ParsedDevice::device)
         .map(
             device ->

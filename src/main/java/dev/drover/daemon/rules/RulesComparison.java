@@ -2,7 +2,6 @@ package dev.drover.daemon.rules;
 
 import dev.drover.controller.TransitionPlanner;
 import dev.drover.controller.transition.FencingEffects;
-import dev.drover.fencing.device.FencingDeviceReader;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.model.Role;
 import dev.drover.model.plan.Action;
@@ -11,6 +10,7 @@ import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ResourcePlacement;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.task.Task;
+import dev.drover.scheduler.facts.FencingTopologyBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -56,7 +56,7 @@ public final class RulesComparison {
       Instant now) {
     RulesComparison comparison =
         new RulesComparison(
-            FencingDeviceReader.readAll(state.configuration(), now)
+            FencingTopologyBuilder.devices(state.configuration(), now)
                 .map(parsed -> parsed.device().id())
                 .collect(Collectors.toSet()));
     comparison.compare(

@@ -11,21 +11,15 @@ import dev.drover.format.OptionCatalogue;
 import dev.drover.format.OptionDefinition;
 import dev.drover.format.OptionDefinition.OptionScope;
 import dev.drover.format.configuration.OptionMistake;
-import dev.drover.model.AgentId;
 import dev.drover.model.DurationParser;
-import dev.drover.model.config.Configuration;
 import dev.drover.model.config.HostParameterParser;
-import dev.drover.scheduler.conditions.ConditionContext;
-import dev.drover.scheduler.conditions.SettingResolver;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -243,19 +237,5 @@ public final class FencingDeviceReader {
           new InputProblem(
               "fencing device " + device + ", " + name, 0, 0, found, expected, suggestion));
     }
-  }
-
-  /** Reads the fencing devices of a configuration. */
-  public static Stream<ParsedDevice> readAll(Configuration configuration, Instant now) {
-    return configuration
-        .allResources()
-        .filter(each -> each.agent() != null && each.agent().isFenceDevice())
-        .map(
-            device -> {
-              AgentId agent = Objects.requireNonNull(device.agent());
-              ConditionContext context = ConditionContext.atTime(now).withAgent(agent);
-              return read(
-                  device.id(), agent.type(), SettingResolver.resolve(device.parameters(), context));
-            });
   }
 }

@@ -113,7 +113,8 @@ public record Finding(
     return of(check, SubjectKind.RESOURCE, name, problem, consequence);
   }
 
-  private static Finding of(
+  /** The finding is about a subject of any kind. */
+  public static Finding of(
       String check, SubjectKind kind, String subject, String problem, String consequence) {
     return new Finding(check, kind, subject, problem, consequence, "", List.of(), Part.SUBJECT, "");
   }

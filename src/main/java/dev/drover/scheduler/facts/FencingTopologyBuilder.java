@@ -1,6 +1,10 @@
 package dev.drover.scheduler.facts;
 
 import dev.drover.fencing.FencingTopology;
+import dev.drover.fencing.device.FencingDeviceReader;
+import dev.drover.fencing.device.FencingDeviceReader.ParsedDevice;
+import dev.drover.model.AgentId;
+import dev.drover.model.config.Configuration;
 import dev.drover.model.config.NodeConfig;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
@@ -9,8 +13,10 @@ import dev.drover.scheduler.conditions.SettingResolver;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 
-/** Builds the fencing topology of a cluster from its configuration and the nodes' attributes. */
+/** Builds the fencing levels and devices of a cluster from its configuration and attributes. */
 public final class FencingTopologyBuilder {
   private FencingTopologyBuilder() {}
 
@@ -29,5 +35,19 @@ public final class FencingTopologyBuilder {
       attributes.computeIfAbsent(node.name(), name -> new HashMap<>()).putAll(node.attributes());
     }
     return new FencingTopology(state.configuration().fencingLevels(), attributes);
+  }
+
+  /** Reads the fencing devices of a configuration. */
+  public static Stream<ParsedDevice> devices(Configuration configuration, Instant now) {
+    return configuration
+        .allResources()
+        .filter(each -> each.agent() != null && each.agent().isFenceDevice())
+        .map(
+            device -> {
+              AgentId agent = Objects.requireNonNull(device.agent());
+              ConditionContext context = ConditionContext.atTime(now).withAgent(agent);
+              return FencingDeviceReader.read(
+                  device.id(), agent.type(), SettingResolver.resolve(device.parameters(), context));
+            });
   }
 }

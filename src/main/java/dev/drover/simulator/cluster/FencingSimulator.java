@@ -59,14 +59,10 @@ final class FencingSimulator {
 
   void start(StartedAction started, FencingAssignment assignment) {
     Outcome outcome = findOutcome(started, assignment);
-    running.put(
-        assignment,
-        new RunningFencing(
-            started,
-            machines.clock().plus(outcome.duration).minus(SWITCH_DURATION),
-            world
-                .timer()
-                .schedule(outcome.duration, () -> complete(assignment, outcome.succeeds))));
+    Instant switchTime = machines.clock().plus(outcome.duration).minus(SWITCH_DURATION);
+    SimulatedTimer.Task end =
+        world.timer().schedule(outcome.duration, () -> complete(assignment, outcome.succeeds));
+    running.put(assignment, new RunningFencing(started, switchTime, end));
     world.log().actionStarted(started, outcome.duration);
   }
 
@@ -198,15 +194,8 @@ final class FencingSimulator {
       world.timer().await(retry);
     } else {
       String later = failed.previousFailures() < maxAttempts ? "" : "; further attempts fail too";
-      world
-          .log()
-          .addNote(
-              "gave up %s %s after %d attempts%s"
-                  .formatted(
-                      FencingActionDetails.nameOf(failed.action()),
-                      failed.target(),
-                      maxAttempts,
-                      later));
+      String what = FencingActionDetails.nameOf(failed.action()) + " " + failed.target();
+      world.log().addNote("gave up %s after %d attempts%s".formatted(what, maxAttempts, later));
     }
   }
 

@@ -18,24 +18,18 @@ public final class InjectedFaults {
   /** The exit code for a failure without a more specific one. */
   public static final int GENERIC_ERROR = 1;
 
-  private static final class Fault {
-    final Set<String> services;
-    final String operation;
-    final @Nullable String node;
-    final OperationResult result;
-    int remainingTimes;
+  private record Fault(
+      Set<String> services,
+      String operation,
+      @Nullable String node,
+      OperationResult result,
+      int remainingTimes) {
+    Fault {
+      services = new TreeSet<>(services);
+    }
 
-    Fault(
-        Set<String> services,
-        String operation,
-        @Nullable String node,
-        OperationResult result,
-        int remainingTimes) {
-      this.services = services;
-      this.operation = operation;
-      this.node = node;
-      this.result = result;
-      this.remainingTimes = remainingTimes;
+    Fault afterUse() {
+      return new Fault(services, operation, node, result, remainingTimes - 1);
     }
 
     boolean matches(String service, String operation, String node) {
@@ -115,16 +109,7 @@ public final class InjectedFaults {
   /** Describes the faults that are not used up, in a fixed order. */
   public List<String> describe() {
     List<String> lines = new ArrayList<>();
-    for (Fault fault : faults) {
-      lines.add(
-          "%s %s %s %s %d"
-              .formatted(
-                  new TreeSet<>(fault.services),
-                  fault.operation,
-                  fault.node,
-                  fault.result,
-                  fault.remainingTimes));
-    }
+    faults.forEach(fault -> lines.add(fault.toString()));
     faultyDevices.forEach((device, health) -> lines.add(device + " " + health));
     return lines.stream().sorted().toList();
   }
@@ -146,8 +131,10 @@ public final class InjectedFaults {
   Optional<OperationResult> useFault(String service, String operation, String node) {
     for (Fault fault : faults) {
       if (fault.matches(service, operation, node)) {
-        if (fault.remainingTimes != Integer.MAX_VALUE && --fault.remainingTimes == 0) {
+        if (fault.remainingTimes == 1) {
           faults.remove(fault);
+        } else if (fault.remainingTimes != Integer.MAX_VALUE) {
+          faults.set(faults.indexOf(fault), fault.afterUse());
         }
         return Optional.of(fault.result);
       }

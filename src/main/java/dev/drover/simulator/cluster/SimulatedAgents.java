@@ -49,16 +49,7 @@ public final class SimulatedAgents {
         Duration.ofMillis(assignment.call().delayMs())
             .plus(hangs ? Duration.ofMillis(assignment.call().timeoutMs()) : DEFAULT_DURATION);
     return new SimulatedOperation(
-        duration,
-        () ->
-            fault.orElseGet(
-                () ->
-                    applyOperation(
-                        action,
-                        entry.resource(),
-                        node,
-                        isPromotable(started),
-                        Optional.ofNullable(entry.target()))));
+        duration, () -> fault.orElseGet(() -> applyOperation(started, entry, node)));
   }
 
   private static boolean isPromotable(StartedAction started) {
@@ -88,46 +79,34 @@ public final class SimulatedAgents {
         .isPresent();
   }
 
-  private OperationResult applyOperation(
-      Action action,
-      String service,
-      String node,
-      boolean promotable,
-      Optional<String> migrationTarget) {
+  private OperationResult applyOperation(StartedAction started, HistoryEntry entry, String node) {
+    Action action = started.action();
+    String service = entry.resource();
     Role currentRole = machines.machine(node).role(service);
     String cause = action.task() + " " + service + " on " + node;
     switch (action.task().known()) {
-      case MONITOR:
+      case MONITOR -> {
         return runMonitor(service, node);
-      case START:
+      }
+      case START -> {
         if (isUnreachable(service)) {
           return OperationResult.exited(InjectedFaults.GENERIC_ERROR);
         }
         if (machines.findMachine(service).filter(remote -> !remote.isMember()).isPresent()) {
           machines.moveConnection(service, node, cause);
+        } else if (!currentRole.isActive()) {
+          setRole(node, service, isPromotable(started) ? Role.UNPROMOTED : Role.STARTED, cause);
         }
-        setRole(
-            node,
-            service,
-            currentRole.isActive() ? currentRole : promotable ? Role.UNPROMOTED : Role.STARTED,
-            cause);
-        break;
-      case STOP:
-        setRole(node, service, Role.STOPPED, cause);
-        break;
-      case PROMOTE:
-        setRole(node, service, Role.PROMOTED, cause);
-        break;
-      case DEMOTE:
-        setRole(node, service, Role.UNPROMOTED, cause);
-        break;
-      case MIGRATE_TO:
-        // Move the service at once, so that it never runs on both machines or on none.
-        migrationTarget.ifPresent(target -> machines.migrateService(service, node, target, cause));
-        break;
-      default:
-        // Notifications, reloads and cancellations do not change the role.
-        break;
+      }
+      case STOP -> setRole(node, service, Role.STOPPED, cause);
+      case PROMOTE -> setRole(node, service, Role.PROMOTED, cause);
+      case DEMOTE -> setRole(node, service, Role.UNPROMOTED, cause);
+      // Move the service at once, so that it never runs on both machines or on none.
+      case MIGRATE_TO ->
+          Optional.ofNullable(entry.target())
+              .ifPresent(target -> machines.migrateService(service, node, target, cause));
+      // Notifications, reloads and cancellations do not change the role.
+      default -> {}
     }
     return OperationResult.exited(OcfExitCode.OK);
   }

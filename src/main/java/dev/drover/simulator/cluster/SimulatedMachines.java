@@ -252,13 +252,10 @@ public final class SimulatedMachines {
   public MachineSnapshot snapshot() {
     Map<Integer, List<String>> sides = new LinkedHashMap<>();
     if (!networkPartitions.isEmpty()) {
-      namesOf(Machine::isMember)
-          .forEach(
-              name ->
-                  sides
-                      .computeIfAbsent(
-                          networkPartitions.getOrDefault(name, 0), side -> new ArrayList<>())
-                      .add(name));
+      for (String name : namesOf(Machine::isMember)) {
+        int side = networkPartitions.getOrDefault(name, 0);
+        sides.computeIfAbsent(side, first -> new ArrayList<>()).add(name);
+      }
     }
     return new MachineSnapshot(
         namesOf(Machine::isAnswering),

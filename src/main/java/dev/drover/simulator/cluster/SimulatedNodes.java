@@ -70,13 +70,9 @@ public final class SimulatedNodes {
             started, assignment, assignedBy, machines.machine(planned.node()).daemonStartId());
     running.add(operation);
     SimulatedOperation simulated = agents.simulateOperation(started, assignment);
+    String name = SimulatedAgents.operationName(started.action());
     for (AgentSetsAttribute write :
-        world
-            .faults()
-            .attributeWrites(
-                planned.entry().resource(),
-                SimulatedAgents.operationName(started.action()),
-                planned.node())) {
+        world.faults().attributeWrites(planned.entry().resource(), name, planned.node())) {
       operation.tasks.add(
           world.timer().schedule(simulated.duration().dividedBy(2), () -> write(operation, write)));
     }

@@ -14,7 +14,6 @@ import dev.drover.fencing.agent.FenceAgentAction;
 import dev.drover.fencing.agent.FenceAgentMetadataCache;
 import dev.drover.fencing.device.DeviceRunner;
 import dev.drover.fencing.device.FencingDevice;
-import dev.drover.fencing.device.FencingDeviceReader;
 import dev.drover.fencing.device.FencingDeviceReader.ParsedDevice;
 import dev.drover.fencing.device.TargetCheck;
 import dev.drover.format.xml.AgentMetadata;
@@ -82,7 +81,8 @@ public final class SimulatedDevices implements FenceAgent, TaskTimer {
    */
   public Optional<FencingResult> fence(ClusterState state, Instant time) {
     List<FencingDevice> renamed = new ArrayList<>();
-    for (ParsedDevice parsed : FencingDeviceReader.readAll(state.configuration(), time).toList()) {
+    for (ParsedDevice parsed :
+        FencingTopologyBuilder.devices(state.configuration(), time).toList()) {
       FencingDevice device = parsed.device();
       devices.put(device.id(), device);
       // A call names only its agent, so each device gets one of its own name.

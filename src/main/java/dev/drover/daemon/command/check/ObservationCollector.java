@@ -139,16 +139,7 @@ public final class ObservationCollector {
    */
   public Observations collect(String whyNoMetadata) {
     List<Object> all = new ArrayList<>(facts);
-    configuration.resources().forEach(resource -> addMistakes(resource, Set.of(), all));
-    metadata.forEach(
-        (agent, versions) ->
-            advisedTimeouts(versions)
-                .forEach(
-                    (operation, millis) ->
-                        resourcesOf(agent)
-                            .forEach(
-                                resource ->
-                                    all.add(new AdvisedTimeout(resource, operation, millis)))));
+    configuration.resources().forEach(resource -> compareWithMetadata(resource, Set.of(), all));
     List<String> lines = new ArrayList<>(unchecked);
     Set<String> unknown = agentsWithMetadata();
     unknown.removeAll(metadata.keySet());
@@ -162,24 +153,23 @@ public final class ObservationCollector {
     return new Observations(all, lines, this::isPrivate);
   }
 
-  private void addMistakes(ResourceConfig resource, Set<String> inherited, List<Object> all) {
+  private void compareWithMetadata(
+      ResourceConfig resource, Set<String> inherited, List<Object> all) {
     Set<AgentMetadata> versions = metadata.getOrDefault(String.valueOf(resource.agent()), Set.of());
     all.addAll(ParameterProblemFinder.find(resource, inherited, versions));
+    advisedTimeouts(versions)
+        .forEach((task, millis) -> all.add(new AdvisedTimeout(resource.id(), task, millis)));
     Set<String> parameters = new HashSet<>(inherited);
     resource.parameters().forEach(set -> parameters.addAll(set.values().keySet()));
-    resource.members().forEach(member -> addMistakes(member, parameters, all));
+    resource.members().forEach(member -> compareWithMetadata(member, parameters, all));
   }
 
   private static Map<String, Long> advisedTimeouts(Set<AgentMetadata> versions) {
     Map<String, Long> shortest = new TreeMap<>();
-    versions.stream()
-        .flatMap(version -> version.actions().stream())
-        .forEach(
-            action ->
-                shortest.merge(
-                    action.name(),
-                    DurationParser.parseMillisOrZero(action.get("timeout")),
-                    Math::min));
+    for (var action : versions.stream().flatMap(each -> each.actions().stream()).toList()) {
+      long millis = DurationParser.parseMillisOrZero(action.get("timeout"));
+      shortest.merge(action.name(), millis, Math::min);
+    }
     shortest.values().removeIf(millis -> millis <= 0);
     return shortest;
   }
