@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,16 @@ class CucumberProjectIT {
     }
     assertThat(Files.readString(log))
         .contains("Tests run: 1, Failures: 0, Errors: 0", "BUILD SUCCESS");
+  }
+
+  /** JUnit would warn of each link that leaves the temporary directory. */
+  @AfterEach
+  void removeLinks() throws IOException {
+    try (Stream<Path> files = Files.walk(folder, 2)) {
+      for (Path link : files.filter(Files::isSymbolicLink).toList()) {
+        Files.delete(link);
+      }
+    }
   }
 
   /** Creates a repository with Drover, and with links to the libraries that this build has used. */
