@@ -1,5 +1,6 @@
 package dev.drover.simulator;
 
+import dev.drover.model.status.Instability;
 import dev.drover.model.status.ResourceHistory;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.Expectation.ActionPattern.ActionType;
@@ -7,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +69,12 @@ public record Violation(Kind kind, String subject, List<String> resources, Strin
     List<Violation> violations = new ArrayList<>(SafetyChecks.find(step));
     violations.addAll(StopUnderneathCheck.findViolations(step));
     for (String error : step.errors()) {
-      violations.add(new Violation(Kind.NEVER_SETTLES, "", List.of(), error));
+      String causes =
+          step.views().stream()
+              .flatMap(view -> Instability.findAll(view.state().status(), step.endTime()).stream())
+              .map(found -> "; " + found.text())
+              .collect(Collectors.joining());
+      violations.add(new Violation(Kind.NEVER_SETTLES, "", List.of(), error + causes));
     }
     ExpectationChecker checker = new ExpectationChecker(step);
     for (Expectation invariant : invariants) {

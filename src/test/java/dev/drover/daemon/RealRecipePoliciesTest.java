@@ -22,6 +22,11 @@ class RealRecipePoliciesTest {
   @TempDir Path folder;
 
   private static void start(TestCluster cluster, String policy, String option) throws Exception {
+    start(cluster, RecipePolicies.files(RecipePolicies.FOLDER.resolve(policy)), option);
+  }
+
+  private static void start(TestCluster cluster, Map<String, String> policy, String option)
+      throws Exception {
     cluster
         .start("a", "b")
         .applyConfiguration(
@@ -29,7 +34,7 @@ class RealRecipePoliciesTest {
                 "    operations:",
                 "    options: {resource-stickiness: 100, %s}\n    operations:".formatted(option)));
     cluster.waitUntil("web is monitored", () -> cluster.isLogged("web on a: monitor succeeded"));
-    succeed(cluster, "policy-apply", RecipePolicies.files(RecipePolicies.FOLDER.resolve(policy)));
+    succeed(cluster, "policy-apply", policy);
   }
 
   private static void succeed(TestCluster cluster, String verb, Map<String, String> arguments)
@@ -96,8 +101,7 @@ class RealRecipePoliciesTest {
   @Test
   void misspeltPolicyFailsClosed() throws Exception {
     try (TestCluster cluster = new TestCluster(folder, "a", "b").withoutRestarts()) {
-      start(cluster, "no-lagging-backup", "x-max-lag: 10");
-      succeed(cluster, "policy-apply", RecipePolicies.misspelt());
+      start(cluster, RecipePolicies.misspelt(), "x-max-lag: 10");
       set(cluster, "a", "block-height", "5000");
       set(cluster, "b", "block-height", "100");
       cluster.powerOff("a");

@@ -1,18 +1,28 @@
 package dev.drover.cli.common;
 
 import dev.drover.format.ShellCommand;
+import dev.drover.format.SpellingSuggestion;
+import dev.drover.model.ResourceKind;
+import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.GuardedResources;
+import dev.drover.rules.compiler.RuleLiterals;
+import dev.drover.rules.compiler.RuleLiterals.ClusterNames;
 import dev.drover.rules.compiler.SuspiciousRuleFinder;
 import dev.drover.rules.source.BuiltInRules;
+import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.Policy;
 import dev.drover.rules.source.PolicyManifest;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.SafetyRules;
 import dev.drover.rules.source.StageNames;
 import dev.drover.rules.upgrade.CompatibilityNotices;
+import dev.drover.scheduler.facts.DecisionInput;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -65,5 +75,40 @@ public final class RuleWarnings {
               .formatted(
                   folder, PolicyManifest.FILE_NAME, folder.resolve(PolicyManifest.FILE_NAME)));
     }
+  }
+
+  /** Warns of each name in the rules that none of the clusters has, and returns their number. */
+  public static int printUnknownNames(Path folder, List<ClusterState> clusters, PrintWriter err) {
+    ClusterNames names =
+        new ClusterNames(new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
+    clusters.stream().distinct().forEach(cluster -> addNames(cluster, names));
+    List<RuleProblem> problems =
+        new ArrayList<>(new RuleLiterals(RuleFolder.readFiles(folder)).findUnknown(names));
+    Path manifest = folder.resolve(PolicyManifest.FILE_NAME);
+    for (String name :
+        PolicyManifest.read(manifest)
+            .map(PolicyManifest::guarded)
+            .map(GuardedResources::resources)
+            .orElse(List.of())) {
+      if (!names.resources().contains(name)) {
+        String hint = SpellingSuggestion.hint(name, names.resources());
+        problems.add(RuleProblem.of(manifest.toString(), name, "a resource of the cluster", hint));
+      }
+    }
+    problems.forEach(problem -> Diagnostics.warning(err, problem.toString()));
+    return problems.size();
+  }
+
+  /** Includes the resources and nodes that bundles and guests imply. */
+  private static void addNames(ClusterState cluster, ClusterNames names) {
+    DecisionInput input =
+        new DecisionInput(cluster, Instant.now(), DefaultScheduler.optionDefaults());
+    input
+        .allDefinitions()
+        .filter(each -> each.kind() == ResourceKind.PRIMITIVE)
+        .forEach(each -> names.primitives().add(each.id()));
+    input.allDefinitions().forEach(each -> names.resources().add(each.id()));
+    input.nodes().entries().forEach(node -> names.nodeIds().add(node.id()));
+    input.nodes().entries().forEach(node -> names.nodeNames().add(node.name()));
   }
 }

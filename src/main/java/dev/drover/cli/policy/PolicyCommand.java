@@ -73,6 +73,9 @@ public final class PolicyCommand extends CommandWithSubcommands {
     StoredRules rules =
         policy.isPresent() ? StoredRules.of(policy.get()) : new StoredRules(readRuleFiles(folder));
     RuleWarnings.printIfManifestIsMissing(folder, err);
+    if (policy.isPresent()) {
+      deployment.checkNames(site.createSender(), folder, err);
+    }
     return deployment.run(
         site.createSender(),
         rules,

@@ -4,7 +4,10 @@ import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.RuleWarnings;
+import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.UsageException;
+import dev.drover.format.InputException;
+import dev.drover.model.status.ClusterState;
 import dev.drover.rules.RuleEngine;
 import dev.drover.rules.source.FormerRuleNames;
 import dev.drover.rules.source.Policy;
@@ -13,6 +16,7 @@ import dev.drover.rules.source.RetiredRules;
 import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFolder;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -212,8 +216,17 @@ public final class RulesCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec;
 
+    @Option(
+        names = "--cluster",
+        paramLabel = "FILE",
+        description = "Also check the names in the rules against a cluster file, CIB or scenario.")
+    private @Nullable Path cluster;
+
+    @Option(names = "--strict", description = "Exit with 1 if there are warnings.")
+    private boolean isStrict;
+
     @Override
-    public Integer call() {
+    public Integer call() throws IOException, InputException {
       Path checkedFolder = folder != null ? folder : parent.folder();
       RuleEngine engine = RuleEngine.load(checkedFolder);
       engine.openSession().close();
@@ -221,12 +234,16 @@ public final class RulesCommand implements Callable<Integer> {
       engine.renamingNotices().forEach(notice -> Diagnostics.warning(err, notice));
       RuleWarnings.printCompatibilityNotices(checkedFolder, err);
       int warnings = RuleWarnings.print(checkedFolder, err);
+      if (cluster != null) {
+        ClusterState state = SimulationInput.read(cluster).cluster();
+        warnings += RuleWarnings.printUnknownNames(checkedFolder, List.of(state), err);
+      }
       PrintWriter out = spec.commandLine().getOut();
       out.println(
           RulesCommand.describeCount(engine.catalogue().rules())
               + ", "
               + (warnings == 0 ? "no problems" : countWithUnit(warnings, "warning")));
-      return ExitCode.OK.number();
+      return (isStrict && warnings > 0 ? ExitCode.EXPECTATION_FAILED : ExitCode.OK).number();
     }
   }
 }

@@ -1,14 +1,21 @@
 package dev.drover.cli.policy;
 
 import dev.drover.change.ConfigurationClient;
+import dev.drover.change.FailedCommandException;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.PolicySupport;
+import dev.drover.cli.common.RuleWarnings;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.controller.protocol.OperatorRequest.ApplyRules;
 import dev.drover.controller.protocol.OperatorRequest.PreviewRules;
+import dev.drover.daemon.rules.RulesTrial;
+import dev.drover.model.status.ClusterState;
 import dev.drover.rules.source.StoredRules;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Option;
 
 /** Previews and applies rules in a running cluster, as the options of a command say. */
@@ -29,6 +36,18 @@ final class RulesDeployment {
       names = "--force",
       description = "Apply the rules even if services stop or fencing changes.")
   private boolean isForced;
+
+  /** Rejects a policy that names what the cluster lacks, unless the operator accepts that. */
+  void checkNames(CommandSender sender, Path policy, PrintWriter err) throws IOException {
+    ClusterState state = RulesTrial.readState(PolicyCommand.fetchState(sender));
+    int unknown = RuleWarnings.printUnknownNames(policy, List.of(state), err);
+    // A policy may be applied before the first configuration.
+    if (unknown > 0 && !isForced && !isDryRun && !state.configuration().resources().isEmpty()) {
+      FailedCommandException.requireSuccess(
+          CommandResponse.rejected(
+              "the policy has names that the cluster does not know\nhint: use `--force` to apply it anyway"));
+    }
+  }
 
   boolean isDryRun() {
     return isDryRun;

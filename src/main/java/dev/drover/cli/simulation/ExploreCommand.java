@@ -7,6 +7,7 @@ import dev.drover.cli.common.UsageException;
 import dev.drover.format.InputException;
 import dev.drover.format.PrintableText;
 import dev.drover.model.DurationParser;
+import dev.drover.rules.source.RuleFolder;
 import dev.drover.simulator.exploration.Exploration;
 import dev.drover.simulator.exploration.Explorer;
 import dev.drover.simulator.page.ExplorationPage;
@@ -31,7 +32,7 @@ import picocli.CommandLine.Spec;
     name = "explore",
     description = {
       "Try every sequence of faults, and report what each does to each service.",
-      "The faults are simulated, also during transitions: lost and returning nodes, network splits, failing and hanging operations, and failing fencing. Each violation of a safety check or an invariant is written as a scenario, and gives the exit code 1. A search that reaches a limit without a violation reports INCOMPLETE, and gives the exit code 0.",
+      "The faults are simulated, also during transitions: lost and returning nodes, network splits, failing and hanging operations, and failing fencing. Each violation of a safety check or an invariant is written as a scenario, and gives the exit code 1. A search that reaches a limit without a violation reports INCOMPLETE, and gives the exit code 0 unless you add --strict.",
       "Without a file, the command reads the state and the rules of the running cluster, and changes nothing."
     },
     sortOptions = false,
@@ -98,6 +99,9 @@ public final class ExploreCommand implements Callable<Integer> {
       description = "The number of threads (default: one for each processor).")
   private int threads = Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors());
 
+  @Option(names = "--strict", description = "Exit with 1 also if the search is incomplete.")
+  private boolean isStrict;
+
   @Mixin private SiteOption site = new SiteOption();
   @Spec private CommandSpec spec;
 
@@ -109,6 +113,9 @@ public final class ExploreCommand implements Callable<Integer> {
         file == null
             ? ExploredCluster.readLive(site, rulesFolder, err)
             : ExploredCluster.readFile(file, rulesFolder, err);
+    if (rulesFolder != null) {
+      cluster = cluster.withAttributesOf(RuleFolder.readFiles(rulesFolder));
+    }
     if (invariantsFile != null) {
       cluster =
           cluster.withInvariants(
@@ -120,7 +127,11 @@ public final class ExploreCommand implements Callable<Integer> {
       exploration = Explorer.explore(cluster.planner(), cluster.start(), limits, progress);
     }
     print(new FindingFiles(outputFolder, cluster, rulesFolder, err).save(exploration));
-    return (exploration.findings().isEmpty() ? ExitCode.OK : ExitCode.EXPECTATION_FAILED).number();
+    boolean isEnough = !isStrict || exploration.coverage().isComplete();
+    return (exploration.findings().isEmpty() && isEnough
+            ? ExitCode.OK
+            : ExitCode.EXPECTATION_FAILED)
+        .number();
   }
 
   private Explorer.Limits readLimits() {

@@ -30,6 +30,7 @@ import dev.drover.model.NodeKind;
 import dev.drover.model.config.Secrets;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.OperationRecord;
+import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.StoredRules;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.exploration.ScenarioWriter;
@@ -149,7 +150,8 @@ record ExploredCluster(
             new Unsaved(
                 state,
                 rulesFolder == null ? new StoredRules(snapshot.rules()).toFiles() : Map.of()))
-        .withVotersOf(operator);
+        .withVotersOf(operator)
+        .withAttributesOf(new StoredRules(snapshot.rules()).ruleFiles());
   }
 
   /** Reads the present state. An older leader exports only its configuration and rules. */
@@ -185,6 +187,10 @@ record ExploredCluster(
         start,
         ScenarioWriter.forCluster(start.scenario(), StartingPoint.hasStatus(state)),
         origin);
+  }
+
+  ExploredCluster withAttributesOf(RuleFolder rules) {
+    return new ExploredCluster(planner, start.withAttributesOf(rules), writer, origin);
   }
 
   ExploredCluster withInvariants(InvariantsFile file) {

@@ -2,6 +2,7 @@ package dev.drover.cli.simulation;
 
 import dev.drover.cli.common.DefaultScheduler;
 import dev.drover.cli.common.ExitCode;
+import dev.drover.cli.common.RuleWarnings;
 import dev.drover.cli.common.SchedulerLoader;
 import dev.drover.cli.common.UsageException;
 import dev.drover.format.InputException;
@@ -60,6 +61,9 @@ public final class TestCommand implements Callable<Integer> {
       description =
           "Keep running, and test again whenever a rule, a test or a cluster file is saved.")
   private boolean watch;
+
+  @Option(names = "--strict", description = "Exit with 1 if there are warnings about the policy.")
+  private boolean isStrict;
 
   @Option(
       names = "--junit",
@@ -126,6 +130,12 @@ public final class TestCommand implements Callable<Integer> {
             ? () -> SchedulerLoader.createWithCoverage(rules, coverage, err)
             : SchedulerLoader.loadInBackground(rulesFolder, err);
     ExitCode exitCode = suite.run(scheduler, () -> false).orElseThrow();
+    if (Policy.isAt(rules) && exitCode != ExitCode.BAD_DATA) {
+      int warnings =
+          RuleWarnings.print(rules, err)
+              + RuleWarnings.printUnknownNames(rules, suite.clusters(), err);
+      exitCode = isStrict && warnings > 0 ? ExitCode.EXPECTATION_FAILED : exitCode;
+    }
     if (showCoverage) {
       CoverageReport report = CoverageReport.of(coverage, rules, shippedRules);
       out.print(report.text());

@@ -6,6 +6,7 @@ import dev.drover.cli.common.Highlighter;
 import dev.drover.format.InputException;
 import dev.drover.format.InputException.InputProblem;
 import dev.drover.format.PrintableText;
+import dev.drover.model.status.ClusterState;
 import dev.drover.scheduler.Scheduler;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
@@ -92,6 +93,14 @@ final class TestSuite {
     return files.values().stream()
         .flatMap(file -> file.sources().stream())
         .collect(Collectors.toSet());
+  }
+
+  /** Returns the cluster with which each test begins. */
+  List<ClusterState> clusters() {
+    return files.values().stream()
+        .flatMap(file -> file.tests().stream())
+        .map(test -> test.scenario.cluster())
+        .toList();
   }
 
   /** Forgets the tests that were read from these files. */

@@ -1,7 +1,9 @@
 package dev.drover.daemon.diagnosis;
 
 import dev.drover.daemon.diagnosis.ClusterObservation.OtherNode;
+import dev.drover.format.ShellCommand;
 import dev.drover.model.status.ClusterProblem;
+import dev.drover.model.status.Instability;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -31,9 +33,17 @@ public final class ClusterProblemFinder {
             new SafetyGateProblems(observation).find(),
             new ResourceProblems(observation).find(),
             new LocationProblems(observation).find(),
+            Instability.findAll(observation.state().status(), observation.now()).stream()
+                .map(ClusterProblemFinder::toProblem)
+                .toList(),
             observation.otherProblems())
         .flatMap(List::stream)
         .sorted(Comparator.comparing(ClusterProblem::severity))
         .toList();
+  }
+
+  private static ClusterProblem toProblem(Instability found) {
+    String command = "drover why " + ShellCommand.quote(found.resource());
+    return ClusterProblem.error(found.resource(), found.text() + ".", command);
   }
 }

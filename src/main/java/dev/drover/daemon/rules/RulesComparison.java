@@ -8,15 +8,19 @@ import dev.drover.model.plan.Action;
 import dev.drover.model.plan.Action.ExecutorKind;
 import dev.drover.model.plan.Decision;
 import dev.drover.model.plan.Decision.ResourcePlacement;
+import dev.drover.model.plan.TimedWaits.Wait;
 import dev.drover.model.status.ClusterState;
+import dev.drover.model.status.ResourceHistory;
 import dev.drover.model.task.Task;
 import dev.drover.scheduler.facts.FencingTopologyBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +64,7 @@ public final class RulesComparison {
                 .map(parsed -> parsed.device().id())
                 .collect(Collectors.toSet()));
     comparison.compare(
-        NOW, presentRules.plan(state, now).decision(), newRules.plan(state, now).decision());
+        NOW, SettledOutcome.of(presentRules, state, now), SettledOutcome.of(newRules, state, now));
     int omittedNodes =
         losses.forEachLoss(
             state,
@@ -68,8 +72,8 @@ public final class RulesComparison {
             (node, stateAfterLoss) ->
                 comparison.compare(
                     "if " + node + " fails",
-                    presentRules.plan(stateAfterLoss, now).decision(),
-                    newRules.plan(stateAfterLoss, now).decision()));
+                    SettledOutcome.of(presentRules, stateAfterLoss, now),
+                    SettledOutcome.of(newRules, stateAfterLoss, now)));
     return comparison.changes(omittedNodes);
   }
 
@@ -86,7 +90,53 @@ public final class RulesComparison {
     return new RulesChanges(text + omission, isHarmful);
   }
 
-  private void compare(String situation, Decision present, Decision proposed) {
+  private void compare(String situation, SettledOutcome present, SettledOutcome proposed) {
+    Set<String> reported = compare(situation, present.first(), proposed.first());
+    addWaits(situation, proposed, present, "waits");
+    addWaits(situation, present, proposed, "no longer waits");
+    if (!proposed.isSettled()) {
+      if (present.isSettled()) {
+        isHarmful = true;
+        add(situation, "the cluster does not settle");
+      }
+      return;
+    }
+    Map<String, Map<String, Role>> formerRoles = present.roles();
+    for (Map.Entry<String, Map<String, Role>> each : proposed.roles().entrySet()) {
+      Map<String, Role> roles = each.getValue();
+      Map<String, Role> former = formerRoles.getOrDefault(each.getKey(), Map.of());
+      if (!roles.equals(former) && !reported.contains(each.getKey())) {
+        boolean losesRole =
+            roles.size() < former.size()
+                || (former.containsValue(Role.PROMOTED) && !roles.containsValue(Role.PROMOTED));
+        isHarmful |= losesRole && proposed.waits().isEmpty();
+        add(
+            situation,
+            "%s is %s instead of %s".formatted(each.getKey(), describe(roles), describe(former)));
+      }
+    }
+  }
+
+  private void addWaits(
+      String situation, SettledOutcome with, SettledOutcome without, String verb) {
+    for (Wait wait : with.waits()) {
+      if (!without.waits().contains(wait)) {
+        String what =
+            wait.resource() + " " + verb + (wait.node() == null ? "" : " for " + wait.node());
+        add(situation, "%s until %s: %s".formatted(what, wait.until(), wait.reason()));
+      }
+    }
+  }
+
+  private static String describe(Map<String, Role> roles) {
+    StringJoiner text = new StringJoiner(", ").setEmptyValue(Role.STOPPED.toString());
+    roles.forEach((node, role) -> text.add(role + " on " + node));
+    return text.toString();
+  }
+
+  /** Compares two decisions, and returns the primitives for which they differ. */
+  private Set<String> compare(String situation, Decision present, Decision proposed) {
+    Set<String> changed = new HashSet<>();
     Set<String> resources = new TreeSet<>(present.placements().keySet());
     resources.addAll(proposed.placements().keySet());
     Set<String> newlyStopped = stoppedResources(proposed);
@@ -98,6 +148,7 @@ public final class RulesComparison {
               proposed.placements().get(resource),
               newlyStopped.contains(resource));
       if (change != null) {
+        changed.add(ResourceHistory.withoutInstanceNumber(resource));
         add(situation, resource + " " + change);
       }
     }
@@ -117,6 +168,7 @@ public final class RulesComparison {
         .fencingLevels()
         .keySet()
         .forEach(node -> addUnknownDevices(situation, node, present, proposed));
+    return changed;
   }
 
   /** Adds the devices that only the new rules choose for a node, if they are not configured. */
@@ -195,7 +247,7 @@ public final class RulesComparison {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private static Set<String> fencedNodes(Decision decision) {
+  static Set<String> fencedNodes(Decision decision) {
     return decision.transition().executedActions().stream()
         .filter(action -> action.kind() == ExecutorKind.FENCE)
         .filter(action -> !FencingEffects.isUnfencing(action))

@@ -184,7 +184,7 @@ public final class RulesTrial {
     return FAILED;
   }
 
-  static ClusterState readState(ClusterStateSnapshot snapshot) {
+  public static ClusterState readState(ClusterStateSnapshot snapshot) {
     ClusterStateMachine stateReader = new ClusterStateMachine(ConfigurationTextReader::read);
     stateReader.restore(snapshot);
     return stateReader.state();

@@ -2,14 +2,17 @@ package dev.drover.rules.compiler;
 
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.rules.source.RuleFolder.RuleFile;
+import dev.drover.rules.source.RuleSourceText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.drools.drl.ast.descr.AccumulateDescr;
 import org.drools.drl.ast.descr.AccumulateDescr.AccumulateFunctionCallDescr;
 import org.drools.drl.ast.descr.BaseDescr;
 import org.drools.drl.ast.descr.ConditionalElementDescr;
+import org.drools.drl.ast.descr.ForallDescr;
 import org.drools.drl.ast.descr.OrDescr;
 import org.drools.drl.ast.descr.PackageDescr;
 import org.drools.drl.ast.descr.PatternDescr;
@@ -33,6 +36,7 @@ final class AccumulateCheck {
     ProblemLocator locator = new ProblemLocator(file);
     List<RuleProblem> problems = new ArrayList<>();
     for (RuleDescr rule : parsed.getRules()) {
+      problems.addAll(checkForall(rule, locator));
       for (AccumulateDescr accumulate : findAll(rule.getLhs(), AccumulateDescr.class)) {
         int start = locator.findCode(ACCUMULATE, accumulate.getStartCharacter());
         if (!findAll(accumulate, OrDescr.class).isEmpty()) {
@@ -61,13 +65,42 @@ final class AccumulateCheck {
     return problems;
   }
 
+  /** Finds results that a `forall` uses, which can miss their changes. */
+  private static List<RuleProblem> checkForall(RuleDescr rule, ProblemLocator locator) {
+    List<String> results =
+        findAll(rule.getLhs(), AccumulateDescr.class).stream()
+            .flatMap(AccumulateCheck::variables)
+            .collect(Collectors.toCollection(ArrayList::new));
+    findAll(rule.getLhs(), PatternDescr.class).stream()
+        .filter(pattern -> pattern.getSource() instanceof AccumulateDescr)
+        .flatMap(AccumulateCheck::variables)
+        .forEach(results::add);
+    List<RuleProblem> problems = new ArrayList<>();
+    for (ForallDescr forall : findAll(rule.getLhs(), ForallDescr.class)) {
+      for (PatternDescr pattern : findAll(forall, PatternDescr.class)) {
+        for (String name : RuleSourceText.tokens(pattern.getDescrs().toString())) {
+          if (results.remove(name)) {
+            problems.add(
+                locator.create(
+                    locator.findText(name, Math.max(0, pattern.getStartCharacter())),
+                    rule.getName(),
+                    name,
+                    "no result of an `accumulate` in a `forall`",
+                    "conclude the result as a fact in another rule, and use that fact here"));
+          }
+        }
+      }
+    }
+    return problems;
+  }
+
   /** Returns the first call that would not get the value of its variable; null if there is none. */
   static @Nullable String findMisreadCall(AccumulateDescr accumulate, boolean isGroup) {
     List<BaseDescr> sources = findAll(accumulate.getInput(), BaseDescr.class);
     boolean choosesFact = isGroup;
     for (AccumulateFunctionCallDescr call : accumulate.getFunctions()) {
       String arguments = String.join(", ", call.getParams());
-      List<String> names = RuleTokens.of(arguments);
+      List<String> names = RuleSourceText.tokens(arguments);
       boolean needsValue = !call.getFunction().equals("count") && arguments.contains("$");
       if (needsValue || choosesFact) {
         sources =

@@ -131,9 +131,15 @@ record CompilerErrorExplanation(
     String type = match.group(1);
     String missingImport =
         context.vocabulary().importLine(type).map(line -> "add `" + line + "`").orElse(null);
-    return missingImport != null
-        ? new CompilerErrorExplanation(0, type, IMPORTED_FACT, missingImport)
-        : withClosestName(0, type, IMPORTED_FACT, context.vocabulary().typeNames());
+    Collection<String> known = context.vocabulary().typeNames();
+    List<String> longer = known.stream().filter(name -> name.contains(type)).toList();
+    String similar =
+        SpellingSuggestion.closest(type, known)
+            .or(() -> SpellingSuggestion.closestOfAll(type, longer))
+            .map(SpellingSuggestion::didYouMean)
+            .orElse(null);
+    return new CompilerErrorExplanation(
+        0, type, IMPORTED_FACT, missingImport != null ? missingImport : similar);
   }
 
   private static CompilerErrorExplanation wrongToken(MatchResult match, Context context) {

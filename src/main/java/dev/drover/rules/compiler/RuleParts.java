@@ -24,7 +24,6 @@ import java.util.stream.Collectors;
  * imports and declared facts that it names.
  */
 public final class RuleParts {
-  private static final Pattern RULE = Pattern.compile("(?m)^[ \\t]*rule\\b");
   private static final Pattern STATEMENT =
       Pattern.compile("(?m)^[ \\t]*(import|package)[ \\t]+([\\w.*]+)[ \\t]*;?");
 
@@ -89,10 +88,16 @@ public final class RuleParts {
     for (RuleFile original : folder.files()) {
       List<Part> ofFile = byFile.getOrDefault(original.name(), List.of());
       if (ofFile.stream().anyMatch(part -> ids.contains(part.id()))) {
-        char[] text = RuleTokens.blankComments(ofFile.get(0).file().text()).toCharArray();
+        StringBuilder text =
+            new StringBuilder(RuleSourceText.blankComments(ofFile.get(0).file().text()));
         ofFile.stream()
             .filter(part -> !ids.contains(part.id()))
-            .forEach(part -> RuleTokens.blank(text, part.start(), part.end()));
+            .forEach(
+                part ->
+                    text.replace(
+                        part.start,
+                        part.end,
+                        RuleSourceText.blank(text.substring(part.start, part.end))));
         files.add(
             new RuleFile(
                 original.stage(), original.name(), original.displayPath(), new String(text)));
@@ -115,15 +120,15 @@ public final class RuleParts {
     allImports.addAll(imports);
     List<Part> rules = new ArrayList<>();
     StringBuilder rest = new StringBuilder();
-    Matcher rule = RULE.matcher(source.code());
+    Matcher rule = RuleSourceText.START_OF_RULE.matcher(source.code());
     int end = 0;
     while (rule.find(end)) {
-      rest.append(file.text(), end, rule.start()).append('\n');
+      rest.append(file.text(), end, rule.start(1)).append('\n');
       end = source.endOfRule(rule.end());
-      String text = file.text().substring(rule.start(), end);
-      rules.add(createPart(file, source.line(rule.start()), rule.start(), end, text, imports));
+      String text = file.text().substring(rule.start(1), end);
+      rules.add(createPart(file, source.line(rule.start(1)), rule.start(1), end, text, imports));
     }
-    String header = RuleTokens.blankComments(rest + file.text().substring(end));
+    String header = RuleSourceText.blankComments(rest + file.text().substring(end));
     if (STATEMENT.matcher(header).replaceAll("").isBlank()) {
       parts.add(createPart(file, 0, 0, 0, header, imports));
       parts.addAll(rules);
@@ -134,7 +139,7 @@ public final class RuleParts {
 
   private Part createPart(
       RuleFile file, int line, int start, int end, String text, SortedSet<String> imports) {
-    List<String> tokens = RuleTokens.of(text);
+    List<String> tokens = RuleSourceText.tokens(text);
     StringBuilder content =
         new StringBuilder(file.stage()).append('\n').append(usedImports(imports, tokens));
     declaredFacts.forEach(

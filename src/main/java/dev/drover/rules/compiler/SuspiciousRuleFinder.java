@@ -57,13 +57,16 @@ public final class SuspiciousRuleFinder {
     problems.addAll(factFlow.findMisplacedRules());
     problems.addAll(new EndlessRuleCheck(rules).check());
     rules.forEach(rule -> problems.addAll(SwappedArgumentCheck.check(rule)));
-    problems.addAll(
-        CompetingRulesCheck.check(
-            rules,
-            Stream.concat(
-                    shippedRules.stream().map(RuleOutline::name),
-                    FormerNameFormatter.formerRuleNames().stream())
-                .collect(Collectors.toSet())));
+    Set<String> builtInNames =
+        Stream.concat(
+                shippedRules.stream().map(RuleOutline::name),
+                FormerNameFormatter.formerRuleNames().stream())
+            .collect(Collectors.toSet());
+    problems.addAll(CompetingRulesCheck.check(rules, builtInNames));
+    List<RuleOutline> own =
+        rules.stream().filter(rule -> !builtInNames.contains(rule.name())).toList();
+    own.forEach(rule -> problems.addAll(JoinCheck.check(rule)));
+    own.forEach(rule -> problems.addAll(OverruledScoreCheck.check(rule, own)));
     if (folder.stages().containsAll(StageNames.ALL)) {
       problems.addAll(factFlow.findMissingFacts(folder.path().toString()));
     }
@@ -94,7 +97,7 @@ public final class SuspiciousRuleFinder {
    *
    * @param problems receives the problems
    */
-  private static List<RuleOutline> readOutlines(
+  static List<RuleOutline> readOutlines(
       RuleFolder folder, FactVocabulary vocabulary, List<RuleProblem> problems) {
     RuleFolder current = RuleCompiler.translate(folder, new ArrayList<>());
     List<RuleOutline> outlines = new ArrayList<>();

@@ -68,10 +68,13 @@ public final class EarlierCopy {
 
     Set<String> dropped = givingWay.stream().map(RuleDescription::name).collect(Collectors.toSet());
     List<RuleFile> files = new ArrayList<>();
-    copy.files().forEach(file -> files.add(file.withoutRules(dropped::contains)));
+    copy.files().forEach(file -> files.add(RuleCatalogue.withoutRules(file, dropped::contains)));
     builtIn.files().stream()
         .filter(file -> ADDED_FILE.matcher(file.name()).matches())
-        .forEach(file -> files.add(RetiredRules.asAdded(file.withoutRules(leftOut::contains))));
+        .forEach(
+            file ->
+                files.add(
+                    RetiredRules.asAdded(RuleCatalogue.withoutRules(file, leftOut::contains))));
     files.addAll(RetiredRules.remaindersOf(kept));
     files.sort(RuleFile.BY_STAGE);
     return new RuleFolder(copy.path(), List.copyOf(files));

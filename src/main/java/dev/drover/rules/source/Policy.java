@@ -67,7 +67,7 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
 
     List<RuleFile> files = new ArrayList<>();
     for (RuleFile file : builtIn.files()) {
-      files.add(changes.isEmpty() ? file : file.withoutRules(changes::containsKey));
+      files.add(changes.isEmpty() ? file : RuleCatalogue.withoutRules(file, changes::containsKey));
     }
     files.addAll(
         RetiredRules.remaindersOf(
@@ -79,7 +79,8 @@ public record Policy(PolicyManifest manifest, RuleFolder ownRules) {
                 .toList()));
     for (RuleFile file : ownRules.files()) {
       String text =
-          file.withEditedRules(
+          RuleCatalogue.withEditedRules(
+                  file,
                   rule ->
                       activeNames.contains(rule.name())
                           ? rule.textWithName(rule.name() + NAME_SUFFIX)

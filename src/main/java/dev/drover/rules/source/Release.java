@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -18,9 +17,7 @@ import java.util.stream.Collectors;
 public record Release(String version, Map<String, Set<String>> fingerprints) {
   private static final int FINGERPRINT_LENGTH = 10;
   private static final Pattern TOKEN =
-      Pattern.compile(
-          "/\\*.*?\\*/|//[^\\n]*|\"(?:\\\\.|[^\"\\\\\\n])*+\"|'(?:\\\\.|[^'\\\\\\n])*+'|[\\w$]+|\\S",
-          Pattern.DOTALL);
+      Pattern.compile(RuleSourceText.COMMENT_OR_QUOTED + "|[\\w$]+|\\S");
 
   /** Describes the release that this program is. */
   static Release current(List<RuleDescription> builtIn) {
@@ -41,11 +38,7 @@ public record Release(String version, Map<String, Set<String>> fingerprints) {
   public static String fingerprint(RuleDescription rule) {
     Map<String, String> variables = new HashMap<>();
     String code =
-        TOKEN
-            .matcher(rule.text())
-            .results()
-            .map(MatchResult::group)
-            .filter(token -> !token.startsWith("//") && !token.startsWith("/*"))
+        RuleSourceText.tokens(rule.text(), TOKEN)
             .skip(2) // the keyword and the name
             .map(
                 token ->

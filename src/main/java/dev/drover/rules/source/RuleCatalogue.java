@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -22,7 +23,6 @@ import java.util.stream.Stream;
  * @param stages the stages that have rules, in order
  */
 public record RuleCatalogue(List<String> stages, List<RuleDescription> rules) {
-  private static final Pattern KEYWORD = Pattern.compile("(?m)(?:^|\\bend|;)[ \\t]*\\b(rule)\\b");
   private static final Pattern CHECK_ID =
       Pattern.compile("\\bFinding\\s*(?:\\.\\s*of\\w+\\s*)?\\(\\s*\"([^\"]+)\"");
   private static final Pattern NAME =
@@ -45,8 +45,15 @@ public record RuleCatalogue(List<String> stages, List<RuleDescription> rules) {
     return new RuleCatalogue(folder.stages(), List.copyOf(rules));
   }
 
-  /** Returns the text of a file with what a function returns in place of each rule. */
-  static String editRules(RuleFile file, Function<RuleDescription, String> edit) {
+  /** Returns a file without the rules of some names. The other rules keep their lines. */
+  static RuleFile withoutRules(RuleFile file, Predicate<String> isRemoved) {
+    return withEditedRules(
+        file,
+        rule -> isRemoved.test(rule.name()) ? rule.text().replaceAll("[^\\n]", "") : rule.text());
+  }
+
+  /** Returns a file with what a function returns in place of each rule. */
+  public static RuleFile withEditedRules(RuleFile file, Function<RuleDescription, String> edit) {
     StringBuilder text = new StringBuilder();
     int copied = 0;
     for (Map.Entry<Integer, RuleDescription> rule : rulesByOffset(file).entrySet()) {
@@ -56,14 +63,15 @@ public record RuleCatalogue(List<String> stages, List<RuleDescription> rules) {
         copied = rule.getKey() + rule.getValue().text().length();
       }
     }
-    return text.append(file.text().substring(copied)).toString();
+    text.append(file.text().substring(copied));
+    return new RuleFile(file.stage(), file.name(), file.displayPath(), text.toString());
   }
 
   private static Map<Integer, RuleDescription> rulesByOffset(RuleFile file) {
     Map<Integer, RuleDescription> rules = new LinkedHashMap<>();
     RuleSourceText source = new RuleSourceText(file.text());
     String header = readHeader(file.text());
-    Matcher keyword = KEYWORD.matcher(source.code());
+    Matcher keyword = RuleSourceText.START_OF_RULE.matcher(source.code());
     Matcher name = NAME.matcher(file.text());
     while (keyword.find()) {
       if (name.region(keyword.end(), file.text().length()).lookingAt()) {

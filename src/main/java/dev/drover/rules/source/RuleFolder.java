@@ -1,7 +1,7 @@
 package dev.drover.rules.source;
 
+import dev.drover.format.Sha256;
 import dev.drover.rules.source.InvalidRulesException.RuleProblem;
-import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -9,8 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -18,8 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -147,19 +143,12 @@ public record RuleFolder(Path path, List<RuleFile> files) {
   }
 
   static String hash(String salt, List<RuleFile> files) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      digest.update(salt.getBytes(StandardCharsets.UTF_8));
-      for (RuleFile file : files) {
-        byte[] text = file.text().getBytes(StandardCharsets.UTF_8);
-        digest.update(
-            ("\n" + file.name() + "\n" + text.length + "\n").getBytes(StandardCharsets.UTF_8));
-        digest.update(text);
-      }
-      return HexFormat.of().formatHex(digest.digest());
-    } catch (NoSuchAlgorithmException everyJavaHasIt) {
-      throw new IllegalStateException(everyJavaHasIt);
+    StringBuilder all = new StringBuilder(salt);
+    for (RuleFile file : files) {
+      int size = file.text().getBytes(StandardCharsets.UTF_8).length;
+      all.append("\n" + file.name() + "\n" + size + "\n").append(file.text());
     }
+    return HexFormat.of().formatHex(Sha256.of(all.toString()));
   }
 
   private static List<Path> listRuleFiles(Path folder) {
@@ -259,17 +248,6 @@ public record RuleFolder(Path path, List<RuleFile> files) {
       String stage = name.substring(0, Math.max(0, name.indexOf('/')));
       return new RuleFile(
           stage, name, displayPath, text.replaceFirst("\\A\\x{FEFF}", "").replace("\r\n", "\n"));
-    }
-
-    /** Returns this file without the rules of some names. The other rules keep their lines. */
-    RuleFile withoutRules(Predicate<String> isRemoved) {
-      return withEditedRules(
-          rule -> isRemoved.test(rule.name()) ? rule.text().replaceAll("[^\\n]", "") : rule.text());
-    }
-
-    /** Returns this file with the text that a function returns for each rule. */
-    public RuleFile withEditedRules(Function<RuleDescription, String> edit) {
-      return new RuleFile(stage, name, displayPath, RuleCatalogue.editRules(this, edit));
     }
   }
 }

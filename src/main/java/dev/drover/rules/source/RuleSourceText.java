@@ -1,18 +1,34 @@
 package dev.drover.rules.source;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Finds positions in the text of a rule file, and separates its code from comments and quoted text.
  */
 public final class RuleSourceText {
-  private static final Pattern COMMENT_OR_QUOTED =
+  /** Finds the keyword that begins a rule in {@link #code}, as its first group. */
+  public static final Pattern START_OF_RULE =
+      Pattern.compile("(?m)(?:^|\\bend|;)[ \\t]*\\b(rule)\\b");
+
+  private static final String COMMENT = "/\\*.*?\\*/|//[^\\r\\n]*";
+  private static final String QUOTED = "\"(?:\\\\.|[^\"\\\\\\n])*+\"|'(?:\\\\.|[^'\\\\\\n])*+'";
+
+  /** The first group is a comment. */
+  static final Pattern COMMENT_OR_QUOTED = Pattern.compile("(?s)(" + COMMENT + ")|" + QUOTED);
+
+  /** After a quote that is not closed in its line, the rest of the text counts as it is written. */
+  private static final Pattern TOKEN =
       Pattern.compile(
-          "/\\*.*?\\*/|//[^\\n]*|\"(?:\\\\.|[^\"\\\\\\n])*+\"|'(?:\\\\.|[^'\\\\\\n])*+'",
-          Pattern.DOTALL);
+          COMMENT_OR_QUOTED
+              + "|[\"'].*|\\d[\\p{L}\\w$.]*|[\\p{L}\\p{Nd}_$]+|(?:(?!"
+              + COMMENT
+              + ")[-+*/%<>=!&|^:.?])++|[^ \\t\\r\\n]");
 
   private static final Pattern END_OF_RULE = Pattern.compile("(?m)^\\s*end\\b");
 
@@ -59,7 +75,28 @@ public final class RuleSourceText {
     return lineStarts[Math.min(Math.max(line, 1), lineStarts.length) - 1];
   }
 
-  private static String blank(String found) {
+  /** Returns the tokens without comments and white space. Quoted text is one token. */
+  public static List<String> tokens(String text) {
+    return tokens(text, TOKEN).toList();
+  }
+
+  static Stream<String> tokens(String text, Pattern token) {
+    return token
+        .matcher(text)
+        .results()
+        .filter(found -> found.group(1) == null)
+        .map(MatchResult::group);
+  }
+
+  /** Returns the text with spaces in place of comments, at the same offsets. */
+  public static String blankComments(String text) {
+    return TOKEN
+        .matcher(text)
+        .replaceAll(found -> found.group(1) == null ? "$0" : blank(found.group()));
+  }
+
+  /** Replaces everything except line breaks by spaces. */
+  public static String blank(String found) {
     char[] blanks = new char[found.length()];
     for (int at = 0; at < blanks.length; at++) {
       blanks[at] = found.charAt(at) == '\n' ? '\n' : ' ';

@@ -1,5 +1,6 @@
 package dev.drover.rules.upgrade;
 
+import dev.drover.rules.source.RuleCatalogue;
 import dev.drover.rules.source.RuleCatalogue.RuleDescription;
 import dev.drover.rules.source.RuleFolder;
 import dev.drover.rules.source.RuleFolder.RuleFile;
@@ -34,7 +35,8 @@ final class KeptFiles {
     Map<String, String> files = new TreeMap<>();
     for (RuleFile file : copy.files()) {
       String marked =
-          file.withEditedRules(rule -> kept.contains(rule) ? renamed(rule, writtenNames) : DROPPED)
+          RuleCatalogue.withEditedRules(
+                  file, rule -> kept.contains(rule) ? renamed(rule, writtenNames) : DROPPED)
               .text();
       String text = DROPPED_WITH_COMMENTS.matcher(marked).replaceAll("").stripTrailing() + "\n";
       if (!codeWithoutImports(text).isBlank()) {

@@ -2,6 +2,7 @@ package dev.drover.scheduler.facts;
 
 import dev.drover.model.DurationParser;
 import dev.drover.model.NodeKind;
+import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.fact.BundleReplica;
 import dev.drover.model.fact.CloneOptions;
 import dev.drover.model.fact.ConfiguredPrimitive;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,6 +76,11 @@ public final class DecisionInput {
 
   public ResourceTable resources() {
     return resources;
+  }
+
+  /** Returns the configured resources, and those that bundles and guests imply. */
+  public Stream<ResourceConfig> allDefinitions() {
+    return implied.resources().stream().flatMap(ResourceConfig::selfAndDescendants);
   }
 
   ResourceDefinitions definitions() {

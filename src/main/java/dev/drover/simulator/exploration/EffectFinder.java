@@ -1,5 +1,6 @@
 package dev.drover.simulator.exploration;
 
+import dev.drover.format.report.FailedOperation;
 import dev.drover.model.Role;
 import dev.drover.model.config.ResourceConfig;
 import dev.drover.model.plan.Action;
@@ -123,9 +124,11 @@ final class EffectFinder {
   }
 
   /** A primitive that does not run on a node, although the cluster believes so. */
-  record UnnoticedDeath(String primitive, String node) {
+  record UnnoticedDeath(String primitive, String node, boolean isIgnored) {
     String sentence() {
-      return "no monitor notices that " + primitive + " has died";
+      return isIgnored
+          ? "a monitor reports that " + primitive + " has died, but the failure is ignored"
+          : "no monitor notices that " + primitive + " has died";
     }
   }
 
@@ -139,12 +142,20 @@ final class EffectFinder {
                         part ->
                             part.activeOn().stream()
                                 .filter(view.members()::contains)
-                                .map(node -> new UnnoticedDeath(part.baseName(), node))))
+                                .map(node -> describeDeath(view, part.baseName(), node))))
         .filter(
             death ->
                 !SimulatedMachines.rolesByMachine(last.servicesAfter(), death.primitive())
                     .containsKey(death.node()))
         .findFirst();
+  }
+
+  private static UnnoticedDeath describeDeath(PartitionView view, String primitive, String node) {
+    boolean isReported =
+        FailedOperation.of(view.state().status()).stream()
+            .filter(failed -> failed.node().equals(node))
+            .anyMatch(failed -> ServiceNames.isInstanceOf(failed.resource(), primitive));
+    return new UnnoticedDeath(primitive, node, isReported);
   }
 
   private Effect effect(Kind kind, List<String> nodes, Duration downtime) {

@@ -4,6 +4,8 @@ import dev.drover.controller.TransitionPlanner;
 import dev.drover.format.DaemonThreads;
 import dev.drover.format.DurationFormat;
 import dev.drover.model.NodeKind;
+import dev.drover.rules.source.InvalidRulesException;
+import dev.drover.rules.source.InvalidRulesException.RuleProblem;
 import dev.drover.simulator.ScenarioSimulator;
 import dev.drover.simulator.StepReport;
 import dev.drover.simulator.Violation;
@@ -19,6 +21,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -36,7 +39,11 @@ public final class Explorer {
   private static final int QUEUED_FOR_EACH_THREAD = 16;
 
   /** The limits of a search. */
-  public record Limits(int faults, int sequences, Duration time, int threads) {}
+  public record Limits(int faults, int sequences, Duration time, int threads) {
+    boolean isTimeUp(long startNanos) {
+      return Duration.ofNanos(System.nanoTime() - startNanos).compareTo(time) >= 0;
+    }
+  }
 
   /** Learns how far a search is. It is called by the thread that searches. */
   @FunctionalInterface
@@ -125,7 +132,16 @@ public final class Explorer {
                                             Violation.Kind.INVARIANT, invariant.description()))))
             .toList();
     StepReport settled = setup.get(setup.size() - 1);
-    FaultCatalogue catalogue = new FaultCatalogue(settled.configuration());
+    FaultCatalogue catalogue =
+        new FaultCatalogue(settled.configuration(), startingPoint.attributes());
+    // In a large cluster, one sequence can take minutes.
+    TransitionPlanner limited =
+        (state, now) -> {
+          if (limits.isTimeUp(startNanos)) {
+            throw new CancellationException();
+          }
+          return planner.plan(state, now);
+        };
 
     Explorer explorer =
         new Explorer(
@@ -133,7 +149,7 @@ public final class Explorer {
             limits,
             listener,
             catalogue,
-            () -> new SequenceRunner(planner, start, catalogue, invariants),
+            () -> new SequenceRunner(limited, start, catalogue, invariants),
             invariants,
             startNanos);
     explorer.gaps.addAll(startingPoint.gaps());
@@ -215,12 +231,16 @@ public final class Explorer {
     boolean continues = length < limits.faults() || length == 1;
     Deque<Future<List<Trial>>> running = new ArrayDeque<>();
     int done = 0;
-    while ((sequences.hasNext() || !running.isEmpty()) && !isTimeUp()) {
+    while ((sequences.hasNext() || !running.isEmpty()) && !limits.isTimeUp(startNanos)) {
       while (sequences.hasNext() && running.size() < QUEUED_FOR_EACH_THREAD * limits.threads()) {
         FaultSequence sequence = sequences.next();
-        running.add(threads.submit(() -> runners.get().run(sequence, continues)));
+        running.add(threads.submit(() -> run(sequence, continues)));
       }
-      await(running.remove()).forEach(this::record);
+      try {
+        await(running.remove()).forEach(this::record);
+      } catch (CancellationException timeIsUp) {
+        break;
+      }
       tried++;
       listener.progressed(length, ++done, total, findings.findings().size());
     }
@@ -242,8 +262,17 @@ public final class Explorer {
     return done == total;
   }
 
-  private boolean isTimeUp() {
-    return Duration.ofNanos(System.nanoTime() - startNanos).compareTo(limits.time()) >= 0;
+  /** Runs a sequence. If rules fail, the error names the sequence. */
+  private List<Trial> run(FaultSequence sequence, boolean continues) {
+    try {
+      return runners.get().run(sequence, continues);
+    } catch (InvalidRulesException failed) {
+      String faults =
+          String.join("; then ", sequence.faults().stream().map(Fault::description).toList());
+      List<RuleProblem> problems = new ArrayList<>(failed.problems());
+      problems.add(RuleProblem.of("explore", faults, "the rules to decide after this", null));
+      throw new InvalidRulesException(problems);
+    }
   }
 
   private void record(Trial trial) {

@@ -48,7 +48,10 @@ final class FaultCatalogue {
   /** The outermost resource of each configured primitive. */
   private final Map<String, String> servicesByPrimitive = new HashMap<>();
 
-  FaultCatalogue(Configuration configuration) {
+  private final Map<String, Set<String>> attributes;
+
+  FaultCatalogue(Configuration configuration, Map<String, Set<String>> attributes) {
+    this.attributes = attributes;
     this.configuration = configuration;
     remoteNodes = RemoteNodes.of(configuration);
     devices = FencingTargetOptions.allOf(configuration);
@@ -106,7 +109,17 @@ final class FaultCatalogue {
         }
       }
     }
+    for (String node : machines.answering()) {
+      attributes.forEach(
+          (name, values) -> values.forEach(value -> faults.add(report(node, name, value))));
+    }
     return faults;
+  }
+
+  private static Fault report(String node, String name, String value) {
+    ScenarioEvent event = new NodeEvent.AttributeChanged(node, name, value);
+    List<String> titles = List.of(name + " changes on " + node, event.description());
+    return new Fault(Kind.ATTRIBUTE_CHANGE, titles, List.of(event), null);
   }
 
   /** Returns the faults that can affect an observed step, no earlier than its last fault. */

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -86,7 +87,12 @@ final class FindingCollector {
                   simpler.setupSteps().stream().map(start.steps()::get),
                   simpler.faults().steps().stream())
               .toList();
-      List<Violation> violations = runner.findViolations(steps, checked);
+      List<Violation> violations;
+      try {
+        violations = runner.findViolations(steps, checked);
+      } catch (CancellationException timeIsUp) {
+        break;
+      }
       if (violations.stream().anyMatch(violation -> violation.key().equals(key))) {
         return shrink(
             new Finding(simpler.setupSteps(), simpler.faults(), firstOfEach(violations), null),

@@ -56,8 +56,8 @@ final class ImpairedServices {
           .forEach(pending::add);
     }
     String reason =
-        "it keeps running, but needs %s, whose death no monitor notices"
-            .formatted(death.primitive());
+        "it keeps running, but needs %s, whose death %s"
+            .formatted(death.primitive(), death.isIgnored() ? "is ignored" : "no monitor notices");
     return effects.stream()
         .map(
             effect ->

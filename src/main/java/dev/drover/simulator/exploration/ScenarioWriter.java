@@ -128,6 +128,8 @@ public record ScenarioWriter(
       return map("loses-power", loss.node());
     } else if (event instanceof NodeEvent.DaemonFails loss) {
       return map("stops-answering", loss.node());
+    } else if (event instanceof NodeEvent.AttributeChanged set) {
+      return entry("reports", map("node", set.node(), "name", set.name(), "value", set.value()));
     } else if (event instanceof NodeEvent.Boots boot) {
       return map("comes-up", boot.node());
     } else if (event instanceof NodeEvent.AnswersAgain again) {

@@ -6,6 +6,8 @@ import dev.drover.model.fact.Voters;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.task.Task;
+import dev.drover.rules.compiler.RuleLiterals;
+import dev.drover.rules.source.RuleFolder;
 import dev.drover.simulator.scenario.Expectation;
 import dev.drover.simulator.scenario.InitialStatus;
 import dev.drover.simulator.scenario.Scenario;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,14 +29,19 @@ import java.util.stream.Stream;
  *
  * @param assumptions what was added to the user's input, as sentences
  * @param gaps how the simulated cluster is known to differ from the real one, as sentences
+ * @param attributes the values to try for each attribute that the rules read
  */
-public record StartingPoint(Scenario scenario, List<String> assumptions, List<String> gaps) {
+public record StartingPoint(
+    Scenario scenario,
+    List<String> assumptions,
+    List<String> gaps,
+    Map<String, Set<String>> attributes) {
   private static final String PROMOTION_SCORE_PREFIX = "master-";
   private static final String PROMOTION_SCORE = "100";
 
   /** Starts after the last step of a scenario. */
   public static StartingPoint of(Scenario scenario) {
-    return new StartingPoint(scenario, List.of(), List.of());
+    return new StartingPoint(scenario, List.of(), List.of(), Map.of());
   }
 
   /**
@@ -88,7 +96,8 @@ public record StartingPoint(Scenario scenario, List<String> assumptions, List<St
                     "Each instance of %s gets the promotion score %s when it starts."
                         .formatted(primitive, PROMOTION_SCORE))
             .toList(),
-        List.of());
+        List.of(),
+        Map.of());
   }
 
   /** Whether anything is known of the nodes. */
@@ -110,7 +119,8 @@ public record StartingPoint(Scenario scenario, List<String> assumptions, List<St
                 .toList(),
             scenario.steps()),
         assumptions,
-        gaps);
+        gaps,
+        attributes);
   }
 
   /** Notes where the real votes differ from the simulator's, which gives one to every node. */
@@ -135,6 +145,12 @@ public record StartingPoint(Scenario scenario, List<String> assumptions, List<St
         "The cluster's real quorum. In the simulation, %s. The results of lost nodes and network splits may not apply to this cluster."
             .formatted(String.join(", and ", differences));
     return new StartingPoint(
-        scenario, assumptions, Stream.concat(gaps.stream(), Stream.of(gap)).toList());
+        scenario, assumptions, Stream.concat(gaps.stream(), Stream.of(gap)).toList(), attributes);
+  }
+
+  /** Varies the attributes that a user's rules read. */
+  public StartingPoint withAttributesOf(RuleFolder rules) {
+    return new StartingPoint(
+        scenario, assumptions, gaps, new RuleLiterals(rules).attributeValues());
   }
 }

@@ -3,6 +3,7 @@ package dev.drover.daemon.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.cli.common.SchedulerLoader;
+import dev.drover.controller.protocol.OperatorRequest.PreviewRules;
 import dev.drover.daemon.rules.PlannerLoader.RuleLoader;
 import dev.drover.policy.RecipePolicies;
 import dev.drover.rules.source.Policy;
@@ -232,5 +233,58 @@ class RecipePoliciesInClusterTest {
       misspelt = SchedulerLoader.create(folder);
     }
     return misspelt;
+  }
+
+  @Test
+  void previewShowsAWaitThatFollowsTheFencing() {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(2, 0))) {
+      RuleLoader builtIn = cluster.simulation.ruleLoader;
+      cluster.simulation.ruleLoader =
+          folder ->
+              Policy.isAt(folder)
+                  ? RecipePolicies.scheduler()::decideWithAgentCalls
+                  : builtIn.load(folder);
+      cluster.start(cluster.configuration().replace("priority: 10", "x-wait-after-fencing: 1h"));
+
+      assertThat(cluster.succeed(PreviewRules.VERB, Map.of("policy.yaml", "")))
+          .contains("if n1 fails: web waits until", "web is Stopped instead of Started on n2");
+    }
+  }
+
+  @Test
+  void nextLeaderKnowsSinceWhenANodeIsBusy() {
+    try (ScriptedCluster cluster = start(3, "x-movable: true", Setup.Feature.SNAPSHOTS)) {
+      cluster.succeed("attribute-set", Map.of("node", "n1", "name", "cpu-percent", "value", "90"));
+      Duration busy = cluster.now();
+      cluster.runFor(Duration.ofSeconds(30));
+      long elections = cluster.countLogLines(" leads, epoch");
+      cluster.machine(cluster.awaitLeader()).killDaemon();
+      cluster.awaitLog(" leads, epoch", elections + 1);
+      cluster.awaitAllOnline();
+      cluster.succeed("attribute-set", Map.of("node", "n2", "name", "cpu-percent", "value", "9"));
+
+      assertStartsAfter(cluster, busy, 180);
+    }
+  }
+
+  @Test
+  void statusNamesTheRuleThatKeepsMovingAResource() {
+    try (ScriptedCluster cluster = new ScriptedCluster(Setup.of(2, 0))) {
+      cluster.simulation.scheduler =
+          SchedulerLoader.create(Path.of("src/test/resources/explanations/attributes"));
+      cluster.start(cluster.configuration().replace("priority: 10", "resource-stickiness: 100"));
+      for (int move = 0; move < 6; move++) {
+        assertThat(cluster.status()).doesNotContain("keeps moving");
+        for (String value : new String[] {"95", "40"}) {
+          cluster.succeed(
+              "attribute-set",
+              Map.of("node", "n" + (1 + move % 2), "name", "temperature", "value", value));
+          cluster.runFor(Duration.ofSeconds(3));
+        }
+      }
+
+      assertThat(cluster.status().replaceAll("\\s+", " "))
+          .containsPattern("web keeps moving.*Services leave a node above 80");
+    }
   }
 }

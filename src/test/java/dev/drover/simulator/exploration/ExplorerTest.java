@@ -282,7 +282,10 @@ class ExplorerTest {
             .scenario();
     SequenceRunner runner =
         new SequenceRunner(
-            PLANNER, start, new FaultCatalogue(start.cluster().configuration()), List.of());
+            PLANNER,
+            start,
+            new FaultCatalogue(start.cluster().configuration(), Map.of()),
+            List.of());
     FaultSequence sequence =
         FaultSequence.EMPTY
             .plus(
@@ -310,7 +313,10 @@ class ExplorerTest {
             .scenario();
     SequenceRunner runner =
         new SequenceRunner(
-            PLANNER, start, new FaultCatalogue(start.cluster().configuration()), List.of());
+            PLANNER,
+            start,
+            new FaultCatalogue(start.cluster().configuration(), Map.of()),
+            List.of());
     ScenarioWriter writer = ScenarioWriter.forCluster(start, true);
     YamlNode cluster = YamlTreeReader.parse(PAIR, new ProblemCollector("test"));
     writer =
