@@ -8,3 +8,14 @@
   silent:
     - changed: {Resource: {options: {}}}
     - with: {Operation: {resource: db, name: demote, options: {on-fail: fence}}}
+
+"An unpromoted service whose role query says promoted is never ignored":
+  fires:
+    given:
+      - ClassifiedResult: [&m {resource: db, node: n1, operation: monitor, intervalMs: 10000, rc: 8}, FAILURE]
+      - Resource: {id: db, options: {drover-role.query: role}}
+      - Operation: {resource: db, name: monitor, intervalMs: 10000, options: {on-fail: ignore}}
+    concludes: [{ToleratedFailure: [*m]}]
+  silent:
+    - changed: {Resource: {options: {}}}
+    - changed: {Operation: {options: {role: Promoted, on-fail: ignore}}}

@@ -63,11 +63,13 @@
       - GroupMember: {group: site, member: ip}
       - GroupMember: [site, web, ip, 1]
       - LeadingMember: [site, ip]
+      - LastLocation: [web, STARTED, n1, 0]
       - TotalFailCount: [ip, n1, 3]
       - Ban: [ip, n1, its failures]
     concludes: [{HoldLifted: web}]
   silent:
     - without: HeldByPolicy
     - without: TotalFailCount
+    - changed: {LastLocation: {node: n2}}
     - changed: {Ban: {node: n2}}
     - with: {Active: [web, n2, STARTED]}

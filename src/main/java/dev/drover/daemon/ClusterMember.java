@@ -312,6 +312,9 @@ public final class ClusterMember
         return; // It would cancel the fencing.
       }
     }
+    if (message instanceof ClusterMessage.ShutdownRequest && from.role() == PeerRole.WORKER) {
+      parts.faultyNodes.exitPlanned(from);
+    }
     String rejectionReason = MessageAuthorization.rejectionReason(from, message);
     if (rejectionReason == null && from.role() == PeerRole.WORKER) {
       sendAlertsAbout(message);

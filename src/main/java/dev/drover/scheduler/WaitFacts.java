@@ -6,7 +6,6 @@ import dev.drover.model.fact.Ban;
 import dev.drover.model.fact.BanUntil;
 import dev.drover.model.fact.Cause;
 import dev.drover.model.fact.ConditionHolds;
-import dev.drover.model.fact.ConfiguredPrimitive;
 import dev.drover.model.fact.LastFencing;
 import dev.drover.model.fact.LastLocation;
 import dev.drover.model.fact.MustStop;
@@ -37,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -81,6 +79,10 @@ final class WaitFacts {
       List<Resource> named = byName.getOrDefault(ban.resource(), List.of());
       insert(ban, named.stream().map(each -> new Ban(each.id(), ban.node(), reason)));
     }
+    GuardedResources guarded = memory.guarded();
+    if (guarded != null) {
+      new PolicyGuard(session, guarded).banFromOtherNodes();
+    }
   }
 
   /** Withholds the starts and promotions for each {@link StartNotBefore} that has not ended. */
@@ -94,9 +96,11 @@ final class WaitFacts {
     }
     Map<String, List<Starting>> starting = startingPrimitivesByName();
     if (guarded != null) {
+      PolicyGuard guard = new PolicyGuard(session, guarded);
       Stream<Starting> withheld =
-          select(guarded).flatMap(each -> starting.getOrDefault(each.id(), List.of()).stream());
-      insert(guarded, withheld.distinct().map(each -> each.withhold("the failed policy")));
+          guard.select().flatMap(each -> starting.getOrDefault(each.id(), List.of()).stream());
+      insert(guarded, withheld.distinct().map(each -> each.withhold(PolicyGuard.REASON)));
+      guard.blockRestarts();
     }
     for (StartNotBefore wait : pending) {
       Instant until = toInstant(wait.time());
@@ -122,30 +126,6 @@ final class WaitFacts {
       throw new IllegalArgumentException(
           "a rule refers to the unknown resource `" + Collections.min(names) + "`");
     }
-  }
-
-  /** Returns the guarded resources. A name that does not exist may mean any service. */
-  private Stream<Resource> select(GuardedResources guarded) {
-    boolean isAll =
-        guarded.equals(GuardedResources.ALL)
-            || !InvalidConclusionFinder.resourceNames(session).containsAll(guarded.resources());
-    // Fencing and stops need the devices, and the connections to nodes.
-    Map<String, Boolean> isConnection =
-        session.index(
-            ConfiguredPrimitive.class,
-            ConfiguredPrimitive::name,
-            ConfiguredPrimitive::remoteConnection);
-    Predicate<Resource> isService =
-        each ->
-            each.isPrimitive()
-                && !each.standard().equals("stonith")
-                && !isConnection.getOrDefault(each.id(), false);
-    return sorted(Resource.class)
-        .filter(
-            each ->
-                (isAll && isService.test(each))
-                    || names(each).anyMatch(guarded.resources()::contains)
-                    || guarded.options().stream().anyMatch(each::has));
   }
 
   /** A primitive that is to start, or that runs and is only to be promoted. */

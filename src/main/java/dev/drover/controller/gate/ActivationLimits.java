@@ -1,6 +1,7 @@
 package dev.drover.controller.gate;
 
 import dev.drover.model.ResourceKind;
+import dev.drover.model.RoleCommand;
 import dev.drover.model.Score;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.config.ContainerConfig;
@@ -106,6 +107,9 @@ public final class ActivationLimits {
   /** Whether a failed stop or demotion of a primitive counts as successful. */
   boolean ignoresFailure(String primitive, TaskName task, Instant now) {
     List<ResourceConfig> path = paths.getOrDefault(primitive, List.of());
+    if (task == Task.DEMOTE && options(path, now).containsKey(RoleCommand.QUERY.option())) {
+      return false;
+    }
     ConditionContext context = context(path, now).forOperation(task.text(), 0);
     Map<String, String> options = new HashMap<>();
     path.stream()

@@ -17,13 +17,13 @@ import dev.drover.model.config.CheckConfig;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.task.Task;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -45,8 +45,8 @@ final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
   /** Completes during the start of the daemon. */
   final CompletableFuture<ToolRequestFolder.RequestHandler> tools = new CompletableFuture<>();
 
-  /** The attributes that the checks of each resource set. On the timer's thread only. */
-  private final Map<String, Set<String>> attributes = new HashMap<>();
+  /** The attributes that the checks of each resource set. Only the timer's thread changes them. */
+  private final Map<String, Set<String>> attributes = new ConcurrentHashMap<>();
 
   CheckService(
       NodeContext context, ResourceAgent agents, StartRecords startRecords, TaskTimer timer) {
@@ -58,7 +58,8 @@ final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
 
   @Override
   public RunningCall start(AgentCall call, Consumer<AgentResult> whenEnded) {
-    if (call.task() == Task.STOP && !attributesOf(call).isEmpty()) {
+    if (call.task() == Task.STOP
+        && (!attributesOf(call).isEmpty() || attributes.containsKey(call.resource()))) {
       // An earlier daemon may have set them.
       timer.schedule(Duration.ZERO, () -> replaceAttributes(call.resource(), attributesOf(call)));
       timer.schedule(Duration.ZERO, () -> replaceAttributes(call.resource(), Set.of()));
@@ -76,9 +77,10 @@ final class CheckService implements ResourceAgent, MonitorChecks, CheckHost {
 
   @Override
   public Started startChecks(AgentCall monitor, Runnable onChange) {
-    replaceAttributes(monitor.resource(), attributesOf(monitor));
     ResourceChecks checks = new ResourceChecks(this, monitor.resource(), monitor.agent(), onChange);
     checks.start(monitor.parameters(), monitor.expectsPromoted(), monitor.startDelay());
+    // A value from the other role would hide a stall on other nodes.
+    replaceAttributes(monitor.resource(), checks.attributes());
     return new Started(checks::applyTo, checks::cancel);
   }
 

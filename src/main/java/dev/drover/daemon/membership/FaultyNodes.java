@@ -102,6 +102,11 @@ public final class FaultyNodes {
     node.isExitPlanned = isExitPlanned;
   }
 
+  /** Handles that the daemon of a worker node is about to exit on purpose. */
+  public void exitPlanned(PeerIdentity peer) {
+    node(peer).isExitPlanned = true;
+  }
+
   /** Handles the end of the last connection to a node. */
   public void disconnected(PeerIdentity peer, boolean isClosedByPeer) {
     Node node = node(peer);

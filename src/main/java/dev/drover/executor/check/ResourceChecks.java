@@ -68,8 +68,16 @@ public final class ResourceChecks {
 
   /** Returns the attributes that are removed when a resource with these options stops. */
   public static Set<String> attributesOf(@Nullable AgentId agent, Map<String, String> options) {
-    boolean isAboutNode = CheckConfig.NODE_AGENT.equals(agent);
-    return CheckConfig.in(options).stream()
+    return attributesOf(CheckConfig.in(options).stream(), CheckConfig.NODE_AGENT.equals(agent));
+  }
+
+  /** Returns the attributes that the checks of the present role set. */
+  public Set<String> attributes() {
+    return attributesOf(checks.stream().map(each -> each.check), isAboutNode);
+  }
+
+  private static Set<String> attributesOf(Stream<CheckConfig> configured, boolean isAboutNode) {
+    return configured
         .flatMap(each -> Stream.of(each.attribute(), isAboutNode ? healthAttribute(each) : null))
         .filter(Objects::nonNull)
         .collect(Collectors.toCollection(TreeSet::new));

@@ -68,6 +68,8 @@ public final class RoleOperation {
         result -> {
           if (RequestAgent.findProblem(result) == null) {
             then.run();
+          } else if (isInconclusiveProbe(result.operationResult())) {
+            finish(OcfExitCode.FAILED_PROMOTED, result.operationResult().reason(), result);
           } else {
             whenEnded.accept(result);
           }
@@ -110,13 +112,27 @@ public final class RoleOperation {
       finish(OcfExitCode.OK, "", answer);
     } else if (call.task() == Task.START && roleIn(answer).equals(PROMOTED)) {
       // Another node may be promoted, so this cannot wait for a leader.
-      AgentCall stop = call.followUp(Task.STOP, elapsed());
-      run(stop, stopped -> fail("the service started promoted; it must start unpromoted", stopped));
+      AgentCall stop = call.followUp(Task.STOP, Duration.ZERO);
+      run(stop, this::reportPromotedStart);
     } else if (elapsed().plus(QUERY_INTERVAL.multipliedBy(2)).compareTo(call.timeout()) < 0) {
       timer.schedule(QUERY_INTERVAL, () -> awaitRole(role));
     } else {
       fail(queryProblem(answer, "`" + role + "`"), answer);
     }
+  }
+
+  private void reportPromotedStart(AgentResult stop) {
+    boolean isStopped = RequestAgent.findProblem(stop) == null;
+    int code = isStopped ? OcfExitCode.GENERIC_ERROR : OcfExitCode.FAILED_PROMOTED;
+    finish(code, "the service started promoted; it must start unpromoted", stop);
+  }
+
+  /** A probe that cannot tell whether the service runs cannot tell its role either. */
+  private boolean isInconclusiveProbe(OperationResult result) {
+    return call.task() == Task.MONITOR
+        && call.interval().isZero()
+        && (result.status() == OperationResult.TIMEOUT
+            || result.exitCode() == OcfExitCode.GENERIC_ERROR);
   }
 
   private static String roleIn(AgentResult answer) {

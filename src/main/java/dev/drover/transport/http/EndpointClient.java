@@ -29,10 +29,14 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
@@ -41,13 +45,14 @@ import org.jspecify.annotations.Nullable;
 /** Sends each request over a new connection, with limits on time and size. Follows no redirect. */
 public final class EndpointClient implements AutoCloseable {
   private static final int MAX_BODY_BYTES = 64 * 1024;
+  private static final int MAX_WAITING_LOOKUPS = 1000;
 
   private final EventLoopGroup loop =
       new MultiThreadIoEventLoopGroup(
           1, new DefaultThreadFactory("drover-checks", true), NioIoHandler.newFactory());
 
-  /** Looks up names, which blocks. */
-  private final ExecutorService resolver = DaemonThreads.scheduler("check-names");
+  /** A lookup blocks, and must not delay the checks of other hosts. */
+  private final Map<String, ExecutorService> resolvers = new ConcurrentHashMap<>();
 
   private @Nullable SslContext tls;
 
@@ -62,9 +67,24 @@ public final class EndpointClient implements AutoCloseable {
     Future<?> deadline = loop.schedule(expire, timeout.toMillis(), TimeUnit.MILLISECONDS);
     var unused =
         exchange.result.whenComplete((end, error) -> deadline.cancel(false)).thenAccept(then);
-    (NetUtil.isValidIpV4Address(exchange.url.getHost()) ? loop : resolver)
+    String host = exchange.url.getHost();
+    (NetUtil.isValidIpV4Address(host)
+            ? loop
+            : resolvers.computeIfAbsent(host, any -> newResolver()))
         .execute(exchange::connect);
     return () -> exchange.fail("cancelled");
+  }
+
+  /** Its thread ends when it is idle. A discarded check fails at its deadline. */
+  private static ExecutorService newResolver() {
+    return new ThreadPoolExecutor(
+        0,
+        1,
+        1,
+        TimeUnit.MINUTES,
+        new LinkedBlockingQueue<>(MAX_WAITING_LOOKUPS),
+        DaemonThreads.named("check-names"),
+        new ThreadPoolExecutor.DiscardOldestPolicy());
   }
 
   private synchronized SslContext tls() throws SSLException {
@@ -76,7 +96,7 @@ public final class EndpointClient implements AutoCloseable {
 
   @Override
   public void close() {
-    resolver.shutdownNow();
+    resolvers.values().forEach(ExecutorService::shutdownNow);
     var unused = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
   }
 

@@ -44,6 +44,7 @@ class RoleOperationTest implements TaskTimer {
       MONITOR, 0, 0, 0, unpromoted, 0, monitor QUERY
       MONITOR, 0, 0, 7, unpromoted, 9, monitor QUERY
       MONITOR, 0, 0, 0, '',         9, monitor QUERY
+      MONITOR, 1, 0, 0, unpromoted, 9, monitor
       MONITOR, 7, 0, 0, promoted,   7, monitor
       START,   0, 0, 0, unpromoted, 0, start QUERY
       START,   0, 0, 0, promoted,   1, start QUERY stop

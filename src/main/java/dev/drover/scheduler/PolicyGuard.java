@@ -1,0 +1,92 @@
+package dev.drover.scheduler;
+
+import dev.drover.model.Role;
+import dev.drover.model.fact.Active;
+import dev.drover.model.fact.Ban;
+import dev.drover.model.fact.Cause;
+import dev.drover.model.fact.ConfiguredPrimitive;
+import dev.drover.model.fact.Node;
+import dev.drover.model.fact.Resource;
+import dev.drover.model.fact.RoleBlocked;
+import dev.drover.model.status.GuardedResources;
+import dev.drover.rules.RuleSession;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Inserts the facts that keep resources from starting while their policy fails. */
+record PolicyGuard(RuleSession session, GuardedResources guarded) {
+  static final String REASON = "the failed policy";
+
+  /** Returns the guarded resources. A name that does not exist may mean any service. */
+  Stream<Resource> select() {
+    boolean isAll =
+        guarded.equals(GuardedResources.ALL)
+            || !InvalidConclusionFinder.resourceNames(session).containsAll(guarded.resources());
+    // Fencing and stops need the devices, and the connections to nodes.
+    Map<String, Boolean> isConnection =
+        session.index(
+            ConfiguredPrimitive.class,
+            ConfiguredPrimitive::name,
+            ConfiguredPrimitive::remoteConnection);
+    Predicate<Resource> isService =
+        each ->
+            each.isPrimitive()
+                && !each.standard().equals("stonith")
+                && !isConnection.getOrDefault(each.id(), false);
+    return resources()
+        .filter(
+            each ->
+                (isAll && isService.test(each))
+                    || Stream.of(each.id(), each.baseName()).anyMatch(guarded.resources()::contains)
+                    || guarded.options().stream().anyMatch(each::has));
+  }
+
+  /** A resource that may not start must not leave a usable node, or displace others elsewhere. */
+  void banFromOtherNodes() {
+    Map<String, String> outermost =
+        session.index(Resource.class, Resource::id, Resource::outermost);
+    Set<List<String>> places =
+        session.values(
+            Active.class,
+            active -> List.of(outermost.getOrDefault(active.resource(), ""), active.node()));
+    Set<String> tops = new TreeSet<>(select().map(Resource::outermost).toList());
+    // A ban would keep nodes from using a fencing device.
+    resources()
+        .filter(each -> each.standard().equals("stonith"))
+        .forEach(device -> tops.remove(device.outermost()));
+    for (String node : new TreeSet<>(session.values(Node.class, Node::id))) {
+      session.insertAll(
+          tops.stream()
+              .filter(top -> !places.contains(List.of(top, node)))
+              .map(top -> new Ban(top, node, REASON))
+              .toList());
+    }
+  }
+
+  /** Blocks running resources too, because only their actions show which restart with others. */
+  void blockRestarts() {
+    Set<String> ids = select().map(Resource::id).collect(Collectors.toSet());
+    Cause cause = Cause.about(Cause.Kind.NOT_ALLOWED, REASON);
+    session.insertAll(
+        resources()
+            .filter(Resource::isPrimitive)
+            .filter(
+                each ->
+                    Stream.of(each.id(), each.parent(), each.outermost()).anyMatch(ids::contains))
+            .flatMap(
+                each ->
+                    Stream.of(Role.STARTED, Role.PROMOTED)
+                        .map(role -> new RoleBlocked(each.id(), role, cause)))
+            .toList());
+  }
+
+  private Stream<Resource> resources() {
+    return session.facts(Resource.class).stream().sorted(Comparator.comparing(Resource::id));
+  }
+}
