@@ -9,6 +9,7 @@ import dev.drover.model.plan.Notification;
 import dev.drover.model.plan.ResourceAssessment;
 import dev.drover.model.plan.TransitionGraph;
 import dev.drover.model.plan.TransitionGraph.ActionDependency;
+import dev.drover.model.status.Claim;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.NotificationRound.Instance;
@@ -80,6 +81,15 @@ public final class RunningProbes {
                     && unchecked.contains(names.instanceOf(action))
                     && (action.intervalMs() > 0 || isActive(action))
                     && !action.parameters().containsKey(Action.START_DELAY)));
+    Set<Instance> running = knownToRun(state);
+    // A cleanup hides such a service from the decision, which may then omit its restart.
+    probes.addAll(
+        firstOf(
+            transition,
+            action ->
+                action.isProbe()
+                    && running.contains(names.instanceOf(action))
+                    && !isActive(action)));
     List<Instance> firstProbes =
         transition.executedActions().stream()
                 .anyMatch(
@@ -123,6 +133,16 @@ public final class RunningProbes {
                     isAbout(action, Task.PROMOTE) && probed.contains(baseName(action.resource())))
             .toList(),
         firstProbes);
+  }
+
+  private static Set<Instance> knownToRun(ClusterState state) {
+    Set<Instance> running = new HashSet<>();
+    for (NodeState node : state.status().nodes()) {
+      Claim.of(node.flags(), any -> true).stream()
+          .filter(claim -> claim.evidence() == Claim.Evidence.RUNNING)
+          .forEach(claim -> running.add(new Instance(claim.resource(), node.name())));
+    }
+    return running;
   }
 
   /** Returns the resources that are marked to be probed again, as after a restart of the daemon. */
