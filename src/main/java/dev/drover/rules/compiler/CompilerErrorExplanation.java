@@ -132,7 +132,7 @@ record CompilerErrorExplanation(
     String missingImport =
         context.vocabulary().importLine(type).map(line -> "add `" + line + "`").orElse(null);
     Collection<String> known = context.vocabulary().typeNames();
-    List<String> longer = known.stream().filter(name -> name.contains(type)).toList();
+    List<String> longer = known.stream().filter(name -> name.endsWith(type)).toList();
     String similar =
         SpellingSuggestion.closest(type, known)
             .or(() -> SpellingSuggestion.closestOfAll(type, longer))
