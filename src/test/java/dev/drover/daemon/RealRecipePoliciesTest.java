@@ -89,7 +89,7 @@ class RealRecipePoliciesTest {
       set(cluster, "b", "block-height", "100");
       cluster.powerOff("a");
       cluster.waitUntil("b leads", () -> cluster.isLogged("b continues alone"));
-      awaitStatus(cluster, "a block height that lags");
+      awaitStatus(cluster, "only to a node that has caught up");
       assertThat(cluster.isRunning("web", "b")).isFalse();
 
       set(cluster, "b", "block-height", "4995");

@@ -3,15 +3,15 @@ package dev.drover.daemon.messaging;
 import dev.drover.controller.protocol.ClusterMessage;
 import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.protocol.OperationAssignment;
+import dev.drover.model.RoleCommand;
 import dev.drover.model.config.CheckConfig;
 import dev.drover.model.task.Task;
-import dev.drover.model.task.TaskName;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,10 +79,14 @@ public final class NodeProtocolVersions {
 
   /** Returns whether an older node would start or monitor a service without its checks or roles. */
   public boolean wouldDisregardChecks(OperationAssignment assignment) {
+    var entry = assignment.operation().entry();
+    // A probe runs no checks, and its failure would make the service count as active twice.
+    boolean isProbe = entry.task() == Task.MONITOR && entry.intervalMs() == 0;
+    Predicate<String> isNeeded =
+        isProbe ? RoleCommand.QUERY.option()::equals : CheckConfig::isCheckOrRoleOption;
     return hasReportedOlder(assignment.operation().node(), CHECKS_VERSION)
-        && Set.<TaskName>of(Task.START, Task.MONITOR)
-            .contains(assignment.operation().entry().task())
-        && assignment.call().meta().keySet().stream().anyMatch(CheckConfig::isCheckOrRoleOption);
+        && (entry.task() == Task.START || entry.task() == Task.MONITOR)
+        && assignment.call().meta().keySet().stream().anyMatch(isNeeded);
   }
 
   /** Returns whether a node has reported a version before the given one. */

@@ -5,11 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.drover.controller.protocol.ClusterMessage;
+import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.protocol.MessageCodec;
+import dev.drover.controller.protocol.OperationAssignment;
+import dev.drover.executor.FakeResourceAgent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeProtocolVersionsTest {
   private final List<String> warnings = new ArrayList<>();
@@ -35,5 +41,27 @@ class NodeProtocolVersionsTest {
 
   private static ClusterMessage.LogStatus logStatus(String node, @Nullable Integer protocol) {
     return new ClusterMessage.LogStatus(node, 1, "6c2f", true, false, false, protocol, null);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2, start, 0, drover-check.up.tcp, true",
+    "2, monitor, 1000, drover-check.up.tcp, true",
+    "2, monitor, 0, drover-check.up.tcp, false",
+    "2, monitor, 0, drover-role.query, true",
+    "2, stop, 0, drover-role.query, false",
+    "2, start, 0, priority, false",
+    "3, start, 0, drover-role.query, false"
+  })
+  void olderNodeGetsNoOperationThatNeedsChecksOrRoles(
+      int version, String task, long intervalMs, String option, boolean isWithheld) {
+    NodeProtocolVersions known = new NodeProtocolVersions("leader");
+    known.recordVersion(
+        "a", new ClusterMessage.LogStatus("a", 1, "6c2f", true, false, false, version, true));
+    var plain = FakeResourceAgent.createAssignment(LeaderToken.NONE, task, "web", intervalMs, "d1");
+    var assignment =
+        new OperationAssignment(
+            plain.token(), 1, plain.operation(), plain.call().withMeta(Map.of(option, "1")));
+    assertEquals(isWithheld, known.wouldDisregardChecks(assignment));
   }
 }
