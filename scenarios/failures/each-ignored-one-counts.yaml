@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/schema/scenario.schema.json
 scenario: each-ignored-one-counts
 about: >
   A monitor with on-fail ignore keeps running. Each failure after a successful run counts, but one that lasts counts once.

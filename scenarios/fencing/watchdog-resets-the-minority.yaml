@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/schema/scenario.schema.json
 scenario: watchdog-resets-the-minority
 about: >
   A member without a majority gets no lease, so its watchdog resets it. That ends even the services that its

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/schema/scenario.schema.json
 scenario: reports-as-a-worker
 about: >
   A remote node reports to the leader. Its loss is noticed without a monitor of its connection, and it returns without a cleanup.

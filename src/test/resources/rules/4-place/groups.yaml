@@ -78,10 +78,9 @@
       - GroupMember: {group: site, member: ip}
       - GroupMember: [site, web, ip, 1]
       - LeadingMember: [site, ip]
-      - Online: n1
     concludes: [{Stays: [ip, another member of its group stays]}]
   silent:
     - without: HeldByPolicy
     - with: {HoldLifted: web}
-    - with: {Active: [web, n1, STARTED]}
-    - with: {Active: [ip, n1, STARTED]}
+    - with: [{Active: [web, n1, STARTED]}, {Online: n1}]
+    - with: [{Active: [ip, n1, STARTED]}, {Online: n1}]

@@ -61,6 +61,7 @@ class FactContractTest {
           Map.entry("FencingDeviceFacts", FENCE),
           Map.entry("AssessmentBuilder", FENCE),
           Map.entry("WaitFacts Active", FENCE),
+          Map.entry("PolicyGuard Active", FENCE),
           Map.entry("WaitFacts BanUntil", PLACE),
           Map.entry("CapacityAmounts", PLACE),
           Map.entry("PlacementInputBuilder", PLACE),

@@ -3,6 +3,8 @@ package dev.drover.cli.common;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.SpellingSuggestion;
 import dev.drover.model.ResourceKind;
+import dev.drover.model.config.ResourceConfig;
+import dev.drover.model.config.SettingSet;
 import dev.drover.model.status.ClusterState;
 import dev.drover.model.status.GuardedResources;
 import dev.drover.rules.compiler.RuleLiterals;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Warns of rules that compile, but are probably wrong. */
 public final class RuleWarnings {
@@ -95,8 +98,40 @@ public final class RuleWarnings {
         problems.add(RuleProblem.of(manifest.toString(), name, "a resource of the cluster", hint));
       }
     }
+    problems.addAll(findUnknownGuardedOptions(folder, clusters));
     problems.forEach(problem -> Diagnostics.warning(err, problem.toString()));
     return problems.size();
+  }
+
+  /**
+   * An option that neither a rule nor a resource names is probably misspelt, and guards nothing.
+   */
+  private static List<RuleProblem> findUnknownGuardedOptions(
+      Path folder, List<ClusterState> clusters) {
+    Path manifest = folder.resolve(PolicyManifest.FILE_NAME);
+    List<String> options =
+        new ArrayList<>(
+            PolicyManifest.read(manifest)
+                .map(PolicyManifest::guarded)
+                .map(GuardedResources::options)
+                .orElse(List.of()));
+    for (var file : RuleFolder.readFiles(folder).files()) {
+      options.removeIf(option -> file.text().contains('"' + option + '"'));
+    }
+    clusters.stream()
+        .flatMap(cluster -> cluster.configuration().resources().stream())
+        .flatMap(RuleWarnings::optionsIn)
+        .forEach(options::remove);
+    String expected = "an option that a rule reads or a resource has";
+    return options.stream()
+        .map(option -> RuleProblem.of(manifest.toString(), option, expected, null))
+        .toList();
+  }
+
+  private static Stream<String> optionsIn(ResourceConfig resource) {
+    return Stream.concat(
+        SettingSet.combine(resource.meta()).keySet().stream(),
+        resource.members().stream().flatMap(RuleWarnings::optionsIn));
   }
 
   /** Includes the resources and nodes that bundles and guests imply. */

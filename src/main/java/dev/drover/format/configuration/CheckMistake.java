@@ -41,7 +41,8 @@ public record CheckMistake(String key, String found, String expected) {
   private static @Nullable String findUnmetExpectation(String key, String value, boolean isHttp) {
     boolean isDuration = value.matches("\\d{1,6}(ms|s|sec|m|min|h|hr)?");
     return switch (key) {
-      case "http" -> isUrl(value) ? null : "a URL without a user, such as http://127.0.0.1/health";
+      case "http" ->
+          isUrl(value) ? null : "a URL that begins with http:// or https:// and names no user";
       case "tcp" -> value.matches("[^/?#]+:\\d+") && isUrl("http://" + value) ? null : "HOST:PORT";
       case "post" -> isHttp ? null : "that key only with `http`";
       case "token" -> isHttp && value.matches("[!-~]+") ? null : "one word, and only with `http`";

@@ -135,8 +135,28 @@ public final class RuleLiterals {
     return literals.stream();
   }
 
-  private static Stream<RuleProblem> check(RuleOutline rule, Literal literal, ClusterNames names) {
-    if (PRIMITIVE_FIELD.matcher(literal.field).matches()) {
+  /** Compares a condition's name with those that rules conclude, unless one is computed. */
+  private Stream<RuleProblem> checkCondition(RuleOutline rule, Literal literal) {
+    List<FactConclusion> concluded =
+        rules.stream()
+            .flatMap(each -> each.conclusions().stream())
+            .filter(fact -> fact.fact().equals("ConditionHolds"))
+            .toList();
+    List<String> known =
+        concluded.stream()
+            .flatMap(RuleLiterals::read)
+            .filter(each -> each.field.endsWith(".name"))
+            .map(Literal::text)
+            .toList();
+    return known.size() < concluded.size() || known.contains(literal.text)
+        ? Stream.empty()
+        : check(rule, literal, "a concluded condition", Set.copyOf(known));
+  }
+
+  private Stream<RuleProblem> check(RuleOutline rule, Literal literal, ClusterNames names) {
+    if (Set.of("TrueSince.name", "BecameTrue.name").contains(literal.field)) {
+      return checkCondition(rule, literal);
+    } else if (PRIMITIVE_FIELD.matcher(literal.field).matches()) {
       return check(rule, literal, "a primitive", names.primitives);
     } else if (RESOURCE_FIELD.matcher(literal.field).matches()) {
       return check(rule, literal, "a resource", names.resources);

@@ -29,7 +29,9 @@ class PolicyMistakesTest {
   @TempDir Path policy;
 
   private void write(String rules) throws IOException {
-    Files.writeString(policy.resolve("policy.yaml"), "fail-closed: {resources: [Per]}");
+    Files.writeString(
+        policy.resolve("policy.yaml"),
+        "fail-closed: {resources: [Per], options: [priority, x-lga]}");
     Files.writeString(
         Files.createDirectories(policy.resolve("3-score")).resolve("own.drl"),
         "import dev.drover.model.Score;\nimport dev.drover.model.fact.*;\n" + rules);
@@ -69,6 +71,8 @@ class PolicyMistakesTest {
             + rule("triples", "Resource() Resource() Active($n : node)", ban)
             + rule("overruled", hot, "ScoreOnNode(\"Peer\", $n, Score.of(5), \"why\")")
             + rule("right", hot, ban)
+            + rule("tracks", hot, "ConditionHolds(\"warm\", $n)")
+            + rule("since", "TrueSince(name in (\"warm\", \"wram\"), $n : subject)", ban)
             + rule(
                 "any node",
                 "exists NodeAttribute(name == \"hot\") Active(resource == \"peerservice\", $n : node)",
@@ -90,8 +94,10 @@ class PolicyMistakesTest {
             "`unjoined`",
             "`triples`",
             "`overruled`",
+            "`wram`",
+            "`x-lga`",
             "`Per`");
-    assertThat(count).as(text.toString()).isEqualTo(7);
+    assertThat(count).as(text.toString()).isEqualTo(9);
   }
 
   @Test
