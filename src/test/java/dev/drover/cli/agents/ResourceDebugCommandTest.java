@@ -51,7 +51,7 @@ class ResourceDebugCommandTest {
     assertTrue(
         out.toString()
             .contains(
-                "reason: found the standard `stonith`, expected one of compose, lsb, ocf, service, systemd"),
+                "reason: found the standard `stonith`, expected one of check, compose, lsb, ocf, service, systemd"),
         allOutput());
   }
 
