@@ -36,7 +36,6 @@ public record PrimitiveState(
       new PrimitiveState(
           Role.STOPPED, List.of(), Map.of(), true, false, false, false, false, false, null, null);
 
-
   /** Returns a copy that is not managed. */
   public PrimitiveState unmanaged() {
     return new PrimitiveState(

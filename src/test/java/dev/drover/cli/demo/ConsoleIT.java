@@ -11,8 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Uses the console of the demo in Chromium. Each daemon is a process of its own. */
+@Isolated
 class ConsoleIT {
   private static final String MARKUP = "<img src=x onerror=alert(1)>";
 

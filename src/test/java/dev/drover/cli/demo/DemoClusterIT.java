@@ -10,11 +10,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Runs the demo as the README shows it. Its four processes must start within a minute, so no other
  * test runs meanwhile.
  */
+@Isolated
 class DemoClusterIT {
   private static final String PROMPT = "demo> ";
 
