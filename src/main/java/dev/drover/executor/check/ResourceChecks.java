@@ -30,6 +30,9 @@ public final class ResourceChecks {
   /** Unchanged attributes are sent again, because a request may be lost. That costs no decision. */
   private static final Duration REPEAT_INTERVAL = Duration.ofMinutes(1);
 
+  /** Checks begin at multiples of this time: waking the threads costs more than a request does. */
+  private static final Duration TICK = Duration.ofMillis(250);
+
   private final CheckHost host;
   private final String resource;
   private final boolean isAboutNode;
@@ -220,7 +223,14 @@ public final class ResourceChecks {
           publish(CheckConfig.PASSED_AT + resource, passedAt, Duration.ZERO);
         }
       }
-      host.timer().schedule(check.interval(), this::run);
+      scheduleNextRun();
+    }
+
+    private void scheduleNextRun() {
+      Duration interval = check.interval();
+      long excess = Math.floorMod(host.timer().now().plus(interval).toNanos(), TICK.toNanos());
+      host.timer()
+          .schedule(interval.toSeconds() > 0 ? interval.minusNanos(excess) : interval, this::run);
     }
 
     /** Publishes the time first, so that the rules know of it when the monitor fails. */
@@ -229,7 +239,7 @@ public final class ResourceChecks {
       Runnable report =
           () -> {
             setFailure(reason);
-            host.timer().schedule(check.interval(), this::run);
+            scheduleNextRun();
           };
       String now = Long.toString(host.currentTimeMillis());
       host.publish(CheckConfig.FAILED_AT + resource, now, report);

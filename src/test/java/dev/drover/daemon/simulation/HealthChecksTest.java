@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.drover.policy.RecipePolicies;
 import java.time.Duration;
+import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -104,6 +106,39 @@ class HealthChecksTest {
           .filteredOn(call -> call.contains("n1"))
           .hasSize(1);
       assertThat(cluster.isRunning("web", "n2")).isTrue();
+    }
+  }
+
+  @Test
+  void serviceThatKeepsFailingIsReportedWithItsCount() {
+    try (ScriptedCluster cluster = pair()) {
+      cluster.start(cluster.configuration());
+      requests(cluster, "n1").isRefusing = true;
+      cluster.awaitLog("check `height` failed");
+      assertThat(cluster.status()).doesNotContain("keeps failing");
+      cluster.awaitStatus("web keeps failing: at least 6 times in 15 minutes");
+    }
+  }
+
+  @Test
+  void attributeEndsWithItsCheckOrItsService() {
+    try (ScriptedCluster cluster = pair()) {
+      Supplier<Map<String, String>> attributes =
+          () ->
+              cluster.simulation.activeLeader().orElseThrow().state().status().nodes().stream()
+                  .filter(node -> node.name().equals("n1"))
+                  .findFirst()
+                  .orElseThrow()
+                  .attributes();
+      cluster.start(cluster.configuration());
+      cluster.await("a height", () -> attributes.get().containsKey("block-height"));
+      cluster.apply(cluster.configuration().replace("block-height", "slot"));
+      cluster.runFor(MINUTE);
+      assertThat(attributes.get()).containsKey("slot").doesNotContainKey("block-height");
+
+      cluster.succeed("amend", Operator.nodeAttribute("n1", "standby", "true"));
+      cluster.awaitRunning("web", "n2");
+      assertThat(attributes.get()).doesNotContainKey("slot");
     }
   }
 
