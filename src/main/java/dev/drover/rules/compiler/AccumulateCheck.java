@@ -12,7 +12,9 @@ import org.drools.drl.ast.descr.AccumulateDescr;
 import org.drools.drl.ast.descr.AccumulateDescr.AccumulateFunctionCallDescr;
 import org.drools.drl.ast.descr.BaseDescr;
 import org.drools.drl.ast.descr.ConditionalElementDescr;
+import org.drools.drl.ast.descr.ExistsDescr;
 import org.drools.drl.ast.descr.ForallDescr;
+import org.drools.drl.ast.descr.NotDescr;
 import org.drools.drl.ast.descr.OrDescr;
 import org.drools.drl.ast.descr.PackageDescr;
 import org.drools.drl.ast.descr.PatternDescr;
@@ -22,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds forms of `accumulate` that Drools accepts, but evaluates wrongly. With `or` between the
  * facts, the rule never fires. A function gets an internal object of Drools instead of a variable
- * from outside, or from another fact than the first function reads.
+ * from outside, or from another fact than the first function reads. A group after `not` or `exists`
+ * cannot be loaded.
  */
 final class AccumulateCheck {
   private static final Pattern ACCUMULATE = Pattern.compile("(?<![\\w$.])accumulate\\b");
@@ -47,6 +50,19 @@ final class AccumulateCheck {
                   "or",
                   "`and` between the facts of an `accumulate`",
                   "write one rule for each side of `or` that concludes the same fact, and accumulate that fact"));
+        }
+        for (BaseDescr part : findAll(accumulate, BaseDescr.class)) {
+          if ((part instanceof NotDescr || part instanceof ExistsDescr)
+              && findAll(part, PatternDescr.class).size() > 1) {
+            String word = part instanceof NotDescr ? "not" : "exists";
+            problems.add(
+                locator.create(
+                    locator.findText(word, Math.max(start, part.getStartCharacter())),
+                    rule.getName(),
+                    word,
+                    "a single fact after that word in an `accumulate`",
+                    "conclude a fact from the group in another rule, and use that fact here"));
+          }
         }
         String call =
             findMisreadCall(

@@ -40,6 +40,9 @@ class ConditionRewriterTest {
               "accumulate(Item($a : id); $v : count($a), $s : sum($a); $v == 3) (Item(ready) or Part())",
               "3"),
           Map.entry("Item($v : size + id)", "4 5 8"),
+          Map.entry(
+              "accumulate(Item($a : id, $s : size) and forall(Item(id > $a, $b : id) Item(id == $b, size < $s)); $v : count($a))",
+              "2"),
           Map.entry("Item($v : size + id > 4.5)", "5 8"),
           Map.entry("Item($v : id, id > 0 && size > 1 && < 5)", "2"),
           Map.entry("Item($v : id, id not in (-1) && size > 1 && < 5)", "2"),
@@ -114,6 +117,19 @@ class ConditionRewriterTest {
     assertEquals(
         List.of("collectSet($x)", "sum($b)"),
         rejected.problems().stream().map(RuleProblem::found).toList());
+  }
+
+  @Test
+  void rejectsQuantifiedGroupsInAnAccumulate() {
+    String rule =
+        "accumulate(Item($a : id) and %s (Part(id == $a) and Item(ready)); $v : count($a))";
+    InvalidRulesException rejected =
+        assertThrows(
+            InvalidRulesException.class,
+            () -> load(rule.formatted("not"), rule.formatted("exists")));
+
+    assertEquals(
+        List.of("not", "exists"), rejected.problems().stream().map(RuleProblem::found).toList());
   }
 
   @Test
