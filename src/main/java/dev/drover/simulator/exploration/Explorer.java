@@ -26,6 +26,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -111,8 +113,26 @@ public final class Explorer {
       Predicate<Fault> isSelected) {
     long startNanos = System.nanoTime();
     Scenario start = startingPoint.scenario();
-    ScenarioSimulator simulator = new ScenarioSimulator(planner, start);
-    List<StepReport> setup = start.steps().stream().map(simulator::runUnchecked).toList();
+    // In a large cluster, one sequence can take minutes.
+    TransitionPlanner limited =
+        (state, now) -> {
+          if (limits.isTimeUp(startNanos)) {
+            throw new CancellationException();
+          }
+          return planner.plan(state, now);
+        };
+
+    ScenarioSimulator simulator;
+    List<StepReport> setup;
+    try {
+      simulator = new ScenarioSimulator(limited, start);
+      setup = start.steps().stream().map(simulator::runUnchecked).toList();
+    } catch (CancellationException timeIsUp) {
+      String gap = "The search reached its time limit before the cluster had settled.";
+      var coverage = new Exploration.Coverage(limits.faults(), 0, 0, 0, true, List.of(gap));
+      FaultTable table = FaultTable.of(start.cluster().configuration(), List.of());
+      return new Exploration(start.name(), table, List.of(), coverage, assumptions(startingPoint));
+    }
     List<Violation> violations =
         setup.stream()
             .flatMap(step -> Violation.findAll(step, start.permanentExpectations()).stream())
@@ -134,15 +154,6 @@ public final class Explorer {
     StepReport settled = setup.get(setup.size() - 1);
     FaultCatalogue catalogue =
         new FaultCatalogue(settled.configuration(), startingPoint.attributes());
-    // In a large cluster, one sequence can take minutes.
-    TransitionPlanner limited =
-        (state, now) -> {
-          if (limits.isTimeUp(startNanos)) {
-            throw new CancellationException();
-          }
-          return planner.plan(state, now);
-        };
-
     Explorer explorer =
         new Explorer(
             start,
@@ -299,9 +310,12 @@ public final class Explorer {
     }
   }
 
-  private static List<Trial> await(Future<List<Trial>> trials) {
+  private List<Trial> await(Future<List<Trial>> trials) {
     try {
-      return trials.get();
+      Duration left = limits.time().minusNanos(System.nanoTime() - startNanos);
+      return trials.get(left.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (TimeoutException timeIsUp) {
+      throw new CancellationException();
     } catch (ExecutionException failed) {
       if (failed.getCause() instanceof RuntimeException problem) {
         throw problem;

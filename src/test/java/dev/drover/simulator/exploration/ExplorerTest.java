@@ -247,7 +247,7 @@ class ExplorerTest {
     assertThat(result.coverage().gaps())
         .singleElement()
         .asString()
-        .contains("time limit", "nor any longer one");
+        .contains("time limit before the cluster had settled");
   }
 
   @Test
