@@ -27,7 +27,7 @@ resources:
     members:
       - primitive: VIP1
         agent: ocf:heartbeat:IPaddr2
-        parameters: {ip: 211.71.10.11, cidr_netmask: 24}
+        parameters: {ip: 192.0.2.11, cidr_netmask: 24}
         operations: {monitor: 10s}
       - primitive: peerservice
         agent: systemd:peer
@@ -37,7 +37,7 @@ resources:
     members:
       - primitive: VIP2
         agent: ocf:heartbeat:IPaddr2
-        parameters: {ip: 211.71.10.12, cidr_netmask: 24}
+        parameters: {ip: 192.0.2.12, cidr_netmask: 24}
         operations: {monitor: 10s}
       - primitive: ctzservice
         agent: systemd:ctz
@@ -45,10 +45,10 @@ resources:
 
   - primitive: fence-pcmk1
     agent: stonith:fence_ipmilan
-    parameters: {pcmk_host_list: pcmk1, ip: 10.10.10.201}
+    parameters: {pcmk_host_list: pcmk1, ip: 192.0.2.201}
   - primitive: fence-pcmk2
     agent: stonith:fence_ipmilan
-    parameters: {pcmk_host_list: pcmk2, ip: 10.10.10.202}
+    parameters: {pcmk_host_list: pcmk2, ip: 192.0.2.202}
 
 constraints:
   # Peer is placed first. Ctz runs on the other node, or nowhere if only one node is available.

@@ -2,7 +2,7 @@
 # shellcheck shell=bash
 . "$LAB/stack/drover/settings.sh"
 # the network of VIP1 and VIP2
-PUBLIC_NET=211.71.10
+PUBLIC_NET=192.0.2
 # a file with the name of a node holds the node in its firmware
 HOLD=/run/lab/shared/hold
 CLUSTER_FILE=$(dirname "$DROVER")/scenarios/validator-pair/cluster.yaml

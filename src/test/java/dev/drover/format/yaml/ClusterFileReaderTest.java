@@ -51,7 +51,7 @@ class ClusterFileReaderTest {
     assertEquals(
         List.of("VIP1", "peerservice"), peer.members().stream().map(ResourceConfig::id).toList());
     assertEquals(new AgentId("ocf", "heartbeat", "IPaddr2"), peer.members().get(0).agent());
-    assertEquals("211.71.10.11", peer.members().get(0).parameters().get(0).values().get("ip"));
+    assertEquals("192.0.2.11", peer.members().get(0).parameters().get(0).values().get("ip"));
     assertEquals("1min", peer.members().get(1).operations().get(0).interval());
     assertEquals(Score.MINUS_INFINITY, pair.colocations().get(0).score());
     assertEquals("Ctz-with-Peer", pair.colocations().get(0).id());
