@@ -3,6 +3,7 @@ package dev.drover.daemon.simulation;
 import dev.drover.daemon.ClusterMember;
 import dev.drover.daemon.simulation.Setup.Feature;
 import dev.drover.daemon.simulation.Step.Kind;
+import dev.drover.model.status.ClusterState;
 import dev.drover.raft.replica.RaftReplica;
 import dev.drover.transport.peer.NodeList;
 import java.util.List;
@@ -78,7 +79,10 @@ final class OperatorWaits {
                                 member -> cluster.network.isLinked(member.name, partner.name)));
     boolean isInMaintenance =
         !cluster.changes.file().manages("web")
-            || members.stream().anyMatch(this::knowsOfMaintenance);
+            || Partitions.leaderIn(group)
+                .or(() -> Partitions.leaderIn(impaired))
+                .filter(leader -> hasNodeInMaintenance(leader.state()))
+                .isPresent();
     boolean cannotFence =
         faults.has(Kind.DEVICE_FAILS, Kind.DEVICE_HANGS, Kind.DEVICE_ACTS_SILENTLY)
             || !partitions.reachesPowerSwitch(isAlone ? withLog : group);
@@ -195,9 +199,11 @@ final class OperatorWaits {
   private boolean knowsOfMaintenance(SimulatedMachine member) {
     return member.member().stream()
         .map(running -> running.replicatedState().current().state())
-        .anyMatch(
-            state ->
-                setup.nodeNames().stream().anyMatch(node -> Operator.isInMaintenance(state, node)));
+        .anyMatch(this::hasNodeInMaintenance);
+  }
+
+  private boolean hasNodeInMaintenance(ClusterState state) {
+    return setup.nodeNames().stream().anyMatch(node -> Operator.isInMaintenance(state, node));
   }
 
   /**
