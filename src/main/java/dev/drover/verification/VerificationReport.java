@@ -66,14 +66,15 @@ public record VerificationReport(
   }
 
   /**
-   * Describes the first findings, and counts the others. Advice that a check repeats is described
-   * once.
+   * Describes the first findings, and counts the others. Advice that a check repeats, and the same
+   * finding on several subjects, are described once.
    */
   public static List<String> describe(
       List<Finding> findings, StatePositionFinder positions, int limit) {
-    Map<Object, List<Finding>> groups = new LinkedHashMap<>();
+    Map<List<String>, List<Finding>> groups = new LinkedHashMap<>();
     for (Finding finding : findings) {
-      Object key = finding.severity() == Finding.Severity.ADVICE ? finding.check() : finding;
+      boolean isAdvice = finding.severity() == Finding.Severity.ADVICE;
+      List<String> key = List.of(finding.check(), isAdvice ? "" : finding.text());
       groups.computeIfAbsent(key, first -> new ArrayList<>()).add(finding);
     }
     List<String> texts = new ArrayList<>();

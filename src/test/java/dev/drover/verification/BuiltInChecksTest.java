@@ -414,6 +414,11 @@ class BuiltInChecksTest {
                   "db",
                   "primitive: db => primitive: db\n      options: {allow-unhealthy-nodes: true}")
               .fixed(),
+          reports(
+                  "roles-unused",
+                  "p",
+                  "resource: {clone: c, of: {primitive: p, agent: \"lsb:p\", roles: {promote: a, demote: b, query: c}}}")
+              .unless("clone: c, => clone: c, options: {promotable: true},"),
           reports("needs-sbd", "off-a", "fence_apc => fence_sbd").butNot(IPMI),
           reports("needs-sbd", "", "option: have-watchdog: true").butNot(WATCHDOG),
           reports(

@@ -46,6 +46,17 @@ class SeverityTest {
   }
 
   @Test
+  void sameDangerOfSeveralNodesIsFolded() throws InputException {
+    assertThat(
+            VerificationReport.describe(
+                find("fence_apc => fence_ipmilan", "fence_apc => fence_ipmilan"), StatePositionFinder.NONE, 9))
+        .filteredOn(text -> text.contains("[fencing-shares-power]"))
+        .singleElement()
+        .asString()
+        .contains("warning: a: ", "and 1 more like it: b");
+  }
+
+  @Test
   void agentBlocksAChangeOnlyIfEveryNodeReportsItMissing() throws InputException {
     MissingAgent onA = new MissingAgent("ip", "a", "");
     assertThat(rejection(onA)).isEmpty();

@@ -1,6 +1,7 @@
 package dev.drover.daemon.diagnosis;
 
 import dev.drover.controller.state.ConfigurationOverride;
+import dev.drover.controller.state.ConfigurationOverride.Kind;
 import dev.drover.format.ShellCommand;
 import dev.drover.format.cib.PacemakerMoves;
 import dev.drover.model.Role;
@@ -9,6 +10,7 @@ import dev.drover.model.config.LocationConstraint;
 import dev.drover.model.status.ClusterProblem;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Finds resources that were moved or banned, which lasts until an operator ends it. */
@@ -19,17 +21,24 @@ final class LocationProblems extends ProblemSearch {
   }
 
   List<ClusterProblem> find() {
-    for (ConfigurationOverride move : observation.overrides()) {
-      if (move.kind() == ConfigurationOverride.Kind.LOCATION && move.endsAt() == null) {
-        Score score = Score.parse(String.valueOf(move.value()), Score.ZERO);
-        add(move.target(), move.role(), move.name(), score, ClusterObservation.since(move));
-      }
-    }
     for (LocationConstraint move : observation.state().configuration().locations()) {
-      if (move.resource() != null && PacemakerMoves.contains(move)) {
-        String node = Objects.requireNonNullElse(move.node(), "a node");
-        Score score = Objects.requireNonNullElse(move.score(), Score.ZERO);
-        add(move.resource(), move.role(), node, score, " by `%s`".formatted(move.id()));
+      String resource = move.resource();
+      String node = move.node();
+      // A move of Pacemaker that expires has a rule instead of a node.
+      if (resource != null && node != null && LocationConstraint.isMadeByCommand(move.id())) {
+        Optional<ConfigurationOverride> override =
+            observation
+                .findOverride(Kind.LOCATION, resource, node)
+                .filter(any -> !PacemakerMoves.contains(move));
+        if (override.map(ConfigurationOverride::endsAt).isEmpty()) {
+          String detail = override.map(ClusterObservation::since).orElse(" by `" + move.id() + "`");
+          add(
+              resource,
+              move.role(),
+              node,
+              Objects.requireNonNullElse(move.score(), Score.ZERO),
+              detail);
+        }
       }
     }
     return problems;
