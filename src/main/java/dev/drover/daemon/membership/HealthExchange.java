@@ -15,6 +15,7 @@ import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,9 +47,13 @@ public final class HealthExchange implements AutoCloseable {
    * What the event loop knew at its last check.
    *
    * @param healthyVoters the other voters that are reachable, and report no problem
+   * @param absentVoters those that are unreachable
    */
   private record View(
-      List<Connection> recipients, @Nullable RaftReplica replica, Set<String> healthyVoters) {}
+      List<Connection> recipients,
+      @Nullable RaftReplica replica,
+      Set<String> healthyVoters,
+      Set<String> absentVoters) {}
 
   private final NodeContext context;
   private final Membership membership;
@@ -58,7 +63,7 @@ public final class HealthExchange implements AutoCloseable {
   private final String daemonId;
   private final NodeEventLoop thread;
   private final Map<String, Report> reports = new TreeMap<>();
-  private volatile View view = new View(List.of(), null, Set.of());
+  private volatile View view = new View(List.of(), null, Set.of(), Set.of());
   private volatile boolean isExitPlanned;
   private volatile boolean isVoteStuck;
   private volatile boolean hasOverdueOperation;
@@ -111,9 +116,16 @@ public final class HealthExchange implements AutoCloseable {
   private void resign() {
     View known = view;
     RaftReplica replica = known.replica();
+    Set<String> voters = new HashSet<>(known.healthyVoters());
+    if (replica != null && secondsWithBlockedLoop > 0) {
+      // A blocked event loop does not learn that a voter has returned.
+      known.absentVoters().stream()
+          .filter(name -> replica.hasResponded(name, INTERVAL))
+          .forEach(voters::add);
+    }
     // If all disks hang, as with shared storage, no successor could be elected.
-    if (transfer.isDone() && replica != null && replica.isMajority(known.healthyVoters())) {
-      transfer = replica.resign(known.healthyVoters());
+    if (transfer.isDone() && replica != null && replica.isMajority(voters)) {
+      transfer = replica.resign(voters);
     }
   }
 
@@ -181,10 +193,15 @@ public final class HealthExchange implements AutoCloseable {
         new View(
             recipients().flatMap(name -> messaging.connections().to(name).stream()).toList(),
             membership.log().replica(),
-            membership.voters().names().stream()
-                .filter(name -> !name.equals(context.node()) && problemOf(name) == null)
-                .filter(name -> !membership.voters().reachableTime(name).isZero())
-                .collect(Collectors.toSet()));
+            votersWithoutProblem(true),
+            votersWithoutProblem(false));
+  }
+
+  private Set<String> votersWithoutProblem(boolean areReachable) {
+    return membership.voters().names().stream()
+        .filter(name -> !name.equals(context.node()) && problemOf(name) == null)
+        .filter(name -> membership.voters().reachableTime(name).isZero() != areReachable)
+        .collect(Collectors.toSet());
   }
 
   /**
