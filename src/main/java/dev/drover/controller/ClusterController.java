@@ -707,13 +707,11 @@ public final class ClusterController {
     for (OperationAssignment assignment : operationTracker.assignmentsOfLeader()) {
       OperationResult result = connectionAgent.resultOf(assignment);
       if (result != null) {
-        finishOperation(
-            operationTracker.remove(assignment),
-            assignment,
-            ConnectionAgent.toRecord(assignment),
-            result,
-            now);
-        connectionAgent.operationEnded(assignment.operation(), result, now);
+        PendingOperation pending = operationTracker.remove(assignment);
+        boolean isOutdated = needsPlan || pending == null || pending.action == null;
+        finishOperation(pending, assignment, ConnectionAgent.toRecord(assignment), result, now);
+        connectionAgent.operationEnded(assignment.operation(), result, isOutdated, now);
+        needsPlan |= isOutdated && assignment.operation().entry().task() == Task.STOP;
         hasAnyEnded = true;
       }
     }

@@ -101,8 +101,13 @@ record ConnectionAgent(
         .withDigests(new NonReloadableParameters(List.of()), assignment.call().parameters());
   }
 
-  /** Updates the session after the result of an operation was recorded. */
-  void operationEnded(PlannedOperation operation, OperationResult result, Instant now) {
+  /**
+   * Updates the session after the result of an operation was recorded.
+   *
+   * @param isOutdated whether the plan that contains the operation no longer applies
+   */
+  void operationEnded(
+      PlannedOperation operation, OperationResult result, boolean isOutdated, Instant now) {
     String name = operation.entry().resource();
     NodeState node = NodeStateUpdates.findNode(current.state(), name);
     if (node == null || !result.equals(OK)) {
@@ -119,12 +124,17 @@ record ConnectionAgent(
           Optional.ofNullable(RemoteNodes.of(current.state().configuration()).machines().get(name))
               .flatMap(
                   machine ->
-                      new ResourceRecords(current.state(), machine).arrivalFrom(operation.node()));
-      if (newHost.isPresent() && !isLeaving) {
-        // Until the connection starts there, any new plan would take the guest for lost.
+                      new ResourceRecords(current.state(), machine).arrivalFrom(operation.node()))
+              .filter(host -> !isLeaving);
+      if (newHost.isEmpty() && isOutdated && !node.activeResources().isEmpty()) {
+        // A probe for which the stop has waited may have found these services.
+        newHost = Optional.of(operation.node());
+      }
+      if (newHost.isPresent()) {
+        String host = newHost.get();
+        // Without a connection, any new plan would take the node for lost.
         current.edit(
-            status ->
-                new ResourceRecords(current.state(), name).recordStart(status, newHost.get(), now));
+            status -> new ResourceRecords(current.state(), name).recordStart(status, host, now));
         return;
       }
       current.edit(

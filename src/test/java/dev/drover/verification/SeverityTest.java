@@ -49,7 +49,9 @@ class SeverityTest {
   void sameDangerOfSeveralNodesIsFolded() throws InputException {
     assertThat(
             VerificationReport.describe(
-                find("fence_apc => fence_ipmilan", "fence_apc => fence_ipmilan"), StatePositionFinder.NONE, 9))
+                find("fence_apc => fence_ipmilan", "fence_apc => fence_ipmilan"),
+                StatePositionFinder.NONE,
+                9))
         .filteredOn(text -> text.contains("[fencing-shares-power]"))
         .singleElement()
         .asString()
