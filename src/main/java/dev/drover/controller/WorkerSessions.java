@@ -193,7 +193,7 @@ final class WorkerSessions {
     String boot = host.flags().get(NodeReport.MACHINE_START_ID);
     String formerBoot = formerHost.flags().get(NodeReport.MACHINE_START_ID);
     return host.findHistory(resource).isPresent()
-        || host.wentOffline()
+        || (host.wentOffline() && Claim.find(host.flags(), resource) == null)
         || (boot != null && formerBoot != null && !boot.equals(formerBoot));
   }
 
