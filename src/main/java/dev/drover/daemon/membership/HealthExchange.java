@@ -6,11 +6,9 @@ import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.core.NodeEventLoop;
 import dev.drover.daemon.core.NodeEventLoop.HealthCheck;
 import dev.drover.daemon.messaging.Messaging;
-import dev.drover.daemon.messaging.NodeConnections;
 import dev.drover.daemon.messaging.NodeProtocolVersions;
 import dev.drover.raft.LogProgress;
 import dev.drover.raft.replica.RaftReplica;
-import dev.drover.transport.Connection;
 import dev.drover.transport.peer.PeerIdentity;
 import dev.drover.transport.peer.SiteConfiguration;
 import java.time.Duration;
@@ -50,7 +48,7 @@ public final class HealthExchange implements AutoCloseable {
    * @param absentVoters those that are unreachable
    */
   private record View(
-      List<Connection> recipients,
+      List<String> recipients,
       @Nullable RaftReplica replica,
       Set<String> healthyVoters,
       Set<String> absentVoters) {}
@@ -141,7 +139,7 @@ public final class HealthExchange implements AutoCloseable {
     boolean hasFailed = problem != null && problem.hasLasted();
     boolean isBlocked = hasFailed && (!isLoopResponsive || isVoteStuck || hasOverdueOperation);
     MemberHealth health = new MemberHealth(daemonId, isExitPlanned, problem, isBlocked);
-    view.recipients().forEach(connection -> NodeConnections.send(connection, health));
+    messaging.connections().sendFromAnyThread(view.recipients(), health);
     if (hasFailed) {
       resign();
     }
@@ -191,7 +189,7 @@ public final class HealthExchange implements AutoCloseable {
   private void updateView() {
     view =
         new View(
-            recipients().flatMap(name -> messaging.connections().to(name).stream()).toList(),
+            recipients().toList(),
             membership.log().replica(),
             votersWithoutProblem(true),
             votersWithoutProblem(false));

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps this node's connections by remote node, and passes received messages to the event loop. */
@@ -84,6 +85,9 @@ public final class NodeConnections implements ConnectionListener {
   /** The unread messages by connection. */
   private final Map<String, ReceiveFlowControl> unread = new ConcurrentHashMap<>();
 
+  /** Includes those that the event loop has not seen yet. */
+  private final List<Connection> open = new CopyOnWriteArrayList<>();
+
   /** Changed on the event loop only. */
   private final Map<PeerIdentity, List<Connection>> connections = new LinkedHashMap<>();
 
@@ -132,8 +136,15 @@ public final class NodeConnections implements ConnectionListener {
     return to(node).stream().anyMatch(connection -> send(connection, message));
   }
 
-  /** Returns the connections to a node, the oldest first. Any thread may send over them. */
-  public List<Connection> to(String node) {
+  /** Sends a message over all connections to some nodes, even while the event loop is blocked. */
+  public void sendFromAnyThread(List<String> nodes, ClusterMessage message) {
+    open.stream()
+        .filter(each -> !each.peer().role().isOperator() && nodes.contains(each.peer().name()))
+        .forEach(connection -> send(connection, message));
+  }
+
+  /** Returns the connections to a node, the oldest first. */
+  private List<Connection> to(String node) {
     return connections.entrySet().stream()
         .filter(entry -> entry.getKey().name().equals(node))
         .flatMap(entry -> entry.getValue().stream())
@@ -146,6 +157,7 @@ public final class NodeConnections implements ConnectionListener {
 
   @Override
   public void opened(Connection connection) {
+    open.add(connection);
     loop.execute(
         () -> {
           connections.computeIfAbsent(connection.peer(), peer -> new ArrayList<>()).add(connection);
@@ -191,6 +203,7 @@ public final class NodeConnections implements ConnectionListener {
 
   @Override
   public void closed(Connection connection, Disconnection disconnection) {
+    open.remove(connection);
     unread.remove(connection.id());
     if (LOGGED_DISCONNECT_REASONS.contains(disconnection.reason())) {
       warnOnLoop(
