@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the configuration of a running cluster. Uses commands that leaders of all releases know.
@@ -51,6 +52,19 @@ public final class ClusterStore implements ConfigurationStore {
     shown = ShownConfiguration.read(client.session());
     return new ConfigurationText(
         shown.fileName(), shown.text().isBlank() ? emptyConfiguration() : shown.text());
+  }
+
+  /** Returns the configuration that was read or stored last. */
+  public ShownConfiguration shown() {
+    return shown;
+  }
+
+  String cluster() {
+    return site.cluster();
+  }
+
+  ConfigurationClient client() {
+    return client;
   }
 
   /** Returns whether no configuration was applied yet. */
@@ -124,9 +138,20 @@ public final class ClusterStore implements ConfigurationStore {
 
   @Override
   public CommandResponse replace(ConfigurationText configuration) throws IOException {
+    return replace(configuration, null);
+  }
+
+  /** Replaces the configuration if it has an index, by default the one that was read. */
+  CommandResponse replace(ConfigurationText configuration, @Nullable Long expectedIndex)
+      throws IOException {
     warnings.clear();
+    long expected = expectedIndex == null ? shown.index() : expectedIndex;
     CommandResponse response =
-        client.apply(shown, configuration.name(), configuration.text(), shown.index());
+        client.apply(shown, configuration.name(), configuration.text(), expected);
+    if (response.succeeded()) {
+      long index = ConfigurationClient.requireCommitted(response).index();
+      shown = new ShownConfiguration(index, configuration.text(), shown.overrides());
+    }
     return warnings.isEmpty()
         ? response
         : response.withText(response.text() + "\nwarning: " + warnings.get(0));

@@ -4,6 +4,7 @@ import dev.drover.change.ConfigurationStore.ConfigurationText;
 import dev.drover.change.edit.ClusterDocument;
 import dev.drover.change.edit.ConfigurationEdit;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.controller.state.ConfigurationOverride;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.ClusterFileReader;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Applies an edit to the configuration of a file or cluster. */
 public record ConfigurationChange(ConfigurationStore store, Mode mode) {
@@ -34,6 +36,7 @@ public record ConfigurationChange(ConfigurationStore store, Mode mode) {
    * @param isApplied whether the configuration was replaced
    * @param message the result in one line, or why the change was rejected
    * @param effect what the cluster does because of the change; empty if unknown
+   * @param preview the same for programs; null if unknown
    * @param notes what the user should know in addition
    * @param subjects the resources that the command names, with their members
    * @param configuration the configuration after the change
@@ -43,19 +46,27 @@ public record ConfigurationChange(ConfigurationStore store, Mode mode) {
       boolean isApplied,
       String message,
       String effect,
+      @Nullable ChangePreview preview,
       List<String> notes,
       Set<String> subjects,
       ConfigurationText configuration) {
-    Result withConfiguration(ConfigurationText after) {
-      return new Result(exitCode, isApplied, message, effect, notes, subjects, after);
+    Result with(Set<String> resources, ConfigurationText after) {
+      return new Result(exitCode, isApplied, message, effect, preview, notes, resources, after);
     }
   }
 
   /** The parts of a {@link Result} that are known before the change is tried. */
   record Target(ConfigurationText configuration, Set<String> subjects, List<String> notes) {
-    private Result toResult(CommandResponse response, boolean isApplied, String effect) {
+    private Result toResult(CommandResponse response, boolean isApplied, CommandResponse preview) {
       return new Result(
-          response.exitCode(), isApplied, response.text(), effect, notes, subjects, configuration);
+          response.exitCode(),
+          isApplied,
+          response.text(),
+          preview.succeeded() ? preview.text().stripTrailing() : "",
+          preview.result().preview(),
+          notes,
+          subjects,
+          configuration);
     }
   }
 
@@ -148,30 +159,36 @@ public record ConfigurationChange(ConfigurationStore store, Mode mode) {
 
   /** Reports that nothing changes, once the store has confirmed that what was read is current. */
   Result unchanged(Target target) throws IOException {
+    return unchanged(target, CommandResponse.ok(""));
+  }
+
+  private Result unchanged(Target target, CommandResponse effect) throws IOException {
     if (!mode.isSimulation) {
       store.requireCurrent();
     }
-    return target.toResult(CommandResponse.ok(UNCHANGED), false, "");
+    return target.toResult(CommandResponse.ok(UNCHANGED), false, effect);
   }
 
-  /** Previews a change of the text or of overrides, judges it, and commits it, as the mode says. */
-  Result carryOut(Target target, Step preview, Step commit) throws IOException, InputException {
-    String effect = "";
-    if (mode.showsEffect || mode.isSimulation || mode.isSafe) {
-      CommandResponse verdict = preview.run();
-      if (mode.isSafe && (verdict.succeeded() || verdict.result().isUnknownCommand())) {
-        verdict = store.checkSafety(target.configuration, verdict, target.subjects).orElse(verdict);
-      }
-      if (!verdict.succeeded()) {
-        return target.toResult(verdict, false, "");
-      }
-      effect = verdict.text().stripTrailing();
+  /**
+   * Previews a change of the text or of overrides, judges it, and commits it, as the mode says.
+   *
+   * @param commit null if there is nothing to store
+   */
+  Result carryOut(Target target, Step preview, @Nullable Step commit)
+      throws IOException, InputException {
+    boolean needsPreview = mode.showsEffect || mode.isSimulation || mode.isSafe;
+    CommandResponse effect = needsPreview ? preview.run() : CommandResponse.ok("");
+    CommandResponse verdict = effect;
+    if (mode.isSafe && (effect.succeeded() || effect.result().isUnknownCommand())) {
+      verdict = store.checkSafety(target.configuration, effect, target.subjects).orElse(effect);
     }
-    if (mode.isSimulation) {
-      return target.toResult(CommandResponse.ok(SIMULATED), false, effect);
+    if (!verdict.succeeded()) {
+      return target.toResult(verdict, false, effect);
+    } else if (commit == null) {
+      return unchanged(target, effect);
     }
-    CommandResponse response = commit.run();
-    return target.toResult(response, response.succeeded(), effect);
+    CommandResponse response = mode.isSimulation ? CommandResponse.ok(SIMULATED) : commit.run();
+    return target.toResult(response, response.succeeded() && !mode.isSimulation, effect);
   }
 
   private static EditedText edit(ConfigurationText before, ConfigurationEdit edit)

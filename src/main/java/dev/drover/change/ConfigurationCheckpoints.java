@@ -1,5 +1,6 @@
 package dev.drover.change;
 
+import java.time.Instant;
 import dev.drover.format.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -58,7 +59,8 @@ public final class ConfigurationCheckpoints {
     try {
       DurableFiles.createPrivate(file, configuration.text());
     } catch (FileAlreadyExistsException known) {
-      return;
+      // A merge may need it, so it must not be the next to go.
+      Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
     }
     for (Checkpoint old : list().stream().skip(MAX_FILES).toList()) {
       Files.deleteIfExists(old.file());

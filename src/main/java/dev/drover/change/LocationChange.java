@@ -73,7 +73,7 @@ public record LocationChange(LocationRequest request) {
             () -> requireSuccess(store.request(new ChangeLocation(request, true))),
             () -> CommandResponse.ok(store.commit(new ChangeLocation(request, false))));
     // The leader also clears constraints of the file.
-    return result.isApplied() ? result.withConfiguration(store.read()) : result;
+    return result.isApplied() ? result.with(subjects, store.read()) : result;
   }
 
   /** Returns whether the same request was carried out already. If in doubt, the leader decides. */

@@ -57,8 +57,13 @@ public sealed interface SimulationInput {
           "a cluster file, a scenario or a CIB",
           "convert it with `drover simulate --save-scenario`");
     }
+    return read(InputFile.open(path));
+  }
+
+  /** Reads an open file, and closes it. */
+  static SimulationInput read(InputFile file) throws IOException, InputException {
     List<InputProblem> warnings = new ArrayList<>();
-    try (InputFile file = InputFile.open(path)) {
+    try (file) {
       if (file.isXml()) {
         ClusterState cluster = CibReader.readNew(file.content(), file.name(), warnings::add);
         return new ClusterInput(cluster, true, warnings);
@@ -68,7 +73,7 @@ public sealed interface SimulationInput {
       if (!ScenarioReader.isScenario(text, file.name())) {
         return new ClusterInput(ClusterFileReader.read(text, file.name()), false, warnings);
       }
-      Path folder = path.getParent();
+      Path folder = Path.of(file.name()).getParent();
       Scenario scenario =
           ScenarioReader.read(
               text, file.name(), folder == null ? Path.of("") : folder, warnings::add);

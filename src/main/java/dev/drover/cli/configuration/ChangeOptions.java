@@ -173,18 +173,16 @@ public final class ChangeOptions {
 
   private int report(ClusterStore store, Result result, @Nullable Duration timeout)
       throws IOException, InputException {
-    return isSimulation || timeout == null
-        ? printer().print(result)
-        : printer().waitAndPrint(new ClusterWait(store), result, timeout);
+    return printer().report(store, result, isSimulation ? null : timeout);
   }
 
   private Mode mode(boolean showsEffect) {
-    return new Mode(isSimulation, isSafe, showsEffect);
+    return new Mode(isSimulation, isSafe, showsEffect || (source.isJson() && isForCluster()));
   }
 
   private ResultPrinter printer() {
     return new ResultPrinter(
-        spec.commandLine().getOut(), spec.commandLine().getErr(), source.isJson());
+        spec.commandLine().getOut(), spec.commandLine().getErr(), source.isJson(), null);
   }
 
   /** Returns whether the change is for a running cluster, and not for a file. */

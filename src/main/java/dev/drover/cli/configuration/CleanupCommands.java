@@ -167,10 +167,11 @@ public final class CleanupCommands {
         ConfigurationText configuration = store.read();
         ClusterDocument document = configuration.toDocument();
         names.forEach(document::addSubject);
-        return new ResultPrinter(out, spec.commandLine().getErr(), false)
+        return new ResultPrinter(out, spec.commandLine().getErr(), false, null)
             .waitAndPrint(
                 new ClusterWait(store),
-                new Result(0, true, message, "", List.of(), document.subjects(), configuration),
+                new Result(
+                    0, true, message, "", null, List.of(), document.subjects(), configuration),
                 timeout);
       }
     }

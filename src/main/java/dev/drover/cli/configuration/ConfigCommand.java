@@ -2,12 +2,13 @@ package dev.drover.cli.configuration;
 
 import dev.drover.change.ConfigurationCheckpoints;
 import dev.drover.change.ConfigurationCheckpoints.Checkpoint;
+import dev.drover.change.ConfigurationStore.ConfigurationText;
+import dev.drover.change.FileApplication;
 import dev.drover.change.ShownConfiguration;
 import dev.drover.cli.common.CommandSender;
 import dev.drover.cli.common.CommandWithSubcommands;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
-import dev.drover.cli.common.OutputOption;
 import dev.drover.cli.common.SimulationInput;
 import dev.drover.cli.common.SiteOption;
 import dev.drover.cli.common.UsageException;
@@ -15,10 +16,12 @@ import dev.drover.controller.protocol.OperatorRequest.ShowConfiguration;
 import dev.drover.daemon.command.client.CommandClient.CommandSession;
 import dev.drover.format.InputException;
 import dev.drover.format.InputFile;
+import dev.drover.format.yaml.ProblemCollector;
+import dev.drover.format.yaml.YamlTreeReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -73,7 +76,7 @@ public final class ConfigCommand extends CommandWithSubcommands {
       name = "apply",
       description = {
         "Apply a cluster file or a CIB to a running cluster.",
-        "The changes are printed first. The command fails if the configuration changes concurrently."
+        "The changes and their effect are printed. The command fails if the configuration changes concurrently."
       },
       footer = {
         "  drover config apply --dry-run cluster.yaml",
@@ -81,7 +84,7 @@ public final class ConfigCommand extends CommandWithSubcommands {
       })
   int apply(
       @Mixin SiteOption site,
-      @Option(names = "--dry-run", description = "Only print what would change.") boolean dryRun,
+      @Mixin ApplyOptions options,
       @Option(
               names = "--expect",
               paramLabel = "INDEX",
@@ -93,61 +96,37 @@ public final class ConfigCommand extends CommandWithSubcommands {
               description =
                   "If others have changed the configuration since `config show --mark` printed the file, apply only your changes.")
           boolean isMerged,
-      @Option(
-              names = "--force",
-              description =
-                  "Accept agents that are not installed, unknown parameters, and an outdated file.")
-          boolean force,
-      @Mixin OutputOption output,
-      @Parameters(paramLabel = "FILE", description = "A cluster file or a CIB.") Path file)
+      @Parameters(
+              paramLabel = "FILE",
+              description = "A cluster file or a CIB; `-` for standard input.")
+          Path file)
       throws IOException, InputException {
-    checkFile(file);
-    return apply(
-        site,
-        output.isJson(),
-        new ConfigurationApplier.Mode(dryRun, force, isMerged, expectedIndex),
-        applier -> applier.apply(file));
+    return options.apply(site, new FileApplication(read(file), isMerged, expectedIndex), file);
   }
 
-  private interface Application {
-    int run(ConfigurationApplier applier) throws IOException, InputException;
-  }
-
-  private int apply(
-      SiteOption site, boolean isJson, ConfigurationApplier.Mode mode, Application application)
-      throws IOException, InputException {
-    PrintWriter err = spec.commandLine().getErr();
-    CommandSender sender = isJson ? site.createSender(err, err) : site.createSender();
-    try (CommandSession session = sender.openSession()) {
-      ConfigurationApplier applier =
-          new ConfigurationApplier(session, sender, checkpoints(site), mode);
-      int exitCode = application.run(applier);
-      if (isJson && exitCode == ExitCode.OK.number()) {
-        spec.commandLine().getOut().print(applier.toJson());
-      }
-      return exitCode;
-    }
-  }
-
-  /** Checks that a file contains a valid configuration. */
-  private void checkFile(Path file) throws IOException, InputException {
-    boolean isPipe = !Files.isRegularFile(file) && !Files.isDirectory(file) && Files.exists(file);
-    if (isPipe || file.toString().equals(InputFile.STANDARD_INPUT)) {
+  /** Reads a file once, because it may be a pipe, and checks that it is a valid configuration. */
+  private ConfigurationText read(Path path) throws IOException, InputException {
+    String name = path.toString();
+    if (name.matches(".*\\.(bz2|gz)")) {
       throw new UsageException(
-          "found `" + file + "`, expected a regular file, because it is read more than once");
+          "found a compressed file `%s`, expected an uncompressed one\nhint: decompress it with `bunzip2` or `gunzip` first"
+              .formatted(name));
     }
-    SimulationInput input = SimulationInput.read(file);
+    String text;
+    try (InputFile file = InputFile.open(path)) {
+      text = YamlTreeReader.load(file.content(), new ProblemCollector(name));
+    }
+    var content = new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
+    SimulationInput input =
+        SimulationInput.read(new InputFile(name, content, InputFile.isXml(text)));
     if (!(input instanceof SimulationInput.ClusterInput)) {
       throw new UsageException(
-          "found a scenario in `" + file + "`, expected a cluster file or a CIB");
+          "found a scenario in `" + name + "`, expected a cluster file or a CIB");
     }
     PrintWriter err = spec.commandLine().getErr();
     input.warnings().forEach(warning -> Diagnostics.warning(err, warning.toString()));
-    if (file.toString().matches(".*\\.(bz2|gz)")) {
-      throw new UsageException(
-          "found a compressed file `%s`, expected an uncompressed one\nhint: decompress it with `bunzip2` or `gunzip` first"
-              .formatted(file));
-    }
+    return new ConfigurationText(
+        ShownConfiguration.withExtension(path.getFileName().toString(), text), text);
   }
 
   @Command(
@@ -157,6 +136,8 @@ public final class ConfigCommand extends CommandWithSubcommands {
       footer = {"  drover config diff cluster.yaml", "  drover config diff"})
   int diff(
       @Mixin SiteOption site,
+      @Option(names = "--exit-code", description = "Exit with 1 if there is a difference.")
+          boolean isCheck,
       @Parameters(
               arity = "0..1",
               paramLabel = "FILE",
@@ -169,24 +150,19 @@ public final class ConfigCommand extends CommandWithSubcommands {
     try (CommandSession session = sender.openSession()) {
       present = ShownConfiguration.read(session);
     }
+    List<String> differences;
     if (file != null) {
-      checkFile(file);
-      String text = Files.readString(file, StandardCharsets.UTF_8);
-      return printDifferences(
-          sender, present, new ShownConfiguration(0, ShownConfiguration.withoutMark(text)));
+      differences = present.differences(new ShownConfiguration(0, read(file).text()), sender::send);
+    } else {
+      List<Checkpoint> checkpoints = checkpoints(site).list();
+      if (checkpoints.isEmpty()) {
+        return sender.print("There is no checkpoint.");
+      }
+      differences = checkpoints.get(0).read().differences(present, sender::send);
     }
-    List<Checkpoint> checkpoints = checkpoints(site).list();
-    return checkpoints.isEmpty()
-        ? sender.print("There is no checkpoint.")
-        : printDifferences(sender, checkpoints.get(0).read(), present);
-  }
-
-  private static int printDifferences(
-      CommandSender sender, ShownConfiguration before, ShownConfiguration after)
-      throws IOException, InputException {
-    List<String> differences = before.differences(after, sender::send);
-    return sender.print(
+    sender.print(
         differences.isEmpty() ? "There is no difference." : String.join("\n", differences));
+    return (isCheck && !differences.isEmpty() ? ExitCode.EXPECTATION_FAILED : ExitCode.OK).number();
   }
 
   @Command(
@@ -227,25 +203,18 @@ public final class ConfigCommand extends CommandWithSubcommands {
 
   @Command(
       name = "restore",
-      description = "Apply a checkpoint to a running cluster. The changes are printed first.",
+      description = "Apply a checkpoint to a running cluster.",
       footer = "  drover config restore 1250")
   int restore(
       @Mixin SiteOption site,
-      @Option(names = "--dry-run", description = "Only print what would change.") boolean dryRun,
-      @Option(
-              names = "--force",
-              description = "Accept agents that are not installed, and unknown parameters.")
-          boolean force,
+      @Mixin ApplyOptions options,
       @Parameters(
               paramLabel = "NAME",
               description = "The name that `config checkpoint` shows, or only its index.")
           String name)
       throws IOException, InputException {
     ShownConfiguration checkpoint = findCheckpoint(site, name).read();
-    return apply(
-        site,
-        false,
-        new ConfigurationApplier.Mode(dryRun, force, false, null),
-        applier -> applier.apply(checkpoint.fileName(), checkpoint.text()));
+    ConfigurationText file = new ConfigurationText(checkpoint.fileName(), checkpoint.text());
+    return options.apply(site, new FileApplication(file, false, null), null);
   }
 }

@@ -7,11 +7,13 @@ import dev.drover.change.ConfigurationChange.Result;
 import dev.drover.change.ConfigurationStore;
 import dev.drover.change.edit.ClusterDocument;
 import dev.drover.change.edit.ResourceChanges;
+import dev.drover.cli.common.Diagnostics;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
 import dev.drover.format.InputException;
 import dev.drover.format.yaml.YamlNode;
 import dev.drover.format.yaml.YamlNodes;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Map;
 
@@ -27,7 +29,7 @@ final class ResourceRestart {
   private String targetRole = "";
 
   /** Whether the cluster may have received the first change. */
-  private boolean mayBeStopped;
+  private volatile boolean mayBeStopped;
 
   ResourceRestart(String resource) {
     this(resource, Duration.ofSeconds(1));
@@ -51,6 +53,25 @@ final class ResourceRestart {
    */
   int run(ClusterStore store, Mode mode, Duration timeout, ResultPrinter printer)
       throws IOException, InputException {
+    Thread hook = new Thread(() -> reportInterruption(mode, printer.err()), "interrupted");
+    Runtime.getRuntime().addShutdownHook(hook);
+    try {
+      return stopAndStart(store, mode, timeout, printer);
+    } finally {
+      mayBeStopped = false;
+    }
+  }
+
+  private void reportInterruption(Mode mode, PrintWriter err) {
+    if (mayBeStopped && !mode.isSimulation()) {
+      String text = "interrupted: %1$s may stay disabled%nhint: run `drover resource enable %1$s`";
+      Diagnostics.error(err, text.formatted(resource));
+      err.flush();
+    }
+  }
+
+  private int stopAndStart(ClusterStore store, Mode mode, Duration timeout, ResultPrinter printer)
+      throws IOException, InputException {
     ClusterWait clusterWait = new ClusterWait(store);
     Result stop;
     boolean isStopped;
@@ -71,6 +92,7 @@ final class ResourceRestart {
       return printer.print(stop);
     }
     Result start = start(store);
+    mayBeStopped = false;
     if (isUnknown) {
       return printer.print(stop);
     }

@@ -1,10 +1,13 @@
 package dev.drover.cli.configuration;
 
+import dev.drover.change.ClusterStore;
 import dev.drover.change.ConfigurationChange.Result;
+import dev.drover.change.FileApplication;
 import dev.drover.cli.common.Diagnostics;
 import dev.drover.cli.common.ExitCode;
 import dev.drover.cli.common.Highlighter;
 import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.ResponseData.ChangePreview;
 import dev.drover.format.DurationFormat;
 import dev.drover.format.InputException;
 import dev.drover.format.report.JsonObjectWriter;
@@ -14,11 +17,25 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/** Prints the result of a change, and what the cluster has made of it. */
-record ResultPrinter(PrintWriter out, PrintWriter err, boolean isJson) {
+/**
+ * Prints the result of a change, and what the cluster has made of it.
+ *
+ * @param file null unless a whole file was applied
+ */
+record ResultPrinter(
+    PrintWriter out, PrintWriter err, boolean isJson, FileApplication.@Nullable Outcome file) {
   /** The version of the JSON output. */
   static final int FORMAT = 1;
+
+  /**
+   * Prints a result, and waits for the cluster first if there is a timeout. Returns the exit code.
+   */
+  int report(ClusterStore store, Result result, @Nullable Duration timeout)
+      throws IOException, InputException {
+    return timeout == null ? print(result) : waitAndPrint(new ClusterWait(store), result, timeout);
+  }
 
   /**
    * Prints a result without waiting for the cluster.
@@ -78,22 +95,21 @@ record ResultPrinter(PrintWriter out, PrintWriter err, boolean isJson) {
   /** Tells programs that a change was not applied. People read the error instead. */
   void printRejection(String reason) {
     if (isJson) {
-      out.print(json(false, reason, List.of(), "", List.of()));
+      out.print(json(reason, null, List.of()));
     }
   }
 
   private int print(Result result, List<String> outcome) {
     if (result.exitCode() != ExitCode.OK.number()) {
       // If no member has answered, the change may still be applied.
-      if (result.exitCode() != CommandResponse.UNAVAILABLE) {
-        printRejection(result.message());
+      if (isJson && result.exitCode() != CommandResponse.UNAVAILABLE) {
+        out.print(json(result.message(), result, List.of()));
       }
       Diagnostics.error(err, result.message());
       return result.exitCode();
     }
     if (isJson) {
-      out.print(
-          json(result.isApplied(), result.message(), result.notes(), result.effect(), outcome));
+      out.print(json(result.message(), result, outcome));
     } else {
       List<String> lines = new ArrayList<>(result.notes());
       if (!result.effect().isEmpty()) {
@@ -107,16 +123,25 @@ record ResultPrinter(PrintWriter out, PrintWriter err, boolean isJson) {
     return ExitCode.OK.number();
   }
 
-  private static String json(
-      boolean isApplied, String message, List<String> notes, String effect, List<String> outcome) {
+  private String json(String message, @Nullable Result result, List<String> outcome) {
+    String effect = result == null ? "" : result.effect();
+    ChangePreview preview = result == null ? null : result.preview();
     return JsonObjectWriter.toJsonWithInlineLists(
         json -> {
           json.writeNumber("format", FORMAT);
-          json.writeBoolean("applied", isApplied);
+          json.writeBoolean("applied", result != null && result.isApplied());
           json.writeText("message", message);
-          json.writeTextList("notes", notes);
+          json.writeTextList("notes", result == null ? List.of() : result.notes());
           json.writeTextList("effect", effect.lines().map(String::strip).toList());
           json.writeTextList("outcome", outcome);
+          if (preview != null) {
+            json.writeTextList("disturbed", preview.disturbed());
+            json.writeTextList("warnings", preview.warnings());
+          }
+          if (file != null) {
+            json.writeBoolean("changed", file.isChanged());
+            json.writeTextList("differences", file.differences());
+          }
         });
   }
 }

@@ -2,7 +2,10 @@ package dev.drover.cli.status;
 
 import dev.drover.format.report.JsonObjectWriter;
 import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -31,6 +34,10 @@ record EventSelection(Instant since, List<String> names, boolean onlyProblems) {
     private static final String NAME_CHARACTER = "[\\p{L}\\p{N}_]";
 
     private static final Pattern LINE = Pattern.compile("\\d{1,18} \\S+ .*");
+
+    /** Always has three decimals, so that times sort as text. */
+    private static final DateTimeFormatter TIME =
+        new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
 
     /** Reads events. A leader of the first release may send an event with several lines. */
     static List<ReceivedEvent> parseAll(String lines) {
@@ -63,7 +70,7 @@ record EventSelection(Instant since, List<String> names, boolean onlyProblems) {
 
     /** Returns the event as one line. */
     String toText() {
-      return index + " " + time + " " + text;
+      return index + " " + TIME.format(time) + " " + text;
     }
 
     /** Returns the event as a JSON object in one line. */
@@ -71,7 +78,7 @@ record EventSelection(Instant since, List<String> names, boolean onlyProblems) {
       return JsonObjectWriter.toJsonLine(
               json -> {
                 json.writeNumber("index", index);
-                json.writeText("time", time.toString());
+                json.writeText("time", TIME.format(time));
                 json.writeBoolean("problem", isProblem);
                 json.writeText("text", text);
               })

@@ -51,10 +51,10 @@ class EventSelectionTest {
   void printsTextAndJson() {
     ReceivedEvent event = ReceivedEvent.parseAll(RECEIVED).get(1);
     assertEquals(
-        "2 2026-03-01T03:00:01Z web on pcmk1: start failed (exit 1, port 80 is in use)",
+        "2 2026-03-01T03:00:01.000Z web on pcmk1: start failed (exit 1, port 80 is in use)",
         event.toText());
     assertEquals(
-        "{\"index\":2,\"time\":\"2026-03-01T03:00:01Z\",\"problem\":true,\"text\":\"web on pcmk1: start failed (exit 1, port 80 is in use)\"}",
+        "{\"index\":2,\"time\":\"2026-03-01T03:00:01.000Z\",\"problem\":true,\"text\":\"web on pcmk1: start failed (exit 1, port 80 is in use)\"}",
         event.toJson());
   }
 }

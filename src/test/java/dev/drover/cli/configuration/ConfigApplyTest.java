@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.drover.change.ConfigurationCheckpoints;
 import dev.drover.change.ShownConfiguration;
 import dev.drover.cli.Drover;
-import dev.drover.cli.common.CommandSender;
-import dev.drover.cli.configuration.ConfigurationApplier.Mode;
 import dev.drover.daemon.TestCluster;
 import dev.drover.daemon.TestScripts;
 import dev.drover.daemon.command.client.CommandClient;
@@ -20,19 +18,17 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Applies configurations to a running cluster, and asks it about its agents. */
+/** Applies configurations to a running cluster, and asks it about its agents. It runs alone, because all test clusters share their checkpoints. */
+@ResourceLock(TestCluster.LOCK)
 @ResourceLock(TestCluster.SECOND_LOCK)
-class ConfigurationApplierTest {
-  private static final Mode NORMAL = new Mode(false, false, false, null);
-  private static final Mode FORCED = new Mode(false, true, false, null);
-  private static final Mode MERGED = new Mode(false, false, true, null);
-
+class ConfigApplyTest {
   private static final String LAMP =
       """
       #!/bin/sh
@@ -61,7 +57,7 @@ class ConfigurationApplierTest {
     cluster = new TestCluster(folder, "a", "b", "agent1").withSlowFailureDetection();
     TestScripts.write(folder, "ocf/resource.d/test/lamp", LAMP);
     cluster.start("a", "b", "agent1").applyConfiguration(TestScripts.TWO_NODE_CONFIGURATION);
-    checkpoints = new ConfigurationCheckpoints(folder.resolve("checkpoints"));
+    checkpoints = ConfigurationCheckpoints.of("ring", System.getenv());
   }
 
   @AfterEach
@@ -87,19 +83,17 @@ class ConfigurationApplierTest {
   }
 
   /** Applies a text, and returns the exit code and the output. */
-  private String apply(String text, Mode mode) throws Exception {
-    return apply(Files.writeString(folder.resolve("c.yaml"), text), mode);
+  private String apply(String text, String... options) throws Exception {
+    Files.writeString(folder.resolve("c.yaml"), text);
+    return config("apply", options);
   }
 
-  private String apply(Path file, Mode mode) throws Exception {
-    PrintWriter writer = new PrintWriter(out);
-    try (CommandSession session = client().open()) {
-      int exitCode =
-          new ConfigurationApplier(
-                  session, new CommandSender(client(), writer, writer), checkpoints, mode)
-              .apply(file);
-      return exitCode + " " + takeOutput();
-    }
+  private String config(String command, String... options) throws Exception {
+    Path site = folder.resolve("ann.yaml");
+    Files.writeString(site, SiteFileWriter.write(cluster.site("ann", PeerRole.OPERATOR)));
+    Stream<String> words =
+        Stream.of("config", command, "--site=" + site, folder.resolve("c.yaml").toString());
+    return drover(Stream.concat(words, Stream.of(options)).toArray(String[]::new));
   }
 
   private String drover(String... arguments) {
@@ -111,34 +105,57 @@ class ConfigurationApplierTest {
   void keepsChangesOfOthers() throws Exception {
     ShownConfiguration first = show();
     String marked = ShownConfiguration.withMark(first.text(), first.mark());
-    String applied = apply(marked.replace("score: 50", "score: 60"), NORMAL);
+    String applied = apply(marked.replace("score: 50", "score: 60"));
     assertTrue(applied.startsWith("0 "), applied);
     assertTrue(applied.contains("~ constraints / web a / score: 50 -> 60"), applied);
 
     Path file = folder.resolve("c.yaml");
     assertThat(Files.readString(file)).as("the mark is new").contains("# state " + show().mark());
-    assertTrue(apply(file, NORMAL).startsWith("0 The configuration does not change."));
+    assertTrue(config("apply").startsWith("0 The configuration does not change."));
 
     String other = marked.replace("monitor: 1s", "monitor: 2s");
-    String rejected = apply(other, NORMAL);
+    String rejected = apply(other);
     assertTrue(
         rejected.startsWith("1 error: c.yaml was read at the state " + first.mark()), rejected);
     assertTrue(rejected.contains("score: 50 -> 60"), rejected);
 
-    String merged = apply(other, MERGED);
+    String merged = apply(other, "--merge");
     assertTrue(merged.startsWith("0 "), merged);
     assertTrue(
         merged.contains("warning: c.yaml does not contain the merged changes of others"), merged);
     String present = show().text();
     assertTrue(present.contains("score: 60") && present.contains("monitor: 2s"), present);
 
-    String conflict = apply(marked.replace("score: 50", "score: 70"), MERGED);
+    String conflict = apply(marked.replace("score: 50", "score: 70"), "--merge");
     assertTrue(conflict.contains("constraints / web a / score"), conflict);
     assertEquals(present, show().text());
 
-    assertTrue(
-        apply(checkpoints.find(first.mark()).orElseThrow().read().text(), NORMAL).startsWith("0 "));
+    assertTrue(apply(checkpoints.find(first.mark()).orElseThrow().read().text()).startsWith("0 "));
     assertEquals(first.text(), show().text());
+  }
+
+  @Test
+  void guardsAgainstWrongAndTruncatedFiles() throws Exception {
+    String text = TestScripts.TWO_NODE_CONFIGURATION;
+    assertThat(apply(text.replace("monitor: 1s", "monitor: 2s"), "--safe", "--wait=1min"))
+        .startsWith("0 ")
+        .contains("web runs on a");
+    assertThat(config("diff", "--exit-code")).isEqualTo("0 There is no difference.\n");
+    String before = show().text();
+
+    assertThat(apply(text.substring(0, text.indexOf("resources:")), "--safe", "--output-as=json"))
+        .startsWith("1 ")
+        .contains("\"applied\" : false", "\"changed\" : true")
+        .containsPattern("\"disturbed\" : .*\"web\"");
+    assertThat(config("diff", "--exit-code")).startsWith("1 ");
+    assertThat(config("diff")).startsWith("0 ");
+
+    String other = text.replace("cluster: ring", "cluster: staging");
+    assertThat(apply(other))
+        .startsWith("1 error: c.yaml is for the cluster `staging`, but this is `ring`");
+    assertEquals(before, show().text());
+    assertThat(apply(other, "--force")).startsWith("0 ");
+    assertThat(apply(other.replace("score: 50", "score: 60"))).startsWith("0 ");
   }
 
   @Test
@@ -147,12 +164,12 @@ class ConfigurationApplierTest {
         TestScripts.TWO_NODE_CONFIGURATION.replace(
             "constraints:",
             "  - primitive: lamp\n    agent: ocf:test:lamp\n    parameters: {colour: red}\nconstraints:");
-    String rejected = apply(lamp, NORMAL);
+    String rejected = apply(lamp);
     assertTrue(
         rejected.contains("c.yaml:12:18: lamp: ocf:test:lamp has no parameter colour"), rejected);
     assertTrue(rejected.contains("hint: did you mean `color`?"), rejected);
     assertEquals(TestScripts.TWO_NODE_CONFIGURATION, show().text());
-    assertTrue(apply(lamp, FORCED).startsWith("0 "));
+    assertTrue(apply(lamp, "--force").startsWith("0 "));
 
     Path site = folder.resolve("ann.yaml");
     Files.writeString(site, SiteFileWriter.write(cluster.site("ann", PeerRole.OPERATOR)));

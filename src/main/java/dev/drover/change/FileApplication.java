@@ -1,0 +1,128 @@
+package dev.drover.change;
+
+import dev.drover.change.ConfigurationChange.Mode;
+import dev.drover.change.ConfigurationChange.Result;
+import dev.drover.change.ConfigurationChange.Target;
+import dev.drover.change.ConfigurationCheckpoints.Checkpoint;
+import dev.drover.change.ConfigurationStore.ConfigurationText;
+import dev.drover.controller.protocol.ClusterMessage.CommandResponse;
+import dev.drover.controller.protocol.NameCheck;
+import dev.drover.format.InputException;
+import dev.drover.format.yaml.ClusterFileMerger;
+import dev.drover.format.yaml.ClusterFileMerger.MergeResult;
+import dev.drover.model.config.Configuration;
+import dev.drover.model.config.SettingSet;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies a whole file to a running cluster, without overwriting what others have changed since the
+ * file was read.
+ *
+ * @param file its text may have a mark from {@code config show --mark}
+ * @param isMerged whether to apply only the changes since that mark
+ * @param expectedIndex the index that the configuration must have; null for its current one
+ */
+public record FileApplication(
+    ConfigurationText file, boolean isMerged, @Nullable Long expectedIndex) {
+  /**
+   * A result whose subjects are the new and changed resources.
+   *
+   * @param isChanged whether the settings differ, or there was no configuration
+   */
+  public record Outcome(Result result, boolean isChanged, List<String> differences) {}
+
+  /** Previews, judges and stores the file. No resource is exempt from {@link Mode#isSafe}. */
+  public Outcome send(ClusterStore store, Mode mode) throws IOException, InputException {
+    store.read();
+    ShownConfiguration present = store.shown();
+    ConfigurationClient client = store.client();
+    ConfigurationText text = reconcile(present, client);
+    ShownConfiguration wanted = new ShownConfiguration(0, text.text());
+    boolean isFirst = present.text().isBlank();
+    Configuration before = present.configuration();
+    Configuration after = wanted.configuration();
+    List<String> notes = new ArrayList<>();
+    String name = nameOf(after);
+    if (!List.of("", store.cluster(), nameOf(before)).contains(name)) {
+      String problem =
+          "%s is for the cluster `%s`, but this is `%s`"
+              .formatted(file.name(), name, store.cluster());
+      if (!isFirst && !client.isForced()) {
+        throw rejection(problem + "\nhint: check the file and `--site`, or use `--force`");
+      }
+      notes.add("warning: " + problem);
+    }
+    List<String> differences = isFirst ? List.of() : present.differences(wanted, store::request);
+    boolean isStored = expectedIndex == null && text.text().equals(present.text());
+    Result result =
+        new ConfigurationChange(store, mode)
+            .carryOut(
+                new Target(text, Set.of(), notes),
+                () -> client.previewWithOwnChecks(text.name(), text.text(), !mode.isSimulation()),
+                isStored ? null : () -> store.replace(text, expectedIndex));
+    Set<String> changed =
+        after.resources().stream()
+            .filter(resource -> !before.resources().contains(resource))
+            .flatMap(resource -> NameCheck.namesWithin(resource).stream())
+            .collect(Collectors.toSet());
+    if (result.isApplied()) {
+      client.keep(store.shown());
+    }
+    return new Outcome(result.with(changed, text), isFirst || !differences.isEmpty(), differences);
+  }
+
+  private static String nameOf(Configuration configuration) {
+    return SettingSet.combine(configuration.options()).getOrDefault(Configuration.CLUSTER_NAME, "");
+  }
+
+  /** Returns the text to store, which contains the changes of others if they are merged. */
+  private ConfigurationText reconcile(ShownConfiguration present, ConfigurationClient client)
+      throws IOException, InputException {
+    String name = file.name();
+    String text = ShownConfiguration.withoutMark(file.text());
+    String mark = ShownConfiguration.markIn(file.text()).orElse(null);
+    if (isMerged && mark == null) {
+      throw rejection(
+          name
+              + " has no mark, so it cannot be merged\nhint: start from the output of `drover config show --mark`");
+    }
+    if (mark == null || present.hasSameText(mark) || (client.isForced() && !isMerged)) {
+      return new ConfigurationText(name, text);
+    }
+    Optional<Checkpoint> base = client.checkpoints().find(mark);
+    if (!isMerged) {
+      List<String> changes =
+          base.isEmpty()
+              ? List.of()
+              : base.get().read().differences(present, client.session()::send);
+      throw rejection(
+          "%s was read at the state %s, but the configuration has changed since%s%nhint: use `--merge` to keep these changes and add yours, or `--force` to overwrite them"
+              .formatted(
+                  name, mark, changes.isEmpty() ? "" : ":\n  " + String.join("\n  ", changes)));
+    }
+    if (base.isEmpty()) {
+      throw rejection(
+          "the state %s is not among the checkpoints on this machine, so %s cannot be merged"
+              .formatted(mark, name));
+    }
+    String own = new ShownConfiguration(0, text).clusterFile();
+    MergeResult merged =
+        ClusterFileMerger.merge(base.get().read().clusterFile(), own, present.clusterFile());
+    if (!merged.conflicts().isEmpty()) {
+      throw rejection(
+          "both %s and others have changed:\n  %s\nNothing was applied"
+              .formatted(name, String.join("\n  ", merged.conflicts())));
+    }
+    return new ConfigurationText("cluster.yaml", merged.text());
+  }
+
+  private static FailedCommandException rejection(String reason) {
+    return new FailedCommandException(CommandResponse.rejected(reason));
+  }
+}
