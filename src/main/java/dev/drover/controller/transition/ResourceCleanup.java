@@ -57,13 +57,19 @@ public final class ResourceCleanup {
           .filter(
               history ->
                   isGuest
-                      || (FormerStopOrder.isStoredIn(history)
+                      || ((FormerStopOrder.isStoredIn(history) || wasRemoved(history, node, state))
                           && !NodeState.lists(unmanaged, history.resource())))
           .forEach(history -> kept.add(new Instance(history.resource(), node.name())));
     }
     Set<String> migrating = MigrationTargets.migrating(state);
     return status ->
         nodes.forEach(node -> forget(status.node(node), historyNames, migrating, kept));
+  }
+
+  private static boolean wasRemoved(ResourceHistory history, NodeState node, ClusterState state) {
+    String name = ResourceHistory.withoutInstanceNumber(history.resource());
+    return NodeState.lists(node.flags().get(NodeState.CONFIGURED_AT_REMOVAL), name)
+        && state.configuration().findResource(name).isEmpty();
   }
 
   /** Whether services stay on a remote node whose connection is stopped, so that none is probed. */
