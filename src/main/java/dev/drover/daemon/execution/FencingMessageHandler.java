@@ -77,7 +77,7 @@ public final class FencingMessageHandler {
     assignmentHandler.running.forEach(
         (assignment, by) -> {
           if (isOutdated.test(assignment, by) && cancelled.add(assignment)) {
-            fencingService.cancelFencing(assignment.target(), "its leader's term is over");
+            fencingService.cancelForLeader(assignment.target(), "its leader's term is over");
           }
         });
   }
@@ -129,7 +129,7 @@ public final class FencingMessageHandler {
     // The token is later while this member stops its own resources during a takeover.
     if (nodeWorker.latestLeaderToken().isSameTerm(assignment.token())
         || assignmentHandler.running.containsKey(assignment)) {
-      fencingService.cancelFencing(assignment.target(), "the leader no longer requests it");
+      fencingService.cancelForLeader(assignment.target(), "the leader no longer requests it");
     }
     assignmentHandler.fencingCancelled(leader, assignment);
   }

@@ -32,7 +32,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /** Fences nodes with the fencing devices that are currently configured. */
@@ -60,6 +62,9 @@ public final class FencingService implements AutoCloseable {
   private final DaemonLogger daemonLogger;
   private final InstantSource monotonicClock;
   private final FencingPermit permit;
+
+  /** The nodes that this member of a pair is fencing by its own decision. */
+  private final Set<String> ownTargets = ConcurrentHashMap.newKeySet();
 
   public FencingService(FenceAgent agents, NodeContext context) {
     Machine machine = context.machine();
@@ -140,9 +145,13 @@ public final class FencingService implements AutoCloseable {
     useConfiguration(state);
     FencingRequest request = assignment.toRequest(requester);
     boolean isDecidedHere = assignment.token().equals(LeaderToken.NONE);
+    if (isDecidedHere) {
+      ownTargets.add(assignment.target());
+    }
     var unused =
         fencingExecutor
             .fence(request, permit.forRequest(assignment.target(), arrival, isDecidedHere))
+            .whenComplete((result, error) -> ownTargets.remove(assignment.target()))
             .thenAccept(
                 result ->
                     listener.fencingFinished(
@@ -217,7 +226,15 @@ public final class FencingService implements AutoCloseable {
    * @param reason for the fencing history
    */
   public void cancelFencing(String node, String reason) {
+    ownTargets.remove(node);
     fencingExecutor.cancelBeforeStart(node, reason);
+  }
+
+  /** Cancels what a leader has assigned, unless that has only joined this member's own request. */
+  void cancelForLeader(String node, String reason) {
+    if (!ownTargets.contains(node)) {
+      cancelFencing(node, reason);
+    }
   }
 
   /** Returns what was fenced from this node, newest first. */

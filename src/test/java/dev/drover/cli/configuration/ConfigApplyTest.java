@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Applies configurations to a running cluster, and asks it about its agents. It runs alone, because all test clusters share their checkpoints. */
+/**
+ * Applies configurations to a running cluster, and asks it about its agents. It runs alone, because
+ * all test clusters share their checkpoints.
+ */
 @ResourceLock(TestCluster.LOCK)
 @ResourceLock(TestCluster.SECOND_LOCK)
 class ConfigApplyTest {
