@@ -17,6 +17,8 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
@@ -24,6 +26,7 @@ import picocli.CommandLine;
 /**
  * Runs the stories that once broke a guarantee, the incidents of other systems, and fixed seeds.
  */
+@Execution(ExecutionMode.CONCURRENT)
 class SimulationTest {
   private static final Path STORIES = Path.of("src/test/simulation");
   private static final int SEED_COUNT = 10;
