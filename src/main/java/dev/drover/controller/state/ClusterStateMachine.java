@@ -1,13 +1,17 @@
 package dev.drover.controller.state;
 
 import dev.drover.controller.state.ClusterStateSnapshot.ClusterEvent;
+import dev.drover.controller.state.ClusterStateSnapshot.ClusterEvent.Change;
 import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.controller.state.ClusterStateSnapshot.LastChange;
 import dev.drover.controller.state.ConfigurationOverride.Overrides;
 import dev.drover.model.StoredName;
 import dev.drover.model.config.Configuration;
 import dev.drover.model.status.ClusterState;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -35,6 +39,9 @@ public final class ClusterStateMachine {
 
   /** The number of events that are kept. */
   public static final int MAX_EVENTS = 1000;
+
+  /** The number of earlier events that are kept for each kind of change. */
+  static final int MAX_EARLIER_CHANGES = 200;
 
   /** The number of fencing records that are kept. */
   static final int MAX_FENCING_RECORDS = 100;
@@ -125,7 +132,7 @@ public final class ClusterStateMachine {
             change.text(),
             snapshot.overrides(),
             new LastChange(change.author(), change.time()),
-            appendEvents(index, change.time(), List.of(event))));
+            appendEvents(index, change.time(), Change.CONFIGURATION, List.of(event))));
     return EntryResult.applied(index);
   }
 
@@ -143,7 +150,7 @@ public final class ClusterStateMachine {
             index,
             change.files(),
             new LastChange(change.author(), change.time()),
-            appendEvents(index, change.time(), List.of(event))));
+            appendEvents(index, change.time(), Change.CONFIGURATION, List.of(event))));
     return EntryResult.applied(index);
   }
 
@@ -157,7 +164,7 @@ public final class ClusterStateMachine {
             index,
             change.nodes(),
             ListedNodes.retain(snapshot.overrides(), change.nodes()),
-            appendEvents(index, change.time(), List.of(change.event()))));
+            appendEvents(index, change.time(), Change.CONFIGURATION, List.of(change.event()))));
     return EntryResult.applied(index);
   }
 
@@ -182,7 +189,7 @@ public final class ClusterStateMachine {
             snapshot.configurationText(),
             Overrides.change(snapshot.overrides(), change.overrides(), change.time()),
             new LastChange(change.author(), change.time()),
-            appendEvents(index, change.time(), events)));
+            appendEvents(index, change.time(), Change.OVERRIDE, events)));
   }
 
   private void applyStatus(long index, LogEntry.StatusChange change) {
@@ -190,7 +197,7 @@ public final class ClusterStateMachine {
         snapshot.withStatus(
             index,
             change.patch().applyTo(snapshot.status()),
-            latest(Stream.concat(snapshot.events().stream(), events(index, change)), MAX_EVENTS),
+            append(events(index, change)),
             appendFencingRecords(change.fencingRecords())));
   }
 
@@ -203,22 +210,32 @@ public final class ClusterStateMachine {
                     index,
                     change.time(),
                     change.events().get(position),
-                    problems == null ? null : problems.contains(position)));
+                    problems == null ? null : problems.contains(position),
+                    null));
   }
 
-  private List<ClusterEvent> appendEvents(long index, long time, List<String> lines) {
-    Stream<ClusterEvent> added = lines.stream().map(line -> new ClusterEvent(index, time, line));
-    return latest(Stream.concat(snapshot.events().stream(), added), MAX_EVENTS);
+  private List<ClusterEvent> appendEvents(long index, long time, Change kind, List<String> lines) {
+    return append(lines.stream().map(line -> new ClusterEvent(index, time, line, false, kind)));
+  }
+
+  /** Returns the latest events, after the latest changes among the earlier ones. */
+  private List<ClusterEvent> append(Stream<ClusterEvent> added) {
+    List<ClusterEvent> all = new ArrayList<>(snapshot.events());
+    added.forEach(all::add);
+    Map<Change, Integer> counts = new EnumMap<>(Change.class);
+    for (int i = all.size() - MAX_EVENTS - 1; i >= 0; i--) {
+      Change kind = all.get(i).change();
+      if (kind == null || counts.merge(kind, 1, Integer::sum) > MAX_EARLIER_CHANGES) {
+        all.remove(i);
+      }
+    }
+    return List.copyOf(all);
   }
 
   private List<FencingRecord> appendFencingRecords(List<FencingRecord> added) {
-    return latest(
-        Stream.concat(snapshot.fencingRecords().stream(), added.stream()), MAX_FENCING_RECORDS);
-  }
-
-  private static <T> List<T> latest(Stream<T> elements, int maximum) {
-    List<T> all = elements.toList();
-    return List.copyOf(all.subList(Math.max(0, all.size() - maximum), all.size()));
+    List<FencingRecord> all =
+        Stream.concat(snapshot.fencingRecords().stream(), added.stream()).toList();
+    return List.copyOf(all.subList(Math.max(0, all.size() - MAX_FENCING_RECORDS), all.size()));
   }
 
   private void replaceSnapshot(ClusterStateSnapshot newSnapshot) {

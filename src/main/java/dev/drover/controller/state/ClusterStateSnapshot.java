@@ -158,15 +158,19 @@ public record ClusterStateSnapshot(
    * @param time in milliseconds since 1970
    * @param problem whether an operator should look at it; null if a member of an older release
    *     recorded the event
+   * @param change what a command has changed; null for other events
    */
   public record ClusterEvent(
       long index,
       @StoredName("at") long time,
       @StoredName("line") String text,
-      @Nullable Boolean problem) {
-    /** Creates an event that is no problem. */
-    public ClusterEvent(long index, long time, String text) {
-      this(index, time, text, false);
+      @Nullable Boolean problem,
+      @Nullable Change change) {
+    /** The kinds of change. Agents set overrides too, which must not displace the others. */
+    public enum Change {
+      /** A new configuration file, policy or list of nodes. */
+      CONFIGURATION,
+      OVERRIDE
     }
   }
 

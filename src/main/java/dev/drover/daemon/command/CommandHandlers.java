@@ -50,7 +50,8 @@ final class CommandHandlers {
     ReachableNodes reachableNodes = membership.reachableNodes();
     NodeProtocolVersions versions = dependencies.messaging().protocolVersions();
     LeadershipManager leadership = dependencies.leadershipManager();
-    LogEntryAppender appender = new LogEntryAppender(context.loop(), membership.log());
+    LogEntryAppender appender =
+        new LogEntryAppender(context, membership.log(), dependencies.replicatedState());
     QueryThread queryThread = new QueryThread("operator-queries", context);
     NodeSurvey survey = new NodeSurvey(dependencies);
     localNode = dependencies.localNode();

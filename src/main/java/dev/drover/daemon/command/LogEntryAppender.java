@@ -5,7 +5,8 @@ import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.protocol.ResponseData.CommittedChange;
 import dev.drover.controller.state.ClusterStateMachine.EntryResult;
 import dev.drover.controller.state.LogEntry;
-import dev.drover.daemon.core.NodeEventLoop;
+import dev.drover.daemon.core.NodeContext;
+import dev.drover.daemon.core.ReplicatedState;
 import dev.drover.daemon.membership.OpenLog;
 import dev.drover.raft.AppendResult;
 import dev.drover.raft.replica.RaftReplica;
@@ -15,7 +16,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Appends the changes of commands to the replicated log. On the event loop only. */
-record LogEntryAppender(NodeEventLoop loop, OpenLog log) {
+record LogEntryAppender(NodeContext context, OpenLog log, ReplicatedState state) {
 
   /** Appends an entry, and responds once it is applied. The response contains its log index. */
   void append(LogEntry entry, Consumer<CommandResponse> respond) {
@@ -33,7 +34,8 @@ record LogEntryAppender(NodeEventLoop loop, OpenLog log) {
     }
     var unused =
         appended.whenComplete(
-            (result, problem) -> loop.execute(() -> respond.accept(response(result, problem))));
+            (result, problem) ->
+                context.loop().execute(() -> respond.accept(response(result, problem))));
   }
 
   /**
@@ -53,8 +55,7 @@ record LogEntryAppender(NodeEventLoop loop, OpenLog log) {
         });
   }
 
-  private static CommandResponse response(
-      @Nullable AppendResult result, @Nullable Throwable problem) {
+  private CommandResponse response(@Nullable AppendResult result, @Nullable Throwable problem) {
     if (result == null) {
       return CommandResponse.unavailable(
           "the change may not have been committed: "
@@ -63,6 +64,9 @@ record LogEntryAppender(NodeEventLoop loop, OpenLog log) {
     }
     try {
       EntryResult entryResult = MessageCodec.decodeEntryResult(result.reply());
+      state.current().snapshot().events().stream()
+          .filter(event -> event.index() == entryResult.index())
+          .forEach(event -> context.logger().log(event.text()));
       return entryResult.applied()
           ? new CommittedChange(entryResult.index(), "").toResponse()
           : CommandResponse.rejected(entryResult.message());

@@ -11,6 +11,7 @@ import dev.drover.controller.protocol.LeaderToken;
 import dev.drover.controller.protocol.MessageCodec;
 import dev.drover.controller.state.ClusterStateMachine.EntryResult;
 import dev.drover.controller.state.ClusterStateSnapshot.ClusterEvent;
+import dev.drover.controller.state.ClusterStateSnapshot.ClusterEvent.Change;
 import dev.drover.controller.state.ClusterStateSnapshot.FencingRecord;
 import dev.drover.controller.state.ClusterStateSnapshot.LastChange;
 import dev.drover.format.yaml.ClusterFileReader;
@@ -147,7 +148,7 @@ class ClusterStateMachineTest {
         {"patch": {"quorate": true, "nodes": [], "tickets": []}, "news": ["x"], "fencings": [], "at": 6000}""");
     assertEquals(5000, stateMachine.snapshot().overrides().get(0).changedAt());
     List<ClusterEvent> events = stateMachine.snapshot().events();
-    assertEquals(new ClusterEvent(5, 6000, "x", null), events.get(events.size() - 1));
+    assertEquals(new ClusterEvent(5, 6000, "x", null, null), events.get(events.size() - 1));
   }
 
   /** Applies an entry as it is stored: the number of its type, and JSON. */
@@ -184,11 +185,14 @@ class ClusterStateMachineTest {
     configure(8, 0);
     assertEquals(
         List.of(
-            new ClusterEvent(3, 0, "ann: applied the configuration `a.yaml`"),
-            new ClusterEvent(4, 5000, "ann: `standby` of pcmk1 is `on`"),
-            new ClusterEvent(5, 5000, "ann: `standby` of pcmk1 is no longer overridden"),
-            new ClusterEvent(6, 7000, "bob: applied custom rules"),
-            new ClusterEvent(7, 8000, "bob: applied the built-in rules")),
+            new ClusterEvent(
+                3, 0, "ann: applied the configuration `a.yaml`", false, Change.CONFIGURATION),
+            new ClusterEvent(4, 5000, "ann: `standby` of pcmk1 is `on`", false, Change.OVERRIDE),
+            new ClusterEvent(
+                5, 5000, "ann: `standby` of pcmk1 is no longer overridden", false, Change.OVERRIDE),
+            new ClusterEvent(6, 7000, "bob: applied custom rules", false, Change.CONFIGURATION),
+            new ClusterEvent(
+                7, 8000, "bob: applied the built-in rules", false, Change.CONFIGURATION)),
         stateMachine.snapshot().events());
     assertEquals(
         new LastChange("bob", 8000), stateMachine.snapshot().lastChange(), "the last was refused");
@@ -229,7 +233,23 @@ class ClusterStateMachineTest {
     }
     List<ClusterEvent> clusterEvent = stateMachine.snapshot().events();
     assertEquals(ClusterStateMachine.MAX_EVENTS, clusterEvent.size());
-    assertEquals(new ClusterEvent(6, 6000, "line 6"), clusterEvent.get(0));
+    assertEquals(new ClusterEvent(6, 6000, "line 6", false, null), clusterEvent.get(0));
+  }
+
+  @Test
+  void failuresAndOverridesDoNotDisplaceTheAuthorOfTheConfiguration() {
+    configure(3, 0);
+    StatusPatch nothing =
+        StatusPatch.between(stateMachine.snapshot().status(), stateMachine.snapshot().status());
+    for (int i = 2; i < 10_002; i++) {
+      stateMachine.apply(2L * i, new LogEntry.StatusChange(nothing, List.of("web failed"), i));
+      setStandby(2 * i + 1, "on");
+    }
+    List<ClusterEvent> events = stateMachine.snapshot().events();
+    assertEquals("ann: applied the configuration `a.yaml`", events.get(0).text());
+    assertEquals(
+        1 + ClusterStateMachine.MAX_EARLIER_CHANGES + ClusterStateMachine.MAX_EVENTS,
+        events.size());
   }
 
   @Test

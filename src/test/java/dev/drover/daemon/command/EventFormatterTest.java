@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class EventFormatterTest {
   private static List<ClusterEvent> events(long index, int count) {
     return LongStream.range(index, index + count)
-        .mapToObj(each -> new ClusterEvent(each, 0, "line " + each))
+        .mapToObj(each -> new ClusterEvent(each, 0, "line " + each, false, null))
         .toList();
   }
 
@@ -29,6 +29,10 @@ class EventFormatterTest {
         lines.get(0));
     assertEquals("5000 1970-01-01T00:00:00Z line 5000", lines.get(1));
     assertEquals(ClusterStateMachine.MAX_EVENTS + 1, lines.size());
+    assertEquals(
+        lines.get(0),
+        formatSince(0, events(4998, full.size() + 2)).get(2),
+        "after earlier changes");
   }
 
   @Test
@@ -38,7 +42,6 @@ class EventFormatterTest {
         List.of("5999 1970-01-01T00:00:00Z line 5999"),
         formatSince(5998, full),
         "only newer events");
-    assertEquals(ClusterStateMachine.MAX_EVENTS, formatSince(0, full).size(), "all kept events");
     assertEquals(2, formatSince(3, events(10, 2)).size(), "no event was deleted");
   }
 
@@ -46,9 +49,9 @@ class EventFormatterTest {
   void marksProblemsOnRequest() {
     List<ClusterEvent> kept =
         List.of(
-            new ClusterEvent(1, 0, "web on a: start requested"),
-            new ClusterEvent(2, 0, "web on a: start failed", true),
-            new ClusterEvent(3, 0, "of an older release", null));
+            new ClusterEvent(1, 0, "web on a: start requested", false, null),
+            new ClusterEvent(2, 0, "web on a: start failed", true, null),
+            new ClusterEvent(3, 0, "of an older release", null, null));
     assertEquals(
         """
         1 1970-01-01T00:00:00Z - web on a: start requested
