@@ -636,12 +636,13 @@ public final class ClusterMember
   }
 
   /** Returns whether this member can do its part in the cluster. */
-  NodeHealth health() {
+  public NodeHealth health() {
     Votes votes = parts.observer.votes();
     return new NodeHealth(
         parts.leadershipManager.leader(),
         votes.present() >= votes.majority(),
-        context.statistics().lastDecisionTime());
+        context.statistics().lastDecisionTime(),
+        parts.nodeWorker.executor().servingRoles());
   }
 
   /** Returns what this member knows of the cluster now. */

@@ -179,7 +179,9 @@ public final class WorkerDaemon implements Daemon {
   }
 
   private NodeHealth health() {
-    return new NodeHealth(nodeWorker.leader(), null, null);
+    String leader = nodeWorker.leader();
+    boolean isLed = reachableMembers.stream().anyMatch(member -> member.name().equals(leader));
+    return new NodeHealth(isLed ? leader : null, null, null, nodeWorker.executor().servingRoles());
   }
 
   /** Handles the messages of members, and rejects those that are not for worker nodes. */

@@ -38,7 +38,10 @@ class MonitoringTest {
   void everyDaemonAnswers(@TempDir Path folder) throws Exception {
     try (TestCluster cluster = new TestCluster(folder, "alice", "bob", "wim", "agent1")) {
       cluster.withMetrics().start("alice", "bob", "wim", "agent1");
-      cluster.applyConfiguration("nodes: [alice, bob]\noptions: {fencing-enabled: false}");
+      cluster.applyConfiguration(
+          "nodes: [alice, bob]\noptions: {fencing-enabled: false, no-quorum-policy: freeze}\n"
+              + "resources: [{primitive: web, agent: 'ocf:test:service'}]\n"
+              + "constraints: [{locate: web, on: alice, score: 50}]");
       String leader = cluster.awaitLeader();
       for (String node : new String[] {"alice", "bob", "wim", "agent1"}) {
         cluster.waitUntil(node + " is healthy", () -> isHealthy(cluster, node));
@@ -57,6 +60,12 @@ class MonitoringTest {
       String ofWorkerNode = get(cluster, "agent1", "/metrics").body();
       assertTrue(ofWorkerNode.contains("\ndrover_leader_known 1.0\n"), ofWorkerNode);
 
+      String active = "/resources/web/active";
+      cluster.waitUntil("alice serves", () -> get(cluster, "alice", active).statusCode() == 200);
+      assertEquals(503, get(cluster, "bob", active).statusCode());
+      assertEquals(503, get(cluster, "alice", "/resources/web/promoted").statusCode());
+      assertEquals(404, get(cluster, "alice", "/resources/web").statusCode());
+
       cluster.powerOff("bob");
       cluster.powerOff("wim");
       cluster.waitUntil("alice misses quorum", () -> !isHealthy(cluster, "alice"));
@@ -69,6 +78,9 @@ class MonitoringTest {
                   .contains("\ndrover_heartbeats_lost_total{node=\"bob\"} 1.0\n"));
       String metrics = get(cluster, "alice", "/metrics").body();
       assertTrue(metrics.contains("\nha_cluster_corosync_quorate 0.0\n"), metrics);
+      assertEquals(503, get(cluster, "alice", active).statusCode());
+      cluster.powerOff("alice");
+      cluster.waitUntil("the worker node misses its leader", () -> !isHealthy(cluster, "agent1"));
     }
   }
 

@@ -9,6 +9,7 @@ import dev.drover.executor.AgentResult;
 import dev.drover.executor.ProcessWatch;
 import dev.drover.executor.RecurringMonitors;
 import dev.drover.executor.ResourceAgent;
+import dev.drover.model.Role;
 import dev.drover.model.status.Interruption;
 import dev.drover.model.status.OcfExitCode;
 import dev.drover.model.status.OperationResult;
@@ -72,6 +73,7 @@ public final class OperationExecutor {
   private final Consumer<OperationReport> resultListener;
   private final OperationLog operationLog;
   private final ProcessExitTrigger processExits;
+  private final LocalRoles roles = new LocalRoles();
   private final Map<String, ResourceOperationQueue> queues = new LinkedHashMap<>();
   private final Map<Long, OperationReport> unconfirmedResults = new LinkedHashMap<>();
   private LeaderToken latestLeaderToken = LeaderToken.NONE;
@@ -168,6 +170,11 @@ public final class OperationExecutor {
     queues.values().forEach(queue -> running.addAll(queue.assignments()));
     running.addAll(monitors.withoutResult());
     return running;
+  }
+
+  /** Returns the role of each resource that can serve clients here. */
+  public Map<String, Role> servingRoles() {
+    return roles.beside(unfinishedOperations());
   }
 
   /** Whether an operation that changes a resource is running or queued. */
@@ -342,6 +349,7 @@ public final class OperationExecutor {
   }
 
   private void addResult(OperationReport operationReport) {
+    roles.resultReceived(operationReport.assignment().operation(), operationReport.result());
     unconfirmedResults.put(operationReport.serial(), operationReport);
     if (unconfirmedResults.size() > MAX_RESULTS) {
       unconfirmedResults.remove(unconfirmedResults.keySet().iterator().next());

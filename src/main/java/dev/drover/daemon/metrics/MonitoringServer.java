@@ -4,6 +4,7 @@ import dev.drover.daemon.command.ClusterObserver.UndecidedObservation;
 import dev.drover.daemon.core.NodeContext;
 import dev.drover.daemon.diagnosis.NodeCondition;
 import dev.drover.format.report.JsonObjectWriter;
+import dev.drover.model.Role;
 import dev.drover.transport.http.HttpServer;
 import dev.drover.transport.http.HttpServer.Response;
 import dev.drover.transport.peer.Address;
@@ -12,16 +13,21 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Answers {@code /health} and {@code /metrics} of a daemon. On the thread of its server only. */
+/**
+ * Answers {@code /health}, {@code /metrics} and the role checks of a daemon. On the thread of its
+ * server only.
+ */
 public final class MonitoringServer {
   /** More than most decisions take, and less than monitoring programs wait. */
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(2);
 
+  private static final Pattern ROLE_CHECK = Pattern.compile("/resources/([^/]+)/(active|promoted)");
   private static final int OK = 200;
   private static final int UNAVAILABLE = 503;
 
@@ -75,7 +81,7 @@ public final class MonitoringServer {
     try {
       return new HttpServer(
           new InetSocketAddress(address.host(), address.port()),
-          Map.of("/health", server::health, "/metrics", server::metrics),
+          server::answer,
           context.logger()::logInternalError);
     } catch (IOException e) {
       context
@@ -85,6 +91,23 @@ public final class MonitoringServer {
                   .formatted(address, e.getMessage()));
       return () -> {};
     }
+  }
+
+  private Response answer(String path) {
+    Matcher check = ROLE_CHECK.matcher(path);
+    if (check.matches()) {
+      Optional<Role> role =
+          health.read().filter(NodeHealth::isGood).map(node -> node.roles().get(check.group(1)));
+      return role.filter(found -> found == Role.PROMOTED || path.endsWith("/active")).isPresent()
+          ? Response.ofText(OK, "yes")
+          : Response.ofText(UNAVAILABLE, "no");
+    }
+    return switch (path) {
+      case "/health" -> health();
+      case "/metrics" -> metrics();
+      default ->
+          Response.ofText(404, "expected /health, /metrics or /resources/NAME/active|promoted");
+    };
   }
 
   private Response health() {

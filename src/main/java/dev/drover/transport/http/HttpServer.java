@@ -33,13 +33,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * Answers requests over plain HTTP, and ignores their bodies. Each connection ends after one
@@ -124,15 +122,15 @@ public final class HttpServer implements AutoCloseable {
   private int connectionCount;
 
   /**
-   * Starts to answer GET and HEAD requests for fixed paths, one after the other.
+   * Starts to answer GET and HEAD requests for pages, one after the other.
    *
    * @param address port 0 chooses a free port
-   * @param pages creates the answer for each path
+   * @param pages creates the answer for a path
    * @param onError receives errors of {@code pages}
    * @throws IOException if the address is not available
    */
   public HttpServer(
-      InetSocketAddress address, Map<String, Supplier<Response>> pages, Consumer<Throwable> onError)
+      InetSocketAddress address, Function<String, Response> pages, Consumer<Throwable> onError)
       throws IOException {
     this(address, PAGE_LIMITS, request -> findPage(pages, request), Runnable::run, onError);
   }
@@ -273,15 +271,10 @@ public final class HttpServer implements AutoCloseable {
     }
   }
 
-  private static Response findPage(Map<String, Supplier<Response>> pages, Request request) {
-    if (!request.method().equals("GET")) {
-      return Response.ofWrongMethod(request, "GET");
-    }
-    Supplier<Response> page = pages.get(request.path());
-    return page != null
-        ? page.get()
-        : Response.ofText(
-            404, "expected one of " + String.join(", ", new TreeSet<>(pages.keySet())));
+  private static Response findPage(Function<String, Response> pages, Request request) {
+    return request.method().equals("GET")
+        ? pages.apply(request.path())
+        : Response.ofWrongMethod(request, "GET");
   }
 
   private static FullHttpResponse encode(Response response) {

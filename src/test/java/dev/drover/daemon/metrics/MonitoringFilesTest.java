@@ -23,7 +23,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -115,7 +114,7 @@ class MonitoringFilesTest {
     try (HttpServer server =
         new HttpServer(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-            Map.of("/metrics", () -> new Response(200, NodeMetrics.CONTENT_TYPE, metrics)),
+            path -> new Response(200, NodeMetrics.CONTENT_TYPE, metrics),
             error -> {})) {
       Path configuration = folder.resolve("prometheus.yml");
       Files.writeString(

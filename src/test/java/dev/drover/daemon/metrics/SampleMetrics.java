@@ -174,7 +174,7 @@ final class SampleMetrics implements AutoCloseable {
   /** Returns the metrics, in which {@code b} does not answer over one of its links. */
   String scrape() {
     return metrics.scrape(
-        Optional.of(new NodeHealth("a", true, NOW)),
+        Optional.of(new NodeHealth("a", true, NOW, Map.of())),
         Optional.of(
             new UndecidedObservation(
                 state,

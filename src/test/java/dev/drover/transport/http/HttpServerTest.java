@@ -12,7 +12,6 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,14 +25,17 @@ class HttpServerTest {
     server =
         new HttpServer(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-            Map.of(
-                "/metrics",
-                () -> new Response(200, "text/plain", "up 1 ✓\n"),
-                "/broken",
-                () -> {
-                  throw new IllegalStateException("lost");
-                }),
+            path ->
+                switch (path) {
+                  case "/metrics" -> new Response(200, "text/plain", "up 1 ✓\n");
+                  case "/broken" -> throw new IllegalStateException("lost");
+                  default -> notFound(path);
+                },
             errors::add);
+  }
+
+  private static Response notFound(String path) {
+    return Response.ofText(404, path);
   }
 
   @AfterEach
@@ -82,7 +84,6 @@ class HttpServerTest {
 
   @Test
   void rejectsWhatIsNotExpected() throws IOException {
-    assertTrue(send("GET / HTTP/1.1\r\n\r\n").endsWith("expected one of /broken, /metrics\n"));
     assertStatus("404 Not Found", "GET /../metrics HTTP/1.1\r\n\r\n");
     assertStatus("405 Method Not Allowed", "DELETE /metrics HTTP/1.1\r\n\r\n");
     assertStatus("400 Bad Request", "GET /" + "x".repeat(2000) + " HTTP/1.1\r\n\r\n");
@@ -121,7 +122,9 @@ class HttpServerTest {
             IOException.class,
             () ->
                 new HttpServer(
-                    InetSocketAddress.createUnresolved("nowhere", 1), Map.of(), errors::add));
+                    InetSocketAddress.createUnresolved("nowhere", 1),
+                    HttpServerTest::notFound,
+                    errors::add));
     assertEquals("the host name is unknown", failure.getMessage());
   }
 
@@ -129,7 +132,8 @@ class HttpServerTest {
   void reportsAddressInUse() {
     IOException failure =
         assertThrows(
-            IOException.class, () -> new HttpServer(server.boundAddress(), Map.of(), errors::add));
+            IOException.class,
+            () -> new HttpServer(server.boundAddress(), HttpServerTest::notFound, errors::add));
     assertTrue(failure.getMessage().contains("in use"), failure.getMessage());
   }
 }
