@@ -290,7 +290,8 @@ public final class ClaimEnforcer {
             || !restoreTimes.containsKey(new Instance(claim.resource(), node.name())));
   }
 
-  private static void writeHistory(NodeDraft node, NodeState before, Claim claim, Instant now) {
+  /** Records the start or promotion that a claim stands for. */
+  public static void writeHistory(NodeDraft node, NodeState before, Claim claim, Instant now) {
     // A failure would expire, and only matters where a stop can follow.
     boolean needsStop = claim.evidence() != Evidence.RUNNING && before.belongsToCluster();
     Interruption reason =

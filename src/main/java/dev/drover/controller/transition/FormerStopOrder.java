@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -109,13 +110,28 @@ public record FormerStopOrder(InstanceTask first, InstanceTask next) {
     return pairs;
   }
 
+  /**
+   * Orders the stop of a resource whose constraints are unknown, in reverse of the node's starts.
+   */
+  public static void reverseStarts(NodeDraft node, String resource, List<String> started) {
+    UnaryOperator<String> stop =
+        name -> text(new InstanceTask(new Instance(name, node.name()), Task.STOP));
+    int own = started.indexOf(resource);
+    List<String> words = new ArrayList<>();
+    for (int i = 0; i < started.size(); i++) {
+      words.add(stop.apply(started.get(Math.max(i, own))));
+      words.add(stop.apply(started.get(Math.min(i, own))));
+    }
+    node.setHistoryAttribute(resource, ATTRIBUTE, String.join(" ", words));
+  }
+
   /** Copies the pairs of an erased history to the one that has replaced it. */
   public static void keep(ResourceHistory erased, NodeDraft node) {
     node.setHistoryAttribute(
         erased.resource(), ATTRIBUTE, erased.attributes().getOrDefault(ATTRIBUTE, ""));
   }
 
-  static boolean isStoredIn(ResourceHistory history) {
+  public static boolean isStoredIn(ResourceHistory history) {
     return history.attributes().containsKey(ATTRIBUTE);
   }
 

@@ -11,12 +11,12 @@ import dev.drover.model.task.Task;
 import dev.drover.model.task.TaskName;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +28,7 @@ public final class StartRecords {
   private static final Set<TaskName> RELOADING = Set.of(Task.RELOAD, Task.RELOAD_AGENT);
 
   private final StartRecordStore store;
-  private final Map<String, StartRecord> records = new HashMap<>();
+  private final Map<String, StartRecord> records = new LinkedHashMap<>();
 
   /**
    * Resources whose record may be wrong, because their agent could not stop them or could not
@@ -73,20 +73,17 @@ public final class StartRecords {
     return Set.copyOf(records.keySet());
   }
 
-  /** Returns the services among them, for a leader that has no record of this node. */
+  /**
+   * Returns the services among them. Those that this daemon has started come last, in that order.
+   */
   synchronized List<Claim> claims() {
-    return new TreeMap<>(records)
-        .values().stream()
-            .filter(each -> Claim.appliesTo(each.agent()))
-            .map(
-                each ->
-                    new Claim(
-                        each.resource(),
-                        false,
-                        Claim.Evidence.UNVERIFIED,
-                        each.agent(),
-                        each.digest()))
-            .toList();
+    return records.values().stream()
+        .filter(each -> Claim.appliesTo(each.agent()))
+        .map(
+            each ->
+                new Claim(
+                    each.resource(), false, Claim.Evidence.UNVERIFIED, each.agent(), each.digest()))
+        .toList();
   }
 
   /**

@@ -1,10 +1,12 @@
 package dev.drover.daemon.noquorum;
 
+import dev.drover.controller.ClaimEnforcer;
 import dev.drover.controller.ClusterController;
 import dev.drover.controller.gate.ActivationLimits;
 import dev.drover.controller.protocol.NodeReport;
 import dev.drover.controller.state.NodeDraft;
 import dev.drover.controller.state.StatusDraft;
+import dev.drover.controller.transition.FormerStopOrder;
 import dev.drover.model.status.Claim;
 import dev.drover.model.status.NodeState;
 import dev.drover.model.status.ResourceHistory;
@@ -28,10 +30,17 @@ final class UnrecordedStarts {
     if (own == null) {
       return;
     }
-    for (Claim started : Objects.requireNonNullElse(report.started(), List.<Claim>of())) {
+    List<Claim> all = Objects.requireNonNullElse(report.started(), List.of());
+    for (Claim started : all) {
       String resource = started.resource();
       Claim recorded = Claim.find(own.flags(), resource);
-      if (recorded == null
+      if (!limits.isConfigured(started.primitive())
+          && own.findHistory(resource).filter(FormerStopOrder::isStoredIn).isEmpty()) {
+        controller.changeStatus(
+            status -> recordUnknown(status.node(node), own, started, all, now),
+            "%s on %s: is not in this member's configuration".formatted(resource, node),
+            now);
+      } else if (recorded == null
           && own.findHistory(resource).filter(ResourceHistory::mayBeActive).isEmpty()) {
         // The leader had a single service stopped elsewhere before it started it here.
         List<NodeState> formerHosts =
@@ -54,6 +63,17 @@ final class UnrecordedStarts {
             now);
       }
     }
+  }
+
+  /** Shows the rules a service that they cannot probe, and that others may depend on. */
+  private static void recordUnknown(
+      NodeDraft node, NodeState before, Claim claim, List<Claim> started, Instant now) {
+    if (before.findHistory(claim.resource()).filter(ResourceHistory::mayBeActive).isEmpty()) {
+      ClaimEnforcer.writeHistory(node, before, claim.with(false, Claim.Evidence.RUNNING), now);
+      claim.addTo(node.flags());
+    }
+    FormerStopOrder.reverseStarts(
+        node, claim.resource(), started.stream().map(Claim::resource).toList());
   }
 
   private static void moveClaim(
