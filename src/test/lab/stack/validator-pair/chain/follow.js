@@ -1,5 +1,5 @@
 // follow.js NAME: runs Ganache on port 8545, and mines up to the height of the lab's chain, as a node imports blocks.
-// The files HOST-lag and HOST-NAME-stalled hold it back. Port 8080 answers cheaply, for measurements.
+// The files HOST-lag and HOST-NAME-stalled hold it back.
 const fs = require('fs');
 const server = require('/run/lab/shared/node_modules/ganache').server({logging: {quiet: true}, wallet: {totalAccounts: 1}});
 const host = require('os').hostname();
@@ -14,6 +14,3 @@ async function follow() {
   setTimeout(follow, 1000);
 }
 server.listen(8545, '127.0.0.1').then(follow);
-
-let requests = 0;
-require('http').createServer((_, response) => response.end(`{"result": ${++requests}}`)).listen(8080, '127.0.0.1');

@@ -227,6 +227,26 @@ class LiveOperatorCommandsTest {
 
   @Test
   @Order(3)
+  void policyWithAnUnknownNameIsRejected() throws Exception {
+    Path policy = Files.createDirectories(path("misspelt/3-score")).getParent();
+    Files.writeString(policy.resolve("policy.yaml"), "");
+    Files.writeString(
+        policy.resolve("3-score/own.drl"),
+        """
+        import dev.drover.model.fact.*;
+
+        rule "The web server avoids hot nodes"
+        when
+          NodeAttribute(name == "hot", $n : node)
+        then
+          insertLogical(new AvoidsNode("wbe", $n, "heat"));
+        end
+        """);
+    assertRun(1, "names that the cluster does not know", "ann", "policy apply " + policy);
+  }
+
+  @Test
+  @Order(3)
   void shortCommandsShowOnePartOfTheState() {
     assertRun(0, "with quorum (1 of 1 vote)", "rita", "quorum status");
     assertRun(0, "No node has been fenced.", "rita", "stonith history");
