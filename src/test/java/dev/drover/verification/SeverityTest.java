@@ -49,7 +49,7 @@ class SeverityTest {
   void sameDangerOfSeveralNodesIsFolded() throws InputException {
     assertThat(
             VerificationReport.describe(
-                find("fence_apc => fence_ipmilan", "fence_apc => fence_ipmilan"),
+                find("fence_apc => fence_ipmilan", "fence_wti => fence_ipmilan"),
                 StatePositionFinder.NONE,
                 9))
         .filteredOn(text -> text.contains("[fencing-shares-power]"))
